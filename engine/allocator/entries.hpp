@@ -65,8 +65,8 @@ struct FrameworkEntry {
   bool active = false;
   Clients clients;  // One for each role it has had.
   std::optional<Priority> priority = {};
-  Text principal = {};  // This and the next field are those of its Subscription.
-  Text space = {};
+  Text principal = {};  // The framework's principal. Empty if it has none.
+  Text space = {};      // The namespace that the framework runs. Empty if it runs none.
 };
 
 // A client with resources on an agent.

@@ -44,8 +44,11 @@ bool TeamBooks::Team::has_reserved(const ReservationStack& stack) const {
 Quantities TeamBooks::Team::reserved_in(const Resources& resources) const {
   Quantities sum;
   resources.for_each([&](const Resource& one) {
-    if (one.reserved() && one.kind == ValueKind::Scalar && has_reserved(*one.reservations))
-      sum.add(one.name, one.scalar);
+    if (!one.reserved() || one.kind != ValueKind::Scalar) return;
+    const bool has_shared =
+        one.shared && one.disk &&
+        std::ranges::count(terms.principals, one.disk->persistence_principal) > 0;
+    if (has_shared || has_reserved(*one.reservations)) sum.add(one.name, one.scalar);
   });
   return sum;
 }
@@ -135,13 +138,13 @@ void TeamBooks::count_entries(Client client, const Resources& resources, bool he
   held ? charge(client, unreserved) : discharge(client, unreserved);
 }
 
-void TeamBooks::count_reserved(const Resources& total, bool there) {
+void TeamBooks::count_reserved(const Resources& total, bool add) {
   if (total.simple()) return;
   for (Team& team : limited_) {
     const Quantities reserved = team.reserved_in(total);
     if (reserved.empty()) continue;
-    there ? team.consumed += reserved : team.consumed -= reserved;
-    has_grown_ = has_grown_ || there;
+    add ? team.consumed += reserved : team.consumed -= reserved;
+    has_grown_ = has_grown_ || add;
   }
 }
 

@@ -8,7 +8,7 @@
 //
 // A team has made a reservation if one of its principals has, or if the reservation is a volume of
 // a service in the role of one of its namespaces. A shared volume is not consumed by its users, so
-// it counts only as a reservation.
+// it counts as a reservation of the team that has created it.
 //
 //  1. Every client has its own sums, so teams can be set at any time.
 //  2. A change costs one addition for the client, and one for each limited team that it is in.
@@ -65,8 +65,8 @@ class TeamBooks {
   void discharge(Client client, const Quantities& scalars);
   void charge(Client client, const Resources& resources);
   void discharge(Client client, const Resources& resources);
-  // Adds the reservations in a part of an agent's total, or subtracts them unless they are `there`.
-  void count_reserved(const Resources& total, bool there);
+  // Adds the reservations in a part of an agent's total, or subtracts them if `add` is false.
+  void count_reserved(const Resources& total, bool add);
 
   void await_agent(AgentId agent, const Resources& total);
   bool stop_awaiting(AgentId agent);  // Returns true if the agent was awaited.
@@ -92,8 +92,9 @@ class TeamBooks {
   // Returns true if a team of the client is above its limit for a part of what the client holds.
   [[nodiscard]] bool exceeds(Client client, const Resources& held) const;
 
-  // The owner notes that a team may have grown without an offer, and asks for that later.
+  // Records that a team may have grown without an offer.
   void note_growth() { has_grown_ = any(); }
+  // Returns true if a team may have grown without an offer since the last call.
   [[nodiscard]] bool take_growth() { return std::exchange(has_grown_, false); }
 
  private:

@@ -21,10 +21,10 @@ namespace meseta::master {
 
 void on(State& m, const UpdateTeams& call, const Turn& turn);
 
-// Keeps rule 1. It is called after each event.
+// Rescinds offers to each team that is above its limit. The master calls it after each event.
 void rescind_for_teams(State& m, const Turn& turn);
 
-// Who converts resources.
+// A Reserver is the framework or the operator that converts resources.
 struct Reserver {
   Text principal;
   const FrameworkRecord* framework = nullptr;  // Null for an operator.
@@ -33,7 +33,8 @@ struct Reserver {
 
 // Gives the reservations of a team's operation the caller's principal, where they have none.
 [[nodiscard]] Operation in_name_of_team(const State& m, const Text& caller, Operation operation);
-// Keeps rules 2 to 4. Offers are not in the way, as they can be rescinded.
+// Refuses a conversion that breaks one of the rules 2 to 4. Outstanding offers do not count,
+// because they can be rescinded.
 [[nodiscard]] Result<void> check_reservations(const State& m, const Reserver& by,
                                               const Conversion& conversion);
 // Rescinds the offers that a team's new reservations have put above the quota limit of a role.

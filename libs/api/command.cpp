@@ -60,6 +60,7 @@ std::optional<Command> command_of(const TaskInfo& task) {
   Command command = command_from(info.command());
   command.health_secrets = secrets_in(info.health_check().command());
   command.check_secrets = secrets_in(info.check().command().command());
+  command.is_secret = has_secret_commands(info);
   if (has_secret_health_command(info))
     command.secret_health_argv = command_from(info.health_check().command()).argv;
   return command;

@@ -29,7 +29,7 @@ void mark_sensitive_parts(const services::SensitiveParts& parts, mesos::v1::Task
 [[nodiscard]] bool has_secret_commands(const mesos::v1::TaskInfo& task);
 // Returns true if the task has secret commands, and its health check runs one of them.
 [[nodiscard]] bool has_secret_health_command(const mesos::v1::TaskInfo& task);
-// Empties the words of such a command. Returns true if it had any.
+// Empties a command's program and arguments. Returns true if it had any.
 bool erase_words(mesos::v1::CommandInfo& command);
 
 [[nodiscard]] std::set<std::string> plain_secret_names(const mesos::v1::TaskInfo& task);

@@ -185,6 +185,7 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
   TRY(logins);
   std::string notes = (logins->empty() ? "" : "; " + *logins) + docker_text(*service, spec.task);
   const std::uint32_t versions = service->versions;
+  SensitiveParts marked = service->target.task.sensitive;
   const ImageChoice image = image_for(*service, spec.task, facts);
   const std::optional<std::string> done =
       spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
@@ -194,6 +195,13 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
     service->notices.clear();
   }
   mark_sensitive(spec.task.sensitive, *service);
+  // A client of an earlier release sends no marks, and must not expose the values by that.
+  const std::vector<NamedText>& variables = spec.task.environment;
+  std::erase_if(marked.names, [&](const std::string& name) {
+    return name != SensitiveParts::kCommands &&
+           !std::ranges::binary_search(variables, name, {}, &NamedText::name);
+  });
+  mark_sensitive(marked, *service);
   if (is_new && service->has_data()) drop_stable(*service);
   const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
   return Updated{

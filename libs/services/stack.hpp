@@ -21,8 +21,8 @@ inline constexpr std::uint32_t kServicesMax = 1'000;    // With the jobs.
 inline constexpr const char* kFrameworkName = "services";
 inline constexpr Duration kFailoverTimeout = days(7);
 
-// The parts of a task that are stored as secrets are. A change of them makes no new version, so all
-// values are equal.
+// The parts of a task that are stored as secrets are. A change of them must make no new version, so
+// operator== always returns true.
 struct SensitiveParts {
   static constexpr const char* kCommands = "command";  // The entry point and the check as well.
 

@@ -26,7 +26,9 @@ class CommandReference(unittest.TestCase):
         self.assertEqual({name.split()[0] for name in sections}, set(re.findall(r"(?m)^  ([\w-]+) ", meseta("help").stdout)))
         for command in ("run", "agent", "quota set"):
             flags = re.findall(r"(?m)^  (-.*?)(?:  .*)?$", meseta("help", *command.split(), "--all").stdout)
-            self.assertEqual([flag for flag in flags if f"`{flag}`" not in sections[command]], ["-h, --help"])
+            spellings = {flag: (flag, re.sub(r"(--[\w-]+) .*", r"\1", flag)) for flag in flags}  # A common flag can lack its value.
+            missing = [flag for flag, both in spellings.items() if all(f"`{one}`" not in sections[command] for one in both)]
+            self.assertEqual(missing, ["-h, --help"])
 
     def test_the_links_of_local_lead_to_exactly_its_flags(self) -> None:
         sections = dict(re.findall(r"(?ms)^## meseta (.*?)$(.*?)(?=^## )", PAGE.read_text(encoding="utf-8")))

@@ -116,6 +116,15 @@ class HealthAndEnds(NamespaceCase):
         self.start_cluster("docker,mesos")
         self.check_under_meseta()
 
+    def test_with_docker_a_command_with_a_value_of_an_env_file_is_not_stored(self) -> None:
+        self.start_cluster("docker,mesos")
+        (self.folder / ".env").write_text("WORD=open-sesame")
+        file = self.compose_file({"web": {"image": "box", "command": ["sh", "-c", "echo $WORD > /out/word; env > /out/env; exec sleep 600"]}})
+        self.meseta("up", file, "--pull", "missing", "--wait", "200s")
+        self.assertEqual((self.folder / "out/word").read_text(), "open-sesame\n")
+        stored = [self.folder / "out/env", *Path(self.cluster.folder.name).rglob("*")]
+        self.assertEqual([path for path in stored if path.is_file() and b"open-sesame" in path.read_bytes()], [])
+
     def test_a_stop_by_docker_finishes_nothing(self) -> None:
         self.engine.stop()
         self.engine.start(live_restore=False)

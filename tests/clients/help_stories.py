@@ -152,7 +152,7 @@ def daemons() -> None:
 def accounts() -> None:
     shell("mkdir -p /run/systemd/system")
     shell(example("init", 0))
-    run("account add", "account token", "account")
+    run("account add", "account limit", "account token", "account")
     for number in (0, 1):
         shell(example("doctor", number), statuses=(0, 1))  # 1: it has a finding.
         os.environ["TOKEN"] = shell("meseta account token ci")

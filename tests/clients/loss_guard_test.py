@@ -42,13 +42,15 @@ class WithAccounts(JoinedCase):
         for folder in (other, host.home / "source"):
             host.run("registry", "restore", backup, folder)
         renamed = host.home / host.file({"namespace": "shop", "services": [service("store", command=COUNTER, data=DATA)]}, "renamed.yaml")
+        host.run("account", "add", "ann", "--deploy", "blog", "--private-network")
         volume = "shop/db: volume 0 on first (5MB)"
         tried = {"data delete": ("db -n shop", volume), "data forget": ("db -n shop", volume),
                  "volumes destroy": ("spare", "the volume spare on first"), "down": ("-n shop", "db, whose data stay"),
                  "teardown": ("shop", "shop/db, whose data stay"), "drain": ("first --mark-gone", volume),
                  "machine remove": ("first", volume), "leave": (f"--dir {host.folder} --force --delete-data", volume),
                  "registry restore": (f"{backup} {other} --replace", "(1 agent, 1 framework)"),
-                 "registry copy": (f"{host.home}/source {other} --replace", "(1 agent, 1 framework)"), "up": (str(renamed), "db")}
+                 "registry copy": (f"{host.home}/source {other} --replace", "(1 agent, 1 framework)"), "up": (str(renamed), "db"),
+                 "account add": ("ann --deploy blog", "--private-network")}
         self.assertEqual(set(tried), guarded_commands())
         for command, (arguments, listed) in tried.items():
             with self.subTest(command):

@@ -132,7 +132,7 @@ class Access(unittest.TestCase):
         stranger = MasterClient(self.cluster("--authenticate-frameworks"))
         self.assertEqual(stranger.call("UPDATE_WEIGHTS", weight_infos=WEIGHTS).status, 401)
         self.assertEqual(stranger.send("PUT", "/weights", WEIGHTS).status, 401)
-        self.assertEqual(stranger.send("PUT", "/slave(1)/weights", WEIGHTS).status, 404)
+        self.assertEqual(stranger.send("PUT", "/slave(1)/weights", WEIGHTS).status, 401)
         self.assertEqual(stranger.get("GET_WEIGHTS"), {})
 
     def test_no_caller_may_replace_the_acls_by_default(self) -> None:

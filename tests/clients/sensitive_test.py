@@ -19,7 +19,7 @@ class ValuesOfEnvFiles(ComposeCase):
         self.space = "shop"
         self.file = self.compose("shop", {"db": {
             "environment": {"PASSWORD": "$VARIABLE"}, "command": ["sh", "-c", "echo $COMMAND > /word; exec sleep 600"],
-            "healthcheck": {"test": ["CMD", "sh", "-c", "echo $CHECK$$PASSWORD >> /checks; [ ! -e /ill ]"], "interval": "100ms", "retries": 2}}})
+            "healthcheck": {"test": ["CMD", "sh", "-c", "echo $CHECK $$PASSWORD | tee -a /checks; [ ! -e /ill ]"], "interval": "100ms", "retries": 2}}})
         (self.folder / "shop/.env").write_text("".join(f"{name}={word}\n" for name, word in self.words.items()))
 
     def with_words(self, *daemons: Daemon) -> set[str]:
@@ -39,12 +39,19 @@ class ValuesOfEnvFiles(ComposeCase):
         agent.stop()
         agent.start()
         self.until(lambda: "again" in self.meseta("exec", "db", "-n", "shop", "--", "sh", "-c", "rm /checks; echo again", status=None))
-        self.until(lambda: self.inside("db", "tail -n 1 /checks || true") == self.words["CHECK"] + self.words["VARIABLE"])
+        self.until(lambda: self.inside("db", "tail -n 1 /checks || true") == f"{self.words['CHECK']} {self.words['VARIABLE']}")
         self.assertEqual(self.inside("db", "echo $PASSWORD $(cat /word)"), f"{self.words['VARIABLE']} {self.words['COMMAND']}")
         self.assertEqual(self.instances("db"), first)
         self.inside("db", ": > /ill")
-        self.until(lambda: "(sensitive command)" in self.meseta("ps", "-n", "shop", "--json", status=None))
+        self.until(lambda: "(sensitive command)` exited with status 1: *** ***" in self.meseta("ps", "-n", "shop", "--json", status=None))
         self.assertEqual(self.with_words(master, agent), set())
+
+    def test_a_command_that_cannot_start_is_not_quoted(self) -> None:
+        master, = self.start_masters()
+        agent = self.add_machine("first")
+        said = self.deploy(self.compose("shop", {"db": {"command": "PASSWORD=$COMMAND psql"}}), status=1)
+        self.assertIn("***: No such file", said)
+        self.assertEqual({path for path in self.with_words(master, agent) if not path.endswith("/stderr")}, set())
 
     def test_they_are_encrypted_in_all_versions_once_all_masters_have_the_key(self) -> None:
         for name in ("key", "other"):

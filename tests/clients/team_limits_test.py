@@ -30,7 +30,7 @@ class Teams(JoinedCase):
         self.admin.run("account", "limit", "ann", "--resources", "mem:500")
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--users", "nobody", "--ports", "81")
         file = self.ann.file({"services": [service(instances=4)]})
-        self.assertRegex(self.ann.refusal("up", file, "--dry-run"), "limit.*ann|ann.*limit")
+        self.assertRegex(self.ann.refusal("up", file, "--dry-run"), r"Fits: no\n.*the team ann is limited to cpus:0.25\n")
         self.ann.refusal("up", file, "--wait", "2s")
         for command in ("ps", "why web"):
             wait_until(lambda: re.search("limit.*ann|ann.*limit", self.ann.attempt(*command.split()).stdout))  # noqa: B023
@@ -42,6 +42,14 @@ class Teams(JoinedCase):
         self.assertEqual(self.instances(), 2)
         self.admin.run("account", "limit", "ann", "--resources", "none")
         wait_until(lambda: self.instances() == 4)
+
+    def test_a_volume_does_not_grow_above_the_limit(self) -> None:
+        self.admin.run("account", "limit", "ann", "--resources", "disk:50")
+        file = self.ann.file({"services": [service("db", data={"path": "d", "size": "40MB"})]})
+        self.ann.run("up", file)
+        for flags in (["--dry-run"], []):
+            self.assertIn("the team ann leaves 10 MB", self.ann.refusal("up", file, "--set", "services.db.data.size=60MB", *flags))
+        self.assertNotIn("not grown", self.ann.run("up", file, "--set", "services.db.data.size=50MB"))
 
     def test_the_advised_command_adds_a_grant_and_keeps_the_others(self) -> None:
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--ports", "81", "--networks", "back")
@@ -74,6 +82,9 @@ class Teams(JoinedCase):
         bob.run("up", bob.file({"services": [service()]}))
         self.assertEqual(bob.run("logs", "web.1", "--framework", "blog"), "hello from web")
         self.assertEqual(self.ann.run("logs", "web.1", "--framework", "blog"), "of ann")
+        for person, role in ((self.ann, "shop"), (bob, "*")):
+            tasks = json.loads(person.ask(self.admin.master, "/tasks?task_id=web.1")[1])["tasks"]
+            self.assertEqual([one["role"] for one in tasks], [role])
 
     @for_each_release(Has.MACHINES)
     def test_the_commands_work_with_a_teams_login(self, release: Release) -> None:

@@ -172,5 +172,21 @@ TEST(ServiceChanges, InstancesAndServicesAreBounded) {
             "refused: there would be 1001 services and jobs; expected at most 1000");
 }
 
+TEST(SensitiveParts, StayMarkedInEachVersionWhoeverDeploysNext) {
+  State state;
+  ServiceSpec spec = spec_of("db", 1);
+  const auto deploy = [&](const std::string& password, std::vector<std::string> marks) {
+    spec.task.environment = {{"PASSWORD", password}};
+    spec.task.sensitive.names = std::move(marks);
+    ASSERT_TRUE(make_change({.stack = {.services = {spec}}}, {}, state));
+  };
+  deploy("first", {});
+  deploy("second", {"PASSWORD"});
+  deploy("third", {});
+  ASSERT_EQ(state.find("db")->history.size(), 3);
+  for (const PastVersion& past : state.find("db")->history)
+    EXPECT_TRUE(past.version.task.sensitive.has("PASSWORD")) << past.version.number;
+}
+
 }  // namespace
 }  // namespace meseta::services

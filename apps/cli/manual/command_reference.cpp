@@ -124,6 +124,17 @@ Descriptions common_flags(std::span<const Command> commands) {
   return common;
 }
 
+// Returns the name of a common flag without its value, unless only the value tells it from another.
+std::string shortest_name(const std::string& name, const Descriptions& common) {
+  const auto without_value = [](const std::string& whole) {
+    return whole.substr(0, whole.find(' ', whole.rfind("--")));
+  };
+  const auto is_alike = [&](const auto& other) {
+    return without_value(other.first) == without_value(name);
+  };
+  return std::ranges::count_if(common, is_alike) == 1 ? without_value(name) : name;
+}
+
 std::string command_section(const CommandLine& line, const Descriptions& common,
                             std::span<const Command> commands) {
   std::string text = "\n## meseta " + line.command + "\n\n    " + usage_of(line) + "\n\n" +
@@ -140,7 +151,7 @@ std::string command_section(const CommandLine& line, const Descriptions& common,
       if (found == common.end() || found->second != entry.text) {
         rows += list_item(entry);
       } else if (entry.name != "-h, --help") {
-        shared += (shared.empty() ? "`" : ", `") + entry.name + "`";
+        shared += (shared.empty() ? "`" : ", `") + shortest_name(entry.name, common) + "`";
       }
     }
     if (rows.empty()) continue;

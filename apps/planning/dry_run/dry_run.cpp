@@ -190,6 +190,8 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
     if (service.removed || is_done(service)) continue;
     (judged.contains(service.name) ? made.misfits : made.unrelated)
         .push_back(service.name + ": " + shortage_of(copy, service));
+    if (judged.contains(service.name) && is_at_team_limit(copy, service))
+      made.exceeds_team_limit = true;
   }
   if (made.misfits.empty())
     made.losses = lose_each(copy, *domains, change.time_max - watch.elapsed());

@@ -48,6 +48,7 @@ struct DryRun {
   // True if a service of the file needs an ability, and some agent has not said whether it has it.
   bool lacks_abilities = false;
   std::vector<std::string> unchecked = {};  // The unchecked_needs() of the services of the file.
+  bool exceeds_team_limit = false;          // True if a team's limit is the cause of a misfit.
 };
 
 [[nodiscard]] Result<DryRun> try_change(ClusterImage cluster, DryRunChange change);

@@ -36,12 +36,16 @@ void add_team_limits(std::span<const services::QuotaLimit> reported, FrameworkId
   for (const services::QuotaLimit& one : reported) {
     if (!one.team.has_framework(info.principal.view(), master::namespace_of(info).view())) continue;
     const ResourceName name(one.resource);
-    TeamTerms alone = one.team;
+    const services::LimitedTeam& owner = one.team;
+    const TeamTerms terms{Text(owner.name),
+                          std::vector<Text>(owner.principals.begin(), owner.principals.end()),
+                          std::vector<Text>(owner.namespaces.begin(), owner.namespaces.end())};
+    TeamTerms alone = terms;
     alone.limits = {{name, std::clamp(one.limit, Quantity{}, kQuantityMax)}};
     if (!validate_teams({&alone, 1})) continue;
     const Quantity unseen = one.used.without(consumed_in_image(alone, cluster).get(name));
-    auto team = std::ranges::find(teams, one.team.name, &TeamTerms::name);
-    if (team == teams.end()) team = teams.insert(team, one.team);
+    auto team = std::ranges::find(teams, terms.name, &TeamTerms::name);
+    if (team == teams.end()) team = teams.insert(team, terms);
     team->limits.push_back({name, alone.limits.front().quantity.without(unseen)});
     cluster.team_limits.push_back(one);
   }

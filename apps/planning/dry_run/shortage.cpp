@@ -43,9 +43,9 @@ void add_team_causes(const ClusterCopy& copy, const services::Service& service,
       if (needed.get(name) == Quantity{} || team.used.get(name) + needed.get(name) <= limit)
         continue;
       for (const services::QuotaLimit& real : copy.image().team_limits) {
-        if (real.team.name != team.terms.name || real.resource != name.view()) continue;
-        causes.push_back("the team " + real.team.name.str() + " is limited to " + real.resource +
-                         ":" + to_string(real.limit));
+        if (real.team.name != team.terms.name.view() || real.resource != name.view()) continue;
+        causes.push_back("the team " + real.team.name + " is limited to " + real.resource + ":" +
+                         to_string(real.limit));
       }
     }
   }
@@ -59,6 +59,13 @@ std::uint32_t healthy_instances(const services::Service& service) {
                     [](const services::Instance& one) { return one.listed(); }));
 }
 
+bool is_at_team_limit(const ClusterCopy& copy, const services::Service& service) {
+  std::vector<std::string> causes;
+  if (services::status_of(copy.state(), service).waiting > 0)
+    add_team_causes(copy, service, causes);
+  return !causes.empty();
+}
+
 std::string shortage_of(const ClusterCopy& copy, const services::Service& service) {
   const services::ServiceStatus status = services::status_of(copy.state(), service);
   std::vector<std::string> causes;
@@ -70,6 +77,8 @@ std::string shortage_of(const ClusterCopy& copy, const services::Service& servic
                      counted(status.waiting, extra ? "extra instance" : "instance"));
     add_quota_causes(copy.master(), service.target.task, causes);
     add_team_causes(copy, service, causes);
+    // The detail would blame the agents, whose offers the limit has cut.
+    if (is_at_team_limit(copy, service)) return separated(causes, "; ");
   }
   if (!status.detail.empty()) causes.push_back(status.detail);
   return causes.empty() ? "stays " + status.state : separated(causes, "; ");

@@ -8,6 +8,8 @@
 namespace meseta::planning {
 
 [[nodiscard]] std::uint32_t healthy_instances(const services::Service& service);
+// Returns true if the limit of its team keeps an instance from starting. No preemption helps then.
+[[nodiscard]] bool is_at_team_limit(const ClusterCopy& copy, const services::Service& service);
 // `lacks cpus:2;mem:32 for 1 instance; no room: ...`
 [[nodiscard]] std::string shortage_of(const ClusterCopy& copy, const services::Service& service);
 

@@ -46,7 +46,7 @@ enum class Need : std::uint8_t {
   Agent,      // A probe for the leader needs nothing.
   ByCall,     // The body has a call, which needs Nothing, Read or Change.
   OwnSecret,  // The request has a secret that is no credential, which its handler must know.
-  Principal,  // No route needs this. It is for objects that are closed to callers without a name.
+  Principal,  // No route needs this. It is for objects that require an authenticated principal.
 };
 
 inline constexpr std::size_t kShortBodyMax = 64U << 10U;  // Bytes.

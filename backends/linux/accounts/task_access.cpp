@@ -42,7 +42,10 @@ std::vector<MissingGrant> find_missing(const Rights& rights, const TaskAccess& t
   };
   for (const std::string& user : task.users) {
     if (user == "root") {
-      need_privileges("a command without an image and without another user runs as root, which");
+      need_privileges(
+          rights.users.empty()
+              ? "a command without an image and without another user runs as root, which"
+              : describe_user(rights, user));
     } else {
       need(&Rights::users, user, {describe_user(rights, user), "users"});
     }

@@ -19,7 +19,8 @@
 
 namespace meseta::accounts {
 
-// `user` is that of the namespace. The result has no ports, as they are no part of the task.
+// Returns what a service's task wants from its machine. `user` is the namespace's default user. The
+// result has no ports, because they are no part of the task.
 [[nodiscard]] TaskAccess access_of(const services::TaskSpec& task, const std::string& user);
 // Replaces the sysctls that check_access() would refuse by a warning. Earlier releases have
 // ignored the sysctls of Compose files, and those files must still deploy.

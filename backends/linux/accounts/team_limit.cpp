@@ -13,6 +13,8 @@ namespace meseta::accounts {
 
 Result<TeamLimit> changed_limit(TeamLimit limit, std::string_view text) {
   if (text == "none") return TeamLimit();
+  static const std::map<std::string_view, std::string> kMisnamed{
+      {"cpu", "cpus"}, {"memory", "mem"}, {"ram", "mem"}, {"gpu", "gpus"}};
   std::set<std::string> named;
   std::istringstream entries{std::string(text)};
   for (std::string entry; std::getline(entries >> std::ws, entry, ';');) {
@@ -26,6 +28,8 @@ Result<TeamLimit> changed_limit(TeamLimit limit, std::string_view text) {
                     ": expected a name and a number or none, as in 'cpus:4;mem:8192', with mem and "
                     "disk in MB");
     }
+    if (const auto meant = kMisnamed.find(name->view()); meant != kMisnamed.end())
+      return refuse(quote_input(meant->first) + " would limit nothing; expected " + meant->second);
     if (!named.emplace(name->view()).second)
       return refuse(quote_input(name->view()) + " is listed twice; expected it once");
     if (amount) {

@@ -191,6 +191,7 @@ class ComposeProject {
     convert_compose_resolver(from, newer);
     for (const ForeignValue& space : from["x-meseta"]["calls"].items())
       newer.append("calls", space.text(), space);
+    from["x-meseta"]["calls"].skip();
     checks_[from.key()] = convert_compose_health(from, to, newer);
     convert_compose_restart(from, to, newer);
     note_route_labels(from["labels"]);

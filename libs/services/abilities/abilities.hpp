@@ -6,6 +6,7 @@
 // on those agents, because no launch would show that they share a private image.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -17,7 +18,6 @@
 
 #include "engine/base/id.hpp"
 #include "engine/resources/quantity.hpp"
-#include "engine/resources/team_terms.hpp"
 
 namespace meseta::services {
 
@@ -95,6 +95,20 @@ struct ClusterAbilities {
   }
 };
 
+// LimitedTeam says which frameworks count for a team's limit, as TeamTerms do. It has plain
+// strings, because it passes between threads.
+struct LimitedTeam {
+  std::string name;
+  std::vector<std::string> principals;
+  std::vector<std::string> namespaces;
+
+  [[nodiscard]] bool has_framework(std::string_view principal, std::string_view space) const {
+    return std::ranges::count(principals, principal) > 0 ||
+           std::ranges::count(namespaces, space) > 0;
+  }
+  friend bool operator==(const LimitedTeam&, const LimitedTeam&) = default;
+};
+
 // The limit that a quota sets for one resource of a role and of the roles below it. A guarantee
 // that the role does not use sets a limit for all other roles together.
 struct QuotaLimit {
@@ -103,8 +117,8 @@ struct QuotaLimit {
   Quantity limit;
   Quantity used;       // By tasks and reservations. Offers do not count.
   Quantity kept = {};  // For a guarantee: what is kept free for all guarantees. 0 for a limit.
-  // These are set in place of `role` for the limit of a team. The team has no `limits`.
-  TeamTerms team = {};
+  // These are set in place of `role` for the limit of a team.
+  LimitedTeam team = {};
   Quantity awaited = {};  // What the team may use on agents that a new leader has not heard from.
 
   friend bool operator==(const QuotaLimit&, const QuotaLimit&) = default;

@@ -59,7 +59,7 @@ Condition describe_shortfall(const Service& service, const KeyNeed& need, const 
 std::optional<Condition> describe_team_limit(const QuotaLimit& limit, Quantity needed) {
   if (needed == Quantity{} || limit.used + limit.awaited + needed <= limit.limit)
     return std::nullopt;
-  const std::string team = limit.team.name.str();
+  const std::string& team = limit.team.name;
   const std::string what = "no room: the team " + team + " is limited to " + limit.resource + ":" +
                            meseta::to_string(limit.limit) + ", of which " +
                            meseta::to_string(limit.used) + " is in use";

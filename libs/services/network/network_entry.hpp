@@ -40,8 +40,8 @@ struct NetworkEntry {
     std::optional<std::string> owner = {};
     std::string project = {};
     std::vector<JoinedNetwork> networks = {};
-    std::vector<std::string> calls = {};     // As in Terms.
-    std::vector<std::string> unagreed = {};  // As in Terms.
+    std::vector<std::string> calls = {};     // The namespaces whose names the service accepts.
+    std::vector<std::string> unagreed = {};  // Its names that need consent, as `NAMESPACE/NAME`.
 
     friend bool operator==(const Joins&, const Joins&) = default;
     template <class Self, class V>

@@ -242,5 +242,14 @@ TEST(TeamLimits, ATeamGetsWhatItsLimitLeaves) {
   EXPECT_TRUE(m.said<KillTask>(kAgent).empty());
 }
 
+TEST(TeamLimits, ASharedVolumeCountsForItsCreator) {
+  Resource shared = shared_volume("a", "shop");
+  Disk disk = *shared.disk;
+  disk.persistence_principal = Text("ann");
+  shared.disk = make_ref(std::move(disk));
+  const TeamBooks::Team team{.terms = {.principals = {Text("ann")}}};
+  EXPECT_EQ(team.reserved_in(Resources(shared)), quantities("disk:100"));
+}
+
 }  // namespace
 }  // namespace meseta::team_limits_property_test

@@ -118,7 +118,7 @@ int field_count(const Settings& settings) {
 // A dry run says "yes" about any field that unchecked_needs() overlooks.
 TEST(DryRun, EachFieldOfATaskHasBeenReviewedForUncheckedNeeds) {
   const char* const advice = "If a launch can refuse the new field, list it in unchecked_needs().";
-  EXPECT_EQ(field_count(services::TaskSpec()), 29) << advice;
+  EXPECT_EQ(field_count(services::TaskSpec()), 30) << advice;
   EXPECT_EQ(field_count(services::ContainerSettings()), 28) << advice;
   EXPECT_EQ(field_count(services::Companion()), 8) << advice;
 }

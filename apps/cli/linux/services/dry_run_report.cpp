@@ -29,7 +29,7 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
   if (dry_run.finished && dry_run.misfits.empty()) {
     to.fits = DryRunAnswer::Yes;
     word = dry_run.unchecked.empty() ? "yes" : "if these exist, which was not checked";
-  } else if (dry_run.finished && hides_victims) {
+  } else if (dry_run.finished && hides_victims && !dry_run.exceeds_team_limit) {
     word = "unknown; only if the master preempts more than you can see";
   } else if (dry_run.finished) {
     to.fits = DryRunAnswer::No;

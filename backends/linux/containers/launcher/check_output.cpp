@@ -13,6 +13,7 @@
 #include "api/refill.hpp"
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/secrets/container_secrets.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -95,6 +96,21 @@ bool add_secret_files(const std::string& folder, std::vector<std::string>& value
   return left >= 0;
 }
 
+// Any part of a sensitive command can be the secret, so this adds each piece of the output that the
+// command has too.
+void add_pieces_of_command(const std::vector<std::string>& argv, std::string_view output,
+                           std::vector<std::string>& values) {
+  std::set<std::string_view> pieces;
+  for (const std::string_view word : argv) {
+    for (std::size_t at = 0; at + kSecretPartMin <= word.size(); ++at)
+      pieces.insert(word.substr(at, kSecretPartMin));
+  }
+  for (std::size_t at = 0; at + kSecretPartMin <= output.size() && !pieces.empty(); ++at) {
+    if (pieces.erase(output.substr(at, kSecretPartMin)) > 0)
+      values.emplace_back(output.substr(at, kSecretPartMin));
+  }
+}
+
 }  // namespace
 
 bool is_service_instance(const TaskInfo& task) {
@@ -144,6 +160,8 @@ std::string check_output_of(const TaskInfo& task, const std::string& folder,
       !add_secret_files(init.plan().secrets, values)) {
     return "";
   }
+  add_pieces_of_command(command->secret_health_argv, output, values);
+  add_pieces_of_command(secret_health_argv(folder), output, values);
   return check_output_line(task.supervision->health.kind, output, values);
 }
 

@@ -60,10 +60,22 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
   fault_point("start: told");
 }
 
+std::string ContainerLauncher::without_secret_words(const Key& key, std::string message) const {
+  const auto words = secret_words_.find(key);
+  if (words == secret_words_.end()) return message;
+  for (const std::string& word : words->second) {
+    for (std::size_t at = 0; word.size() > 2 && (at = message.find(word, at)) != std::string::npos;
+         at += 3)
+      message.replace(at, word.size(), "***");
+  }
+  return message;
+}
+
 void ContainerLauncher::report_steps(const Key& key, const std::string& container,
                                      const ContainerSteps& steps) const {
   if (!observer_ || !agents_.contains(key.agent)) return;
-  for (const ContainerStep& step : steps.list) {
+  for (ContainerStep step : steps.list) {
+    step.failure = without_secret_words(key, std::move(step.failure));
     if (step.name != init_protocol::kDenied)
       observer_({{key.framework, key.task}, container, step});
   }
@@ -105,6 +117,9 @@ void ContainerLauncher::remove_and_report(const Key& key, const Task& task,
 void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
   agents_.at(key.agent).parents.ended({key.framework, key.task});
   TaskEnded told = task_report(key.framework, key.task, end);
+  if (end.how == ContainerEnd::How::Unlaunchable)
+    told.message = Text(without_secret_words(key, told.message.str()));
+  secret_words_.erase(key);
   TaskOrder& order = agents_.at(key.agent).order;
   order.forget({key.framework, key.task});
   if (told.state == TaskState::Finished)

@@ -84,7 +84,8 @@ struct SecretPlanner {
   }
 
   void add_health_command(const std::vector<std::string>& argv) {
-    if (argv.empty()) return;
+    // Without the file the task still runs. Its check fails only after a restart of the agent.
+    if (argv.empty() || !check_secrets_tmpfs(tmpfs)) return;
     SecretFiles::File file{.name = kHealthCommandFile};
     for (const std::string& word : argv) file.content += word + '\0';
     add(std::move(file));

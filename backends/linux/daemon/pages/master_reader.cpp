@@ -39,8 +39,9 @@ void prefetch_tasks(const Master& master, const AgentRecord& agent) {
 }
 
 bool MasterReader::hides_details(const FrameworkRecord& owner) const {
-  return team_ && !accounts::owns_framework(*team_, owner.info->principal.view(),
-                                            master::namespace_of(*owner.info).view());
+  if (!team_ || !owner.info) return team_ != nullptr;  // A new framework has no info yet.
+  return !accounts::owns_framework(*team_, owner.info->principal.view(),
+                                   master::namespace_of(*owner.info).view());
 }
 
 Resources MasterReader::visible(const Resources& resources) const {

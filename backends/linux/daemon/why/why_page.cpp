@@ -24,6 +24,7 @@ class WhyPage {
       : master_(sources.master),
         master_history_(sources.master_history),
         view_(master_, client),
+        reader_(sources.read_as(client)),
         diagnoses_(diagnoses),
         now_(now) {}
 
@@ -45,15 +46,12 @@ class WhyPage {
       return page(id.empty() ? of_role(frameworks, role) : of_framework(*frameworks.front(), role));
     }
     is_task_unknown_ = false;
-    for (const auto search :
-         {&WhyPage::of_present_task, &WhyPage::of_unreachable_task, &WhyPage::of_completed_task}) {
-      for (const FrameworkRecord* const framework : frameworks) {
-        if (const auto found = (this->*search)(*framework, Text(task))) {
-          owner_ = framework;
-          const Explanation why = rank_ ? with_rank(*found, *rank_, now_) : *found;
-          return page({why.reason, "task '" + task + "' " + why.text});
-        }
-      }
+    // A team means its own task, even if others have a task of that name.
+    auto own = frameworks;
+    std::erase_if(own, [&](const FrameworkRecord* one) { return reader_.hides_details(*one); });
+    if (auto found = of_task(own, task)) return *std::move(found);
+    if (own.size() < frameworks.size()) {
+      if (auto found = of_task(frameworks, task)) return *std::move(found);
     }
     if (find_shape(frameworks, Text(task), role)) {
       const Explanation why = of_client(*closest_);
@@ -71,6 +69,21 @@ class WhyPage {
 
  private:
   // Those that have completed come last, the newest first. `id`: empty for all.
+  std::optional<HttpResponse> of_task(std::span<const FrameworkRecord* const> frameworks,
+                                      const std::string& task) {
+    for (const auto search :
+         {&WhyPage::of_present_task, &WhyPage::of_unreachable_task, &WhyPage::of_completed_task}) {
+      for (const FrameworkRecord* const framework : frameworks) {
+        if (const auto found = (this->*search)(*framework, Text(task))) {
+          owner_ = framework;
+          const Explanation why = rank_ ? with_rank(*found, *rank_, now_) : *found;
+          return page({why.reason, "task '" + task + "' " + why.text});
+        }
+      }
+    }
+    return std::nullopt;
+  }
+
   [[nodiscard]] std::vector<const FrameworkRecord*> visible_frameworks(
       const std::string& id) const {
     std::vector<const FrameworkRecord*> all;
@@ -309,6 +322,7 @@ class WhyPage {
   const Master& master_;
   const MasterHistory& master_history_;
   View view_;
+  MasterReader reader_;
   std::optional<bool> is_task_unknown_;  // Absent if the question names no task.
   Diagnoses& diagnoses_;
   Time now_;

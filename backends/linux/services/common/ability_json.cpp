@@ -37,9 +37,9 @@ services::Abilities abilities_from(Json object) {
 
 void write_quota_limits(const std::vector<services::QuotaLimit>& limits, JsonWriter& json) {
   constexpr int kDecimals = 3;
-  const auto write_list = [&](std::string_view key, const std::vector<Text>& names) {
+  const auto write_list = [&](std::string_view key, const std::vector<std::string>& names) {
     json.key(key).open_array(JsonWriter::Shape::Flat);
-    for (const Text& name : names) json.text(name.view());
+    for (const std::string& name : names) json.text(name);
     json.close();
   };
   json.open_array();
@@ -51,7 +51,7 @@ void write_quota_limits(const std::vector<services::QuotaLimit>& limits, JsonWri
     json.key("used").fixed(one.used.milli, kDecimals);
     json.key("kept").fixed(one.kept.milli, kDecimals);
     if (!one.team.name.empty()) {
-      json.key("team").text(one.team.name.view());
+      json.key("team").text(one.team.name);
       write_list("principals", one.team.principals);
       write_list("namespaces", one.team.namespaces);
       json.key("awaited").fixed(one.awaited.milli, kDecimals);
@@ -67,17 +67,14 @@ std::vector<services::QuotaLimit> quota_limits_from(Json page) {
     const auto amount = [&](std::string_view key) {
       return Quantity{std::llround(number_in(one, key) * 1'000)};
     };
-    const auto names = [&](std::string_view key) {
-      const std::vector<std::string> all = texts_in(one, key);
-      return std::vector<Text>(all.begin(), all.end());
-    };
-    limits.push_back({text_in(one, "role"),
-                      text_in(one, "resource"),
-                      amount("limit"),
-                      amount("used"),
-                      amount("kept"),
-                      {Text(text_in(one, "team")), names("principals"), names("namespaces")},
-                      amount("awaited")});
+    limits.push_back(
+        {text_in(one, "role"),
+         text_in(one, "resource"),
+         amount("limit"),
+         amount("used"),
+         amount("kept"),
+         {text_in(one, "team"), texts_in(one, "principals"), texts_in(one, "namespaces")},
+         amount("awaited")});
   }
   return limits;
 }

@@ -82,12 +82,15 @@ std::shared_ptr<const services::ClusterAbilities> AgentReports::abilities() {
 
 std::vector<services::QuotaLimit> AgentReports::quota_limits() const {
   std::vector<services::QuotaLimit> limits;
-  for (TeamUse& team : master_.team_use()) {
-    for (const auto& [name, limit] : std::exchange(team.terms.limits, {})) {
+  for (const TeamUse& team : master_.team_use()) {
+    services::LimitedTeam owner{.name = team.terms.name.str()};
+    for (const Text& one : team.terms.principals) owner.principals.push_back(one.str());
+    for (const Text& one : team.terms.namespaces) owner.namespaces.push_back(one.str());
+    for (const auto& [name, limit] : team.terms.limits) {
       limits.push_back({.resource = std::string(name.view()),
                         .limit = limit,
                         .used = team.used.get(name),
-                        .team = team.terms,
+                        .team = owner,
                         .awaited = team.awaited.get(name)});
     }
   }

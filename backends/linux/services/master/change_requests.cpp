@@ -136,7 +136,7 @@ std::optional<HttpResponse> refusal_of_plan(const services::Change& change, serv
     planned.subjects.push_back({.name = earlier});
   if (const auto allowed = access.check(planned, state); !allowed)
     return refused(403, allowed.error().message);
-  if (const auto fits = check_disks(planned, state, master); !fits)
+  if (const auto fits = check_disks(planned, state, master, change.stack.space); !fits)
     return refused(400, fits.error().message);
   return std::nullopt;
 }
@@ -197,7 +197,8 @@ void ChangeRequests::change(const Job& job) {
   if (may_have_data(request.change.stack)) {
     if (auto no = refusal_of_plan(request.change, copy.state, access, master_))
       return finish(job, *std::move(no));
-  } else if (const auto fits = check_disks(request.change, copy.state, master_); !fits) {
+  } else if (const auto fits = check_disks(request.change, copy.state, master_, job->space);
+             !fits) {
     return finish(job, refused(400, fits.error().message));
   }
   job->copy.user = user;

@@ -53,8 +53,10 @@ std::string advice_on_room(const FreeDisks& disks, const std::string& service,
          roomiest->first + "`";
 }
 
-Result<void> check_growth(const services::ServiceSpec& spec, const services::Service& service,
-                          FreeDisks& disks) {
+// Returns the megabytes by which the volumes of the service grow together.
+Result<std::int64_t> check_growth(const services::ServiceSpec& spec,
+                                  const services::Service& service, FreeDisks& disks) {
+  std::int64_t sum = 0;
   const std::int64_t wanted = spec.task.data.megabytes;
   for (const services::DataVolume& volume : service.volumes) {
     const auto free = disks.find(volume.hostname);
@@ -68,8 +70,9 @@ Result<void> check_growth(const services::ServiceSpec& spec, const services::Ser
                     advice_on_room(disks, spec.name, volume, service.volumes.size() > 1, wanted));
     }
     free->second -= more;
+    sum += more;
   }
-  return {};
+  return sum;
 }
 
 // Offers count for a quota too, but they come and go. The scheduler waits for them.
@@ -87,10 +90,42 @@ std::int64_t disk_reserved_below(const Master& master, std::string_view role) {
   return milli / 1'000;
 }
 
+// `needs` is the beginning of the error.
+Result<void> check_role_disk(const Master& master, const std::string& own_role, std::int64_t wanted,
+                             const std::string& needs) {
+  Result<void> fits;
+  master.allocator()->quotas().for_each_over(
+      Text(own_role), [&](const Text& role, const Quota& quota) {
+        const Quantity limit = quota.limits.get(KnownName::Disk);
+        if (limit == Limits::kUnlimited || !fits) return;
+        const std::int64_t left = limit.milli / 1'000 - disk_reserved_below(master, role.view());
+        if (left >= wanted) return;
+        fits = refuse(needs + "the quota of the role '" + role.str() + "' leaves " +
+                      std::to_string(std::max<std::int64_t>(left, 0)) +
+                      " MB; an operator can raise its limit for disk");
+      });
+  return fits;
+}
+
+// `needs` is the beginning of the error.
+Result<void> check_team_disk(const Master& master, const std::string& space, std::int64_t wanted,
+                             const std::string& needs) {
+  for (const TeamUse& team : master.team_use()) {
+    if (!team.terms.has_framework("", space)) continue;
+    for (const auto& [name, limit] : team.terms.limits) {
+      const std::int64_t left = limit.without(team.used.get(name)).milli / 1'000;
+      if (name != ResourceName(KnownName::Disk) || left >= wanted) continue;
+      return refuse(needs + "the limit of the team " + team.terms.name.str() + " leaves " +
+                    std::to_string(left) + " MB; an admin can raise it");
+    }
+  }
+  return {};
+}
+
 // An import fills a second volume, and the first one stays as an old copy.
 Result<void> check_import(const services::Change::Subject& subject,
                           const services::Service& service, const FreeDisks& disks,
-                          const Master& master) {
+                          const Master& master, const std::string& space) {
   const auto volume = std::ranges::find_if(service.volumes, [&](const auto& one) {
     return subject.index ? *subject.index == one.index : service.volumes.size() == 1;
   });
@@ -104,18 +139,8 @@ Result<void> check_import(const services::Change::Subject& subject,
                   advice_on_room(disks, service.name, *volume, service.volumes.size() > 1,
                                  wanted + volume->megabytes));
   }
-  Result<void> fits;
-  master.allocator()->quotas().for_each_over(
-      Text(volume->role), [&](const Text& role, const Quota& quota) {
-        const Quantity limit = quota.limits.get(KnownName::Disk);
-        if (limit == Limits::kUnlimited || !fits) return;
-        const std::int64_t left = limit.milli / 1'000 - disk_reserved_below(master, role.view());
-        if (left >= wanted) return;
-        fits = refuse(needs + "the quota of the role '" + role.str() + "' leaves " +
-                      std::to_string(std::max<std::int64_t>(left, 0)) +
-                      " MB; an operator can raise its limit for disk");
-      });
-  return fits;
+  TRY(check_team_disk(master, space, wanted, needs));
+  return check_role_disk(master, volume->role, wanted, needs);
 }
 
 Result<void> check_target(const services::Change::Subject& subject,
@@ -136,21 +161,32 @@ Result<void> check_target(const services::Change::Subject& subject,
 }  // namespace
 
 Result<void> check_disks(const services::Change& change, const services::State& state,
-                         const Master& master) {
+                         const Master& master, const std::string& space) {
   if (master.allocator() == nullptr) return {};
+  std::int64_t all_growth = 0;
+  std::map<std::string, std::int64_t> growth_of_roles;
   std::optional<FreeDisks> disks;  // Most changes do without this walk.
   for (const services::ServiceSpec& spec : change.stack.services) {
     const services::Service* const service = state.find(spec.name);
     if (service == nullptr || spec.task.data.megabytes <= service->target.task.data.megabytes)
       continue;
     if (!disks) disks = free_disks(master);
-    TRY(check_growth(spec, *service, *disks));
+    const auto growth = check_growth(spec, *service, *disks);
+    TRY(growth);
+    if (*growth == 0) continue;
+    const auto needs = [&](std::int64_t megabytes) {
+      return spec.name + ": the volumes need " + std::to_string(megabytes) + " MB more, and ";
+    };
+    all_growth += *growth;
+    TRY(check_team_disk(master, space, all_growth, needs(all_growth)));
+    const std::int64_t of_role = growth_of_roles[spec.task.role] += *growth;
+    TRY(check_role_disk(master, spec.task.role, of_role, needs(of_role)));
   }
   for (const services::Change::Subject& subject : change.subjects) {
     const services::Service* const service = state.find(subject.name);
     if (service == nullptr || (subject.to.empty() && subject.archive.megabytes == 0)) continue;
     if (!disks) disks = free_disks(master);
-    TRY(subject.to.empty() ? check_import(subject, *service, *disks, master)
+    TRY(subject.to.empty() ? check_import(subject, *service, *disks, master, space)
                            : check_target(subject, *service, *disks));
   }
   return {};

@@ -13,6 +13,6 @@ class Master;
 // Checks the volumes that a file or an import makes larger, and the agents that moves name. `state`
 // is the state before the change.
 [[nodiscard]] Result<void> check_disks(const services::Change& change, const services::State& state,
-                                       const Master& master);
+                                       const Master& master, const std::string& space);
 
 }  // namespace meseta

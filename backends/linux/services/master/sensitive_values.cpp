@@ -31,8 +31,16 @@ std::string note_on_backups(const services::Stack& stack, const services::State&
     return !one.target.task.sensitive.names.empty();
   };
   if (!has_sensitive_parts(stack) || std::ranges::any_of(before.services, was_sensitive)) return "";
-  return "secrets: values from env files, and other sensitive ones, are stored encrypted; from now "
-         "on backups need the masters' key, so keep a copy of secrets.key\n";
+  const bool was_plain = std::ranges::any_of(stack.services, [&](const auto& one) {
+    return !one.task.sensitive.names.empty() && before.find(one.name) != nullptr;
+  });
+  return std::string(
+             "secrets: values from env files, and other sensitive ones, are stored encrypted; from "
+             "now "
+             "on backups need the masters' key, so keep a copy of secrets.key") +
+         (was_plain ? "; earlier backups, and files of masters and agents, can still have the "
+                      "plain values, so change old passwords\n"
+                    : "\n");
 }
 
 }  // namespace meseta

@@ -9,6 +9,8 @@
 #include "backends/linux/containers/containerizers/docker/engine_isolator.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/io/os/read_file.hpp"
+#include "engine/resources/compact_json.hpp"
+#include "engine/resources/json_value.hpp"
 
 namespace meseta {
 
@@ -41,6 +43,10 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   });
   // As in Mesos, the agent's variables override those of the command.
   std::swap(launch.variables, launch.command.environment);
+  if (launch.command.is_secret && !launch.command.words.empty()) {
+    launch.command.environment.push_back(keeper_protocol::kSecretCommandVariable +
+                                         ("=" + json_array(launch.command.words, json_quoted)));
+  }
   // They can be secret, so they are not in the request, which is stored with the plan.
   auto request = docker_request(launch.container, launch.command,
                                 {launch.folder.work(), launch.folder.path()}, options_);

@@ -65,7 +65,8 @@ void clear_texts(JsonValue& value) {
   for (JsonValue& item : value.items) clear_texts(item);
 }
 
-// Variables can be secrets. The options of drivers can have passwords, also those of the engine.
+// Variables and commands can be secrets. The options of drivers can have passwords, also those of
+// the engine.
 void clear_secrets(JsonValue& value, const std::string& name) {
   for (std::size_t i = 0; i < value.items.size(); ++i) {
     JsonValue& item = value.items[i];
@@ -74,7 +75,9 @@ void clear_secrets(JsonValue& value, const std::string& name) {
       const std::size_t equals = item.text.find('=');
       if (equals != std::string::npos) item.text.resize(equals + 1);
     } else if ((name == "LogConfig" && key == "Config") ||
-               (name == "DriverConfig" && key == "Options")) {
+               (name == "DriverConfig" && key == "Options") ||
+               ((key == "Args" || key == "Cmd") &&
+                getenv(keeper_protocol::kSecretCommandVariable) != nullptr)) {
       clear_texts(item);
     } else {
       clear_secrets(item, key);

@@ -61,8 +61,14 @@ Result<void> add_file(std::string_view parameter, const std::string& text, JsonV
 
 void prepend_own_variables(JsonValue& request) {
   std::vector<JsonValue> own;
-  for (char** variable = environ; *variable != nullptr; ++variable)
-    own.push_back(json_string(*variable));
+  const std::string of_command = keeper_protocol::kSecretCommandVariable + std::string("=");
+  for (char** variable = environ; *variable != nullptr; ++variable) {
+    if (!std::string_view(*variable).starts_with(of_command)) {
+      own.push_back(json_string(*variable));
+    } else if (auto words = parse_json(*variable + of_command.size())) {
+      member_of(request, "Cmd", JsonKind::Array).items = std::move(words->items);
+    }
+  }
   auto& all = member_of(request, "Env", JsonKind::Array).items;
   all.insert(all.begin(), own.begin(), own.end());
 }
