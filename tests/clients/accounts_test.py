@@ -28,7 +28,8 @@ COMMANDS = {
                      "top --once", "why --role shop", "scenario from", "doctor", "volumes"), READERS),
     **dict.fromkeys(("ps -n shop", "history web -n shop", "data -n shop"), "viewer team"),
     **dict.fromkeys(("machine", "containers --once --agent {agent}"), "viewer"),
-    **dict.fromkeys(("account", "account add x --admin", "account limit team --resources cpus:9", "account token admin", "account revoke 00000000", "account remove admin",
+    **dict.fromkeys(("account", "account add x --admin", "account token admin", "account revoke 00000000", "account remove admin",
+                     "account limit team --resources cpus:9",
                      "machine token", "machine remove first", "quota set shop --limit cpus:1", "quota remove quoted", "weights set shop=2",
                      "reserve first --role ops --resources cpus:0.1", "unreserve first --role kept --resources disk:1", "drain first",
                      "deactivate first",
@@ -75,8 +76,8 @@ class Roles(unittest.TestCase):
             connections = {role: self.enterContext(self.admin.connect(address)) for role in headers}
             for path, (_, allowed) in routes_in(heading).items():
                 answers = {role: ask(connections[role], path.replace("*", "x"), header) for role, header in headers.items()}
-                passed = {role for role, (status, text) in answers.items() if (status != 401 or (heading, path) == ("Agents", "/api/v1/executor"))
-                          and GATE not in text}
+                passed = {role for role, (status, text) in answers.items()
+                          if (status != 401 or (heading, path) == ("Agents", "/api/v1/executor")) and GATE not in text}
                 self.assertEqual(passed, set(headers) if allowed == {"anyone"} else allowed & set(headers), f"{heading} {path}")
 
     def test_an_agent_takes_no_secret_of_a_person_and_a_master_no_ticket_of_an_agent(self) -> None:

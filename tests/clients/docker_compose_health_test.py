@@ -119,7 +119,8 @@ class HealthAndEnds(NamespaceCase):
     def test_with_docker_a_command_with_a_value_of_an_env_file_is_not_stored(self) -> None:
         self.start_cluster("docker,mesos")
         (self.folder / ".env").write_text("WORD=open-sesame")
-        file = self.compose_file({"web": {"image": "box", "command": ["sh", "-c", "echo $WORD > /out/word; env > /out/env; exec sleep 600"]}})
+        command = ["sh", "-c", "echo $WORD > /out/word; env > /out/env; exec sleep 600"]
+        file = self.compose_file({"web": {"image": "box", "command": command}})
         self.meseta("up", file, "--pull", "missing", "--wait", "200s")
         self.assertEqual((self.folder / "out/word").read_text(), "open-sesame\n")
         stored = [self.folder / "out/env", *Path(self.cluster.folder.name).rglob("*")]

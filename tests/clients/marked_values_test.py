@@ -26,7 +26,8 @@ SHOWN = {"task.name", "task.task_id.value", "task.executor.executor_id.value",
 FIXED = {"task.agent_id", "task.resources", "task.executor.framework_id", "task.executor.resources", "framework.id", "framework.user",
          "framework.principal", "framework.role", "framework.roles"}
 COMMANDS = ("state", "agents", "frameworks", "tasks", "tasks --all", "roles", "reservations", "volumes", "quota", "why --role blog",
-            "doctor", "top --once", "ps --all-namespaces", "ps -n blog", "history web -n blog", "logs web -n blog", "why web.1 --framework blog")
+            "doctor", "top --once", "ps --all-namespaces", "ps -n blog", "history web -n blog", "logs web -n blog",
+            "why web.1 --framework blog")
 Fields = dict[str, list[tuple[str, str, str]]]
 
 
@@ -36,7 +37,8 @@ def read_schema(file: Path) -> tuple[Fields, dict[str, str]]:
     messages: Fields = {}
     choices: dict[str, str] = {}
     scopes: list[str] = []
-    for found in re.finditer(r"(?:(?:message|enum) (\w+)\s*)?\{|\}|(required|optional|repeated)\s+([\w.]+)\s+(\w+)\s*=|\b([A-Z]\w*) =", text):
+    part = r"(?:(?:message|enum) (\w+)\s*)?\{|\}|(required|optional|repeated)\s+([\w.]+)\s+(\w+)\s*=|\b([A-Z]\w*) ="
+    for found in re.finditer(part, text):
         scope = ".".join(filter(None, scopes))
         if found[0] == "}":
             scopes.pop()
@@ -135,7 +137,8 @@ class MarkedValues(JoinedCase):
 
     def run_services(self) -> None:
         word = self.marks.word
-        check = {"command": f"echo {word('output of a check')}; exit 1 # {word('check')}", "interval": "100ms", "grace": "0s", "failures": 1}
+        check = {"command": f"echo {word('output of a check')}; exit 1 # {word('check')}", "interval": "100ms", "grace": "0s",
+                 "failures": 1}
         web = service(command=f"echo {word('output')}; exec sleep 600", environment={word("variable"): word("value")}, health=check)
         job = {"name": "night", "command": f"echo {word('output')} >&2; exit 3", "retries": 0}
         self.bob.attempt("up", self.bob.file({"services": [web], "jobs": [job]}), "--wait", "1s")
@@ -164,7 +167,8 @@ class MarkedValues(JoinedCase):
                 wait_until((person.home / "events").read_text)
             self.run_services()
             self.run_framework()
-            seen = {person: [*self.everything_for(person), ("events", (person.home / "events").read_text())] for person in (self.ann, self.admin)}
+            seen = {person: [*self.everything_for(person), ("events", (person.home / "events").read_text())]
+                    for person in (self.ann, self.admin)}
         self.assertEqual({place: hidden for place, text in seen[self.ann] if (hidden := self.marks.found_in(text) - SHOWN)}, {})
         self.assertEqual(self.marks.found_in("".join(text for _, text in seen[self.ann])), SHOWN)
         self.assertGreater(len(self.marks.found_in("".join(text for _, text in seen[self.admin])) - SHOWN), 20)

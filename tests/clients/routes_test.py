@@ -14,7 +14,8 @@ from route_table import routes_in
 
 SECURITY = Path("docs/reference/security.md").read_text(encoding="utf-8")
 # The needs that each flag guards.
-GUARDS = {flag: set(re.findall(r"`(\w+)`", needs)) for flag, needs in re.findall(r"^\| `(--auth.*?)` \|.*\|(.*)\|$", SECURITY, re.MULTILINE)}
+GUARDS = {flag: set(re.findall(r"`(\w+)`", needs))
+          for flag, needs in re.findall(r"^\| `(--auth.*?)` \|.*\|(.*)\|$", SECURITY, re.MULTILINE)}
 CREDENTIALS = json.dumps({"credentials": [{"principal": name, "secret": "secret"} for name in ("ops", "ann")]})
 HTTP = ("--authenticate-http-readonly", "--authenticate-http-readwrite")
 # The body and the needs of some calls. An agent does not know the last one.
@@ -41,7 +42,8 @@ def requests_to(heading: str) -> list[tuple[str, str, str, str]]:
 
 def status_of(daemon: Daemon, method: str, path: str, body: str, authorization: str) -> int:
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", daemon.port, timeout=30)) as connection:
-        connection.request(method, path, body, {"Content-Type": "application/json", **({"Authorization": authorization} if authorization else {})})
+        login = {"Authorization": authorization} if authorization else {}
+        connection.request(method, path, body, {"Content-Type": "application/json", **login})
         return connection.getresponse().status
 
 

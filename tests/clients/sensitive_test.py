@@ -19,13 +19,15 @@ class ValuesOfEnvFiles(ComposeCase):
         self.space = "shop"
         self.file = self.compose("shop", {"db": {
             "environment": {"PASSWORD": "$VARIABLE"}, "command": ["sh", "-c", "echo $COMMAND > /word; exec sleep 600"],
-            "healthcheck": {"test": ["CMD", "sh", "-c", "echo $CHECK $$PASSWORD | tee -a /checks; [ ! -e /ill ]"], "interval": "100ms", "retries": 2}}})
+            "healthcheck": {"test": ["CMD", "sh", "-c", "echo $CHECK $$PASSWORD | tee -a /checks; [ ! -e /ill ]"],
+                            "interval": "100ms", "retries": 2}}})
         (self.folder / "shop/.env").write_text("".join(f"{name}={word}\n" for name, word in self.words.items()))
 
     def with_words(self, *daemons: Daemon) -> set[str]:
         """Returns the files of the daemons that have one of the words, apart from those that the task has written."""
         files = (path for daemon in daemons for path in Path(daemon.folder.name).rglob("*") if path.is_file() and not path.is_symlink())
-        return {str(path) for path in files if path.name not in ("word", "checks") and any(word.encode() in path.read_bytes() for word in self.words.values())}
+        return {str(path) for path in files if path.name not in ("word", "checks")
+                and any(word.encode() in path.read_bytes() for word in self.words.values())}
 
     def test_they_outlast_a_restart_of_the_agent_without_being_stored(self) -> None:
         master, = self.start_masters()

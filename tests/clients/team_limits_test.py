@@ -57,7 +57,8 @@ class Teams(JoinedCase):
         advised, = re.findall(r"`meseta (account add .*?)`", self.ann.refusal("up", file))
         self.assertNotIn("no longer has", self.admin.attempt(*shlex.split(advised)).stderr)
         self.ann.run("up", file)
-        self.assertRegex(self.admin.attempt("account", "add", "ann", "--deploy", "shop", "--users", "nobody").stderr, "no longer has .*back.*81")
+        with_less = self.admin.attempt("account", "add", "ann", "--deploy", "shop", "--users", "nobody")
+        self.assertRegex(with_less.stderr, "no longer has .*back.*81")
 
     def test_a_team_in_the_private_network_has_no_other_way_to_the_machine(self) -> None:
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--users", "nobody", "--private-network")
@@ -93,8 +94,8 @@ class Teams(JoinedCase):
         for person in (self.ann, bob):
             person.run("up", person.file({"services": [service(**more)]}))
         self.ann.program = release.program
-        for line in ("state", "agents", "frameworks", "tasks", "tasks --all", "roles", "reservations", "volumes", "quota", "top --once", "ps",
-                     "why --role blog", "scenario from", "logs web.1", "exec web.1 -- true", "up app.yaml --dry-run", "kill web.1"):
+        for line in ("state", "agents", "frameworks", "tasks", "tasks --all", "roles", "reservations", "volumes", "quota", "top --once",
+                     "ps", "why --role blog", "scenario from", "logs web.1", "exec web.1 -- true", "up app.yaml --dry-run", "kill web.1"):
             self.ann.run(*line.split())
 
 

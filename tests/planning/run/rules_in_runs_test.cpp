@@ -97,6 +97,15 @@ INSTANTIATE_TEST_SUITE_P(RulesInRuns, EachWay,
                                            "offers=on_demand", "trace.start=easy",
                                            "trace.start=fcfs"));
 
+TEST_P(EachWay, ATeamRunsNoMoreAtATimeThanItsLimit) {
+  settings_.insert(settings_.end(), {"frameworks.f.principal=ann",
+                                     "policy.teams=[{principal: ann, limits: 'cpus:2'}]"});
+  run("j,1,2,0,100,,0,,1\nk,1,2,0,100,,0,,1\n");
+  std::map<std::int64_t, int> at_once;
+  for (const auto& [name, start] : watch_.starts) ++at_once[start];
+  EXPECT_EQ(at_once, (std::map<std::int64_t, int>{{0, 2}, {1, 2}}));
+}
+
 TEST_P(EachWay, TasksThatShunEachOtherTakeTurnsOnTheOpenAgents) {
   EXPECT_THAT(run("j,1,3,0,100,,0,apart,1\nk,1,3,0,100,,0,apart,1\n"), ElementsAre(1, 1, 1));
   EXPECT_EQ(watch_.total().finished, 6);

@@ -60,15 +60,15 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
   fault_point("start: told");
 }
 
-std::string ContainerLauncher::without_secret_words(const Key& key, std::string message) const {
+std::string ContainerLauncher::without_secret_words(const Key& key, std::string text) const {
   const auto words = secret_words_.find(key);
-  if (words == secret_words_.end()) return message;
+  if (words == secret_words_.end()) return text;
   for (const std::string& word : words->second) {
-    for (std::size_t at = 0; word.size() > 2 && (at = message.find(word, at)) != std::string::npos;
+    for (std::size_t at = 0; word.size() > 2 && (at = text.find(word, at)) != std::string::npos;
          at += 3)
-      message.replace(at, word.size(), "***");
+      text.replace(at, word.size(), "***");
   }
-  return message;
+  return text;
 }
 
 void ContainerLauncher::report_steps(const Key& key, const std::string& container,

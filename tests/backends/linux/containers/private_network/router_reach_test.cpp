@@ -235,5 +235,18 @@ TEST(RouterReach, NoServiceTakesANameThatTheContainerHasAlready) {
                    "10.0.0.1 localhost.blog", "10.0.0.3 printer.shop"}));
 }
 
+TEST(VisibleNames, ANameThatNeedsConsentHidesNoHostUntilTheReaderCallsItsNamespace) {
+  const NetworkEntry pay{.space = "internal",
+                         .service = "pay",
+                         .address = 1,
+                         .allowed = {"blog"},
+                         .joins = {.unagreed = {"blog/pay"}}};
+  NetworkEntry reader{.space = "blog", .service = "job"};
+  const std::vector<const NetworkEntry*> all{&pay};
+  EXPECT_EQ(visible_names(reader, all), Texts());
+  reader.joins.calls = {"internal"};
+  EXPECT_EQ(visible_names(reader, all), Texts{"0.0.0.1 pay.internal"});
+}
+
 }  // namespace
 }  // namespace meseta::private_network::reach_test
