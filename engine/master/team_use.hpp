@@ -1,4 +1,4 @@
-// TeamUse is how much of its limit a team has taken, for those who explain why a task waits.
+// TeamUse is how much of its limit a team has taken. It serves to explain why a task waits.
 #pragma once
 
 #include "engine/resources/quantities.hpp"

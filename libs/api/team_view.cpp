@@ -57,8 +57,8 @@ constexpr auto kShownOfFramework = std::to_array<std::string_view>({
     "priority",
     "capabilities.type",
 });
-// The other labels that begin with `meseta.` stand for settings of the container, such as its
-// paths.
+// These are the shown labels that begin with `meseta.`. The others stand for settings of the
+// container, such as its paths.
 constexpr auto kShownOwnLabels = std::to_array<std::string_view>({
     "meseta.priority",
     "meseta.away_group",

@@ -16,7 +16,7 @@ namespace meseta::accounts {
 
 class RouteAccess {
  public:
-  // The security must outlive it. `server` is Master if the process has a master.
+  // `security` must outlive this object. `server` is Master if the process has a master.
   RouteAccess(const Security& security, Server server) : security_(&security), server_(server) {}
 
   [[nodiscard]] const Route& route(const HttpRequest& request) const {
@@ -40,7 +40,7 @@ class RouteAccess {
   Server server_;
 };
 
-// Returns what this request needs of what its route can need.
+// Returns the right that the route requires for the method and the parameters of this request.
 [[nodiscard]] Need need_of(const Route& route, const HttpRequest& request);
 
 }  // namespace meseta::accounts

@@ -1,8 +1,8 @@
 // Routes are the paths of masters and agents. One table says for each path what serves it, and who
 // may ask.
 //
-//     the flags that require a credential    read `get` and `other`, see route_access.hpp
-//     accounts and --teams                   read `roles`
+// The flags that require a credential apply to the fields `get` and `other` (route_access.hpp).
+// Accounts and --teams use the field `roles`.
 //
 // A path without a row is not served. Behind a route, the authorizer decides on single calls and
 // objects.

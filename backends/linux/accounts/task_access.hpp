@@ -16,12 +16,12 @@ struct TaskAccess {
   bool in_private_network = false;
   // True if the task could ask for the private network. Only services and jobs can.
   bool is_declared = false;
-  Names users;       // Has the user of each process that runs without an image.
-  Names host_paths;  // Has the paths of the machine that it mounts, also those of devices.
-  Names networks;    // Has the networks that an operator has named.
-  Names ports;       // Has the ports that it publishes.
+  Names users;       // The user of each process that runs without an image.
+  Names host_paths;  // The paths of the machine that the task mounts, including devices.
+  Names networks;    // The networks that it joins, except the standard ones such as `host`.
+  Names ports;       // The ports that it publishes.
   Names uris;
-  Names privileges;  // Names each field that only a privileged team may use.
+  Names privileges;  // The fields of the task that only a privileged team may use.
 };
 
 // Refuses the first thing that the account `name` may not have. The error has the complete command

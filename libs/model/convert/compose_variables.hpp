@@ -81,7 +81,8 @@ class ComposeVariables {
   std::string env_file_;
   Values earlier_;
   const OfService* service_ = nullptr;
-  bool has_inserted_from_file_ = false;  // Into the text that is being expanded.
+  // True if a value of an env file has been inserted into the text that is being expanded.
+  bool has_inserted_from_file_ = false;
   std::map<const YamlNode*, std::string> filled_;
   // These are kept in the outermost variables.
   std::set<std::string> not_from_files_;

@@ -132,7 +132,7 @@ class ContainerLauncher final : public HostLauncher {
   };
 
   // Hides the words of the task's command in a message, if that command is sensitive.
-  [[nodiscard]] std::string without_secret_words(const Key& key, std::string message) const;
+  [[nodiscard]] std::string without_secret_words(const Key& key, std::string text) const;
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
   // Sets `launch.secrets`. Refused: the executor has secrets of another role.
   [[nodiscard]] Result<void> join_executor(const Key& key, TaskLaunch& launch);
@@ -174,8 +174,8 @@ class ContainerLauncher final : public HostLauncher {
   MakeRoom make_room_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;
-  std::map<Key, std::vector<std::string>>
-      secret_words_;  // Has the words of each sensitive command.
+  // The words of each sensitive command, until the end of its task is reported.
+  std::map<Key, std::vector<std::string>> secret_words_;
   // Checkpointed tasks with a warning, from their end until they are reaped. A short task can end
   // before its first status is durable and sent.
   std::map<Key, api::ContainerFacts> warned_;

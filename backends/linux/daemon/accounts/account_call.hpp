@@ -11,11 +11,8 @@
 
 namespace meseta {
 class IdentityGuard;
-}
-
-namespace meseta {
 class Master;
-}
+}  // namespace meseta
 
 namespace meseta::accounts {
 

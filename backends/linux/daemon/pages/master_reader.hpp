@@ -31,7 +31,7 @@ class MasterReader {
   [[nodiscard]] bool hides_details(const FrameworkRecord& owner) const;
   // Returns the part that the client may see, with the fields that it may see.
   [[nodiscard]] Resources visible(const Resources& resources) const;
-  // Only leaves out the fields of other teams' reservations.
+  // Returns all the resources, but without the hidden fields of other teams' reservations.
   [[nodiscard]] Resources without_details(const Resources& resources) const;
   [[nodiscard]] StatusUpdate update(const FrameworkRecord& owner, const StatusUpdate& status) const;
   // Calls `write` with the task as the client may see it.

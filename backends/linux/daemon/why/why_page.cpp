@@ -68,7 +68,6 @@ class WhyPage {
   }
 
  private:
-  // Those that have completed come last, the newest first. `id`: empty for all.
   std::optional<HttpResponse> of_task(std::span<const FrameworkRecord* const> frameworks,
                                       const std::string& task) {
     for (const auto search :
@@ -84,6 +83,7 @@ class WhyPage {
     return std::nullopt;
   }
 
+  // Those that have completed come last, the newest first. `id`: empty for all.
   [[nodiscard]] std::vector<const FrameworkRecord*> visible_frameworks(
       const std::string& id) const {
     std::vector<const FrameworkRecord*> all;

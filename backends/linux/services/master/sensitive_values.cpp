@@ -34,13 +34,13 @@ std::string note_on_backups(const services::Stack& stack, const services::State&
   const bool was_plain = std::ranges::any_of(stack.services, [&](const auto& one) {
     return !one.task.sensitive.names.empty() && before.find(one.name) != nullptr;
   });
-  return std::string(
-             "secrets: values from env files, and other sensitive ones, are stored encrypted; from "
-             "now "
-             "on backups need the masters' key, so keep a copy of secrets.key") +
-         (was_plain ? "; earlier backups, and files of masters and agents, can still have the "
-                      "plain values, so change old passwords\n"
-                    : "\n");
+  const std::string note =
+      "secrets: values from env files, and other sensitive ones, are stored encrypted; from now on "
+      "backups need the masters' key, so keep a copy of secrets.key";
+  if (!was_plain) return note + "\n";
+  return note +
+         "; earlier backups, and files of masters and agents, can still have the plain values, so "
+         "change old passwords\n";
 }
 
 }  // namespace meseta

@@ -19,8 +19,8 @@ struct ServicesCaller {
   // The master can authenticate nobody, so any framework can claim any principal.
   bool unverified = false;
   std::optional<accounts::Rights> rights = {};  // By its account or by --teams.
-  std::shared_ptr<const accounts::Accounts> all_accounts =
-      {};  // Null without accounts and --teams.
+  // The accounts of the cluster, or the teams of --teams. Null if it has neither.
+  std::shared_ptr<const accounts::Accounts> all_accounts = {};
 
   // Returns the teams that may not deploy in the namespace.
   [[nodiscard]] std::set<std::string> outsiders(const std::string& space) const {

@@ -34,8 +34,8 @@ inline constexpr const char* kNetwork = "network";  // `NAME JSON`: a further ne
 inline constexpr const char* kRefusal = "refusal";  // Why there is no request.
 // `own`: the container gets the variables of this process, before those of the request.
 inline constexpr const char* kVariables = "variables";
-// This variable of the keeper is none of the container. It has the value of `Cmd` in JSON, if that
-// may contain a secret, because the request is stored.
+// A command that may contain a secret must not be in the request, which is stored. So the keeper
+// gets the value of `Cmd` as JSON in this variable, and does not pass it on to the container.
 inline constexpr const char* kSecretCommandVariable = "MESETA_SECRET_COMMAND";
 // The program of the container starts only when that has a default route.
 inline constexpr const char* kAwaitsNetwork = "awaits-network";
