@@ -127,6 +127,7 @@ Message listed_part(const Text& payload, ShownFields shown) {
 
 std::vector<Label> emptied_labels(const std::vector<Label>& labels) {
   std::vector<Label> empty;
+  empty.reserve(labels.size());
   for (const Label& label : labels)
     empty.push_back({Text(), label.value ? std::optional(Text()) : std::nullopt});
   return empty;

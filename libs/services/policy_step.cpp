@@ -283,6 +283,7 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
   if (const auto* const quotas = host_->quota_limits()) {
     if (auto exceeded = find_exceeded_quota(service, *quotas, host_->owner()))
       all.push_back(*std::move(exceeded));
+    watch_limits(service, *quotas, host_->owner(), now);
   }
   if (host_->abilities() != nullptr) {
     if (auto unoffered = watch_offers(service, now)) all.push_back(*std::move(unoffered));

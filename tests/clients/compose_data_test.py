@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 """Tests with real containers that `meseta up` of a Compose file hides no data. tests/model/convert has the rule as a property."""
 
+import subprocess
 import unittest
 
 from compose_case import ComposeCase
+from images import shell
 
 
 class ComposeData(ComposeCase):
@@ -31,6 +33,13 @@ class ComposeData(ComposeCase):
         self.assertEqual(self.instances("app"), before)
         self.assertRegex(self.meseta("data", "list", "-n", "shop"), r"postgres +0 +used +20MB")
         self.assertIn("which has rows", self.meseta("data", "delete", "postgres", "-n", "shop", "--yes", status=2))
+
+    def test_an_image_that_is_an_unpacked_folder_has_no_check_to_wait_for(self) -> None:
+        (self.folder / "images/plain").mkdir()
+        subprocess.run(["tar", "-x", "-C", self.folder / "images/plain"], input=shell(), check=True)
+        self.add_machine("a")
+        self.deploy(self.compose("shop", {"db": {"image": "plain", "volumes": ["rows:/db"]}}), "--wait", "60s")
+        self.assertEqual(self.inside("db", "echo row > /db/f; cat /db/f"), "row")
 
     def test_data_are_found_under_other_spellings_or_up_says_where_they_are(self) -> None:
         self.add_machine("a")

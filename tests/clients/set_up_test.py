@@ -111,6 +111,12 @@ class SetUp(JoinedCase):
         self.assertIn("has a machine named first", twin.refusal("join", token, *twin.flags))
         self.assertEqual([one["name"] for one in json.loads(first.run("machine", "--json"))["machines"]], ["first"])
 
+    def test_a_first_run_that_fails_keeps_the_settings_that_it_found(self) -> None:
+        first = self.host("first")
+        first.agent_settings(resources="cpus:many")
+        self.assertIn("cpus:many", first.refusal("init", *first.flags))
+        self.assertEqual([path.name for path in first.folder.rglob("*")], ["agent", "agent.yaml"])
+
     def test_a_clock_that_is_wrong_is_named(self) -> None:
         first, late = self.host("first"), self.host("late")
         token, = first.init("--no-agent")

@@ -31,10 +31,15 @@ class Teams(JoinedCase):
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--users", "nobody", "--ports", "81")
         file = self.ann.file({"services": [service(instances=4)]})
         self.assertRegex(self.ann.refusal("up", file, "--dry-run"), r"Fits: no\n.*the team ann is limited to cpus:0.25\n")
-        self.ann.refusal("up", file, "--wait", "2s")
+        self.assertNotIn("lacks cpus", self.ann.refusal("up", file, "--wait", "3s"))
         for command in ("ps", "why web"):
             wait_until(lambda: re.search("limit.*ann|ann.*limit", self.ann.attempt(*command.split()).stdout))  # noqa: B023
         self.assertEqual(self.instances(), 2)
+        with self.ann.popen("execute", "--user", "nobody", "--command", "true") as waiting:
+            assert waiting.stderr
+            said = next(line for line in waiting.stderr if "waiting" in line)
+            waiting.terminate()
+        self.assertRegex(said, "waiting .* team 'ann' uses 0.2 of its limit cpus:0.25")
         self.admin.run("account", "limit", "ann", "--resources", "cpus:0.1")
         self.admin.stop()
         self.admin.start("init")
@@ -50,6 +55,9 @@ class Teams(JoinedCase):
         for flags in (["--dry-run"], []):
             self.assertIn("the team ann leaves 10 MB", self.ann.refusal("up", file, "--set", "services.db.data.size=60MB", *flags))
         self.assertNotIn("not grown", self.ann.run("up", file, "--set", "services.db.data.size=50MB"))
+        archive = self.ann.home / "db.tar"
+        self.ann.run("data", "export", "db", "--file", archive)
+        self.assertRegex(self.ann.refusal("data", "import", "db", "--file", archive), "no room for a copy: the team ann is limited to disk")
 
     def test_the_advised_command_adds_a_grant_and_keeps_the_others(self) -> None:
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--ports", "81", "--networks", "back")

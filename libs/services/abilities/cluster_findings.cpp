@@ -21,6 +21,7 @@ namespace {
 
 constexpr std::size_t kLacksShownMax = 3;
 constexpr Duration kOfferPatience = seconds(4);
+constexpr Duration kLimitsLag = seconds(2);  // The figures of limits can be older than an offer.
 
 std::uint32_t bits_of(KeyNeed::Weight weight) {
   std::uint32_t bits = 0;
@@ -56,11 +57,17 @@ Condition describe_shortfall(const Service& service, const KeyNeed& need, const 
           std::move(remedy), key};
 }
 
+// Returns true if the limit is that of the role, of a role above it, or of a team of the owner.
+bool is_over(const QuotaLimit& limit, const std::string& role, const Owner& owner) {
+  if (limit.team.name.empty()) return limit.role == role || is_ancestor(limit.role, role);
+  return limit.team.has_framework(owner.principal, owner.in_cluster ? owner.name : "");
+}
+
 std::optional<Condition> describe_team_limit(const QuotaLimit& limit, Quantity needed) {
   if (needed == Quantity{} || limit.used + limit.awaited + needed <= limit.limit)
     return std::nullopt;
   const std::string& team = limit.team.name;
-  const std::string what = "no room: the team " + team + " is limited to " + limit.resource + ":" +
+  const std::string what = "the team " + team + " is limited to " + limit.resource + ":" +
                            meseta::to_string(limit.limit) + ", of which " +
                            meseta::to_string(limit.used) + " is in use";
   if (limit.used + needed <= limit.limit) {
@@ -166,6 +173,39 @@ Quantities needs_of_next_instance(const Service& service, const TaskSpec& task) 
   return needed;
 }
 
+std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std::string& role,
+                                             std::span<const QuotaLimit> quotas,
+                                             const Owner& owner) {
+  const auto covers = [&](const QuotaLimit& one) { return is_over(one, role, owner); };
+  for (const QuotaLimit& quota : quotas) {
+    const Quantity needed = needs.get(ResourceName(quota.resource));
+    if (!quota.team.name.empty()) {
+      if (!covers(quota)) continue;
+      if (auto exceeded = describe_team_limit(quota, needed)) return exceeded;
+      continue;
+    }
+    if (needed == Quantity{} || quota.used + needed <= quota.limit) continue;
+    if (quota.kept == Quantity{} && covers(quota)) {
+      return Condition{ConditionKind::Quota,
+                       "the quota of the role " + quota.role + " is " + quota.resource + ":" +
+                           meseta::to_string(quota.limit) + ", of which " +
+                           meseta::to_string(quota.used) + " is in use",
+                       "raise it with `meseta quota set`, or ask for less", quota.role};
+    }
+    const auto is_own_guarantee = [&](const QuotaLimit& one) {
+      return one.kept > Quantity{} && one.resource == quota.resource && covers(one);
+    };
+    if (quota.kept > Quantity{} && quota.used + needed <= quota.limit + quota.kept &&
+        std::ranges::none_of(quotas, is_own_guarantee)) {
+      return Condition{ConditionKind::Quota,
+                       "what is free of " + quota.resource +
+                           " is kept for the guarantee of the role " + quota.role,
+                       "lower or lend that with `meseta quota set`, or add an agent", quota.role};
+    }
+  }
+  return std::nullopt;
+}
+
 // An instance can use what is reserved for its role although the quota is used up. So the quota is
 // not blamed if the offers have failed only for other reasons than their size.
 std::optional<Condition> find_exceeded_quota(const Service& service,
@@ -176,37 +216,21 @@ std::optional<Condition> find_exceeded_quota(const Service& service,
       (!service.misfits.empty() && !has_misfit(service, Misfit::Kind::Resources)))
     return std::nullopt;
   const TaskSpec& task = version->task;
-  const auto covers = [&](const QuotaLimit& one) {
-    return one.role == task.role || is_ancestor(one.role, task.role);
-  };
-  const Quantities needs = needs_of_next_instance(service, task);
-  for (const QuotaLimit& quota : quotas) {
-    const Quantity needed = needs.get(ResourceName(quota.resource));
-    if (!quota.team.name.empty()) {
-      if (!quota.team.has_framework(owner.principal, owner.in_cluster ? owner.name : "")) continue;
-      if (auto exceeded = describe_team_limit(quota, needed)) return exceeded;
-      continue;
-    }
-    if (needed == Quantity{} || quota.used + needed <= quota.limit) continue;
-    if (quota.kept == Quantity{} && covers(quota)) {
-      return Condition{ConditionKind::Quota,
-                       "no room: the quota of the role " + quota.role + " is " + quota.resource +
-                           ":" + meseta::to_string(quota.limit) + ", of which " +
-                           meseta::to_string(quota.used) + " is in use",
-                       "raise it with `meseta quota set`, or ask for less", quota.role};
-    }
-    const auto is_own_guarantee = [&](const QuotaLimit& one) {
-      return one.kept > Quantity{} && one.resource == quota.resource && covers(one);
-    };
-    if (quota.kept > Quantity{} && quota.used + needed <= quota.limit + quota.kept &&
-        std::ranges::none_of(quotas, is_own_guarantee)) {
-      return Condition{ConditionKind::Quota,
-                       "no room: what is free of " + quota.resource +
-                           " is kept for the guarantee of the role " + quota.role,
-                       "lower or lend that with `meseta quota set`, or add an agent", quota.role};
-    }
-  }
-  return std::nullopt;
+  auto found = find_exceeded_limit(needs_of_next_instance(service, task), task.role, quotas, owner);
+  if (found) found->what.insert(0, "no room: ");
+  return found;
+}
+
+void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
+                  Time now) {
+  const bool may_be_cut = has_misfit(service, Misfit::Kind::Resources) &&
+                          std::ranges::any_of(quotas, [&](const QuotaLimit& one) {
+                            return is_over(one, service.target.task.role, owner);
+                          });
+  Time& since = service.progress.short_since;
+  since = may_be_cut ? std::min(since, now) : kTimeMax;
+  service.progress.awaits_limits = may_be_cut && now < since + kLimitsLag;
+  if (service.progress.awaits_limits) service.due = std::min(service.due, since + kLimitsLag);
 }
 
 std::optional<Condition> watch_offers(Service& service, Time now) {

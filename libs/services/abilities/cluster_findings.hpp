@@ -33,11 +33,23 @@ struct Owner;
 // Returns the scalars that the next instance takes, with the volume that it may still lack.
 [[nodiscard]] Quantities needs_of_next_instance(const Service& service, const TaskSpec& task);
 
+// Returns a condition if a quota of the role, or the limit of a team of the owner, has no room for
+// `needs`. A limit makes offers smaller, so ask this before you blame an agent for a small offer.
+[[nodiscard]] std::optional<Condition> find_exceeded_limit(const Quantities& needs,
+                                                           const std::string& role,
+                                                           std::span<const QuotaLimit> quotas,
+                                                           const Owner& owner);
+
 // Returns a condition if the service lacks an instance for which a quota, or the limit of a team of
 // its owner, has no room.
 [[nodiscard]] std::optional<Condition> find_exceeded_quota(const Service& service,
                                                            std::span<const QuotaLimit> quotas,
                                                            const Owner& owner);
+
+// Notes whether the offers have been too small for so short a time that the figures of a limit may
+// not yet show it as the cause.
+void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
+                  Time now);
 
 // Returns a condition if the service has lacked an instance for some seconds, and has no other
 // explanation: no offer has come that could show one. Call it after the other findings are made.

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "services/abilities/cluster_findings.hpp"
 #include "services/data/data_copies.hpp"
 #include "services/data/shared_data.hpp"
 #include "services/history/journal_notes.hpp"
+#include "services/reconcile/instance_launch.hpp"
 #include "services/report/condition.hpp"
 
 namespace meseta::services {
@@ -137,7 +139,16 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
   std::swap(service.obstacle, step.progress.obstacle);
   service.volumes.insert(place, source);
   offers.confine(nullptr);
-  if (placed.empty()) return;
+  step.progress.limit.clear();
+  if (placed.empty()) {
+    const std::vector<QuotaLimit>* const quotas = host_.quota_limits();
+    if (quotas == nullptr) return;
+    Quantities needs = resources_of(task).scalars();
+    needs.add(KnownName::Disk, Quantity::whole(task.data.megabytes));
+    if (const auto limit = find_exceeded_limit(needs, task.role, *quotas, host_.owner()))
+      step.progress.limit = limit->what;
+    return;
+  }
   const std::string number = kCopyMark + std::to_string(++step.state.launches);
   service.copies.push_back(data.begin_volume(service, task, source.index, number, placed.front(),
                                              offers, step.now, step.wall));
@@ -151,7 +162,9 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   const Progress& progress = step.progress;
   DataVolume& volume = step.volume();
   const DataVolume* const copy = step.copy();
-  step.tell("prepares the copy of " + step.name());
+  step.tell(progress.limit.empty()
+                ? "prepares the copy of " + step.name()
+                : "has no room for a copy of " + step.name() + ": " + progress.limit);
   if (step.orders) send(volume, progress, {});
   const ImportedPart& part = step.transfer.archive.part;
   if (step.orders && copy != nullptr) send(*copy, progress, {.part = part});
@@ -170,9 +183,10 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   if (why.empty() && copy == nullptr && fills) {
     const bool is_named =
         !step.transfer.to.empty() || step.transfer.kind != DataTransfer::Kind::Move;
-    why = "no room for a copy: " + (!progress.obstacle.empty() ? progress.obstacle
-                                    : is_named                 ? "the agent is not offered"
-                                                               : "no other agent is offered");
+    why = "no room for a copy: " + (!progress.limit.empty()      ? progress.limit
+                                    : !progress.obstacle.empty() ? progress.obstacle
+                                    : is_named                   ? "the agent is not offered"
+                                                                 : "no other agent is offered");
   }
   if (!why.empty()) {
     if (step.is_late(kPreparationPatience)) step.drop(why);

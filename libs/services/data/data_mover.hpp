@@ -57,6 +57,7 @@ class DataMover {
     std::uint32_t breaks = 0;
     std::map<std::string, Misfit> misfits;
     std::string obstacle;
+    std::string limit;  // Names the quota or the limit of a team that has no room for the copy.
   };
   struct Step;
 

@@ -91,7 +91,7 @@ void add_lack_of_room(const Service& service, Conditions& all) {
   const bool is_explained =
       has_condition(all, ConditionKind::Quota) || (has_condition(all, ConditionKind::NoAbleAgent) &&
                                                    has_misfit(service, Misfit::Kind::Ability));
-  if (service.obstacle.empty() || is_explained) return;
+  if (service.obstacle.empty() || is_explained || service.progress.awaits_limits) return;
   const auto is_unable = [](const auto& one) { return one.second.kind == Misfit::Kind::Ability; };
   const bool lacks_ability =
       !service.misfits.empty() && std::ranges::all_of(service.misfits, is_unable);

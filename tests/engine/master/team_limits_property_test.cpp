@@ -1,5 +1,6 @@
 // No launch and no reservation takes a team above its limit. The test plays the agents, so it
 // counts what they were told, and reads none of the master's books.
+#include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <array>

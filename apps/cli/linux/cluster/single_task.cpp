@@ -91,8 +91,8 @@ void SingleTask::report_waiting() const {
   if (launched_ || interrupted_ != 0) return;
   std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
   if (demands_) latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
-  // Nothing else shows what keeps all offers away, such as agents that are kept for GPUs.
-  if (offered_.empty() && framework_.subscribed()) {
+  // Only the master knows what keeps offers away or makes them smaller, such as a limit.
+  if (framework_.subscribed()) {
     MasterQuery masters = masters_->copy();
     const auto why = masters.get("/why", "framework_id=" + percent_encoded(framework_.id()));
     if (why) latest += ". " + without_controls(text_in(*why, "sentence"));

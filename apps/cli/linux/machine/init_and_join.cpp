@@ -155,6 +155,7 @@ class MachineSetUp {
 
   [[nodiscard]] Result<std::string> complete() {
     const bool had_work = folder_.has("agent/work");
+    const bool had_settings = folder_.has("agent/agent.yaml");
     auto text = first_start();
     if (text) return text;
     // To leave would end the tasks that the agent has brought along.
@@ -173,7 +174,7 @@ class MachineSetUp {
     }
     daemons_->stop();
     if (!had_work) remove_tree(folder_.file("agent/work"));
-    remove_machine_files(folder_, false);
+    remove_machine_files(folder_, {.agent_settings = had_settings});
     return text;
   }
 

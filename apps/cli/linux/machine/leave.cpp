@@ -144,7 +144,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   if (ends.value_or(false)) forget_logins_of(*folder);
   // A master that has left in order must not keep the keys of a cluster that goes on.
   const std::string registry = remove_machine_files(
-      *folder, (ends.value_or(true) || standing == Standing::MaybeCopy) && !deletes);
+      *folder, {.master = (ends.value_or(true) || standing == Standing::MaybeCopy) && !deletes});
   std::string text =
       record->name + (ends.value_or(false) ? " has left, and the cluster has ended.\n"
                                            : " has left the cluster.\n");

@@ -218,15 +218,16 @@ std::string etcd_settings(const MachineFolder& folder, const MachineRecord& reco
          (start.is_forced ? "\nforce-new-cluster: true\n" : "\n");
 }
 
-std::string remove_machine_files(const MachineFolder& folder, bool keeps_master) {
+std::string remove_machine_files(const MachineFolder& folder, KeptMachineFiles keeps) {
   std::string kept = folder.file("master-until-" + utc_text(utc_now()));
-  if (!keeps_master || rename(folder.file("master").c_str(), kept.c_str()) != 0) kept.clear();
-  if (!keeps_master) remove_tree(folder.file("master"));
+  if (!keeps.master || rename(folder.file("master").c_str(), kept.c_str()) != 0) kept.clear();
+  if (!keeps.master) remove_tree(folder.file("master"));
   for (const char* const mark : accounts::kMachineMarks) ::unlink(folder.file(mark).c_str());
   // The record goes last, so that `meseta leave` can finish what was interrupted.
   for (const std::string name :
        {"agent/agent.yaml", "agent/agent.key", "agent/agent.pem", "agent/notice.json", "ca.pem",
         "credential.json", "agent.log", "master.log", "etcd.log", "pid", "machine.json", "lock"}) {
+    if (keeps.agent_settings && name == "agent/agent.yaml") continue;
     for (const char* const suffix : {".1", ".new", ".private", ".private.new", ""})
       ::unlink(folder.file(name + suffix).c_str());
   }

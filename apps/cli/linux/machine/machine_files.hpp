@@ -42,8 +42,12 @@ struct EtcdStart {
                                         const accounts::MachineRecord& record,
                                         const EtcdStart& start);
 
-// Removes all but the agent's work, which has the volumes. With `keeps_master` the master's folder
-// only gets another name, which is returned.
-std::string remove_machine_files(const accounts::MachineFolder& folder, bool keeps_master);
+struct KeptMachineFiles {
+  bool master = false;  // The master's folder only gets another name.
+  bool agent_settings = false;
+};
+// Removes all but `keeps` and the agent's work, which has the volumes. Returns the new name of the
+// master's folder if that is kept.
+std::string remove_machine_files(const accounts::MachineFolder& folder, KeptMachineFiles keeps);
 
 }  // namespace meseta::cli

@@ -20,7 +20,9 @@ namespace {
 
 // Returns the health words of the container's image, or nothing if its folder does not have them.
 std::optional<std::vector<std::string>> health_words_in(const std::string& folder) {
-  if (InitFolder(folder).plan().docker.socket.empty()) {
+  if (const ContainerPlan plan = InitFolder(folder).plan(); plan.docker.socket.empty()) {
+    // An image that is an unpacked folder has no settings, and so no check.
+    if (plan.pull.empty() && !plan.layers.empty()) return std::vector<std::string>();
     const auto text = read_file(folder + init_protocol::kImageFile);
     const auto image = text ? parse_container_plan(*text) : std::nullopt;
     return image ? std::optional(image->image.health) : std::nullopt;

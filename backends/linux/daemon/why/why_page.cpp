@@ -222,7 +222,7 @@ class WhyPage {
   [[nodiscard]] Explanation of_client(const ClientDiagnosis& client) {
     preemption_.emplace(master_, view_, client, shape_, now_);
     const Explanation why = of_offers(client, preemption_->makes_room());
-    return {why.reason, why.text + preemption_->text()};
+    return {why.reason, why.text + team_limits() + preemption_->text()};
   }
 
   [[nodiscard]] Explanation of_offers(ClientDiagnosis client, bool makes_room) const {
@@ -249,9 +249,7 @@ class WhyPage {
     const OfferObstacle obstacle = main_obstacle(client);
     const bool has_had_offers =
         obstacle == OfferObstacle::Refused || obstacle == OfferObstacle::RecentlyOffered;
-    const bool is_cut = has_had_offers || obstacle == OfferObstacle::Limit;
-    return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "") +
-                            (is_cut ? team_limits() : "")};
+    return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "")};
   }
 
   // Says how much of their limits the teams of the framework have taken.
