@@ -7,6 +7,7 @@ import os
 import re
 import subprocess
 import sys
+import termios
 import unittest
 from pathlib import Path
 from typing import Any
@@ -173,6 +174,7 @@ class Hints(SimulationCase):
         path = self.write("s.yaml", json.dumps(scenario))
         controller, terminal = os.openpty()
         self.addCleanup(os.close, controller)
+        termios.tcsetwinsize(terminal, (24, 200))  # The line is longer on a slow machine, and would be cut at 80 columns.
         with subprocess.Popen([MESETA, "run", path, "--json"], stdout=subprocess.PIPE, stderr=terminal,
                               env={**os.environ, "TERM": "xterm"}) as run:
             os.close(terminal)
