@@ -39,9 +39,12 @@ bool has_exceeded(const Cgroups::Controller& controller, const std::string& fold
   const char* const kills = files_of(controller).kills;
   if (Cgroups::read_number(folder + kills, "oom_kill").value_or(0) == 0) return false;
   if (controller.version == 2) return Cgroups::read_number(folder + kills, "oom").value_or(0) > 0;
-  // A limit of memory and swap together is checked first, and has a count of its own.
-  return Cgroups::read_number(folder + "memory.failcnt").value_or(0) > 0 ||
-         Cgroups::read_number(folder + "memory.memsw.failcnt").value_or(0) > 0;
+  if (Cgroups::read_number(folder + "memory.failcnt").value_or(0) > 0) return true;
+  // A limit of memory and swap together is checked first. Linux 6.18 does not count its failures,
+  // so the peak must show that it was reached.
+  const auto limit = Cgroups::read_number(folder + kBoth);
+  return Cgroups::read_number(folder + "memory.memsw.failcnt").value_or(0) > 0 ||
+         (limit && Cgroups::read_number(folder + "memory.memsw.max_usage_in_bytes") >= limit);
 }
 
 std::string megabytes(std::optional<std::uint64_t> bytes) {
