@@ -48,7 +48,7 @@ WITHOUT_EFFECT = {"attach", "develop", "expose", "credential_spec", "isolation",
                   "healthcheck.disable"}
 USUAL = {("runtime", "runc"), ("cgroup", "private")}
 # These notes are on keys that are converted, so they excuse no missing fact.
-REMARKS = re.compile("an instance that fails it is replaced|its values are now in|as in Compose; start a shell|"
+REMARKS = re.compile("an instance that fails it is replaced|values from env files|as in Compose; start a shell|"
                      "so it is a folder in a volume")
 
 
@@ -334,7 +334,7 @@ def main() -> int:
     counts: collections.Counter[str] = collections.Counter()
     for file in map(Path, sys.argv[1:]):
         made = compare(file.resolve())
-        differences = [note for note in made.notes if not re.search("some defaults differ|its values are now in|is not set", note)]
+        differences = [note for note in made.notes if not re.search("some defaults differ|values from env files|is not set", note)]
         verdict = "invalid" if made.error else "refused" if made.is_refused else "differs without a note" if made.unnoted else \
             "differs with a warning" if any("warnings" in it for kind in ("services", "jobs") for it in made.result.get(kind, [])) else \
             "differs with a note" if differences else "same meaning"

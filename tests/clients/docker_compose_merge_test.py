@@ -91,6 +91,7 @@ class ComposeMergeTest(ComposeFolder):
         def services(file: str) -> list[list[str]]:
             self.meseta("convert", file, "--out", "out.yaml", "--force")
             text = (self.folder / "out.yaml").read_text().split("\nservices:")[1]
+            text = re.sub(r"\n    sensitive:(\n      - .*)+", "", text)  # The one file has no values from env files.
             return sorted(sorted(re.findall(r"[^\s{},]+", one)) for one in text.split("\n  - "))  # Compose sorts the keys.
 
         self.assertEqual(services("compose.yaml"), services("flat.yaml"))
@@ -101,7 +102,7 @@ class ComposeMergeTest(ComposeFolder):
         self.has(text, "namespace: shop", "left_out: - debug", 'echo - "$HOME" - "${TAG}" - shop', "lib/deep/site:/site", "lib/conf:/conf",
                  "top:/top", "jobs/root/script:/script", "source: ./sub/data", "sub/word.txt:", "image: db:inner", "image: job ",
                  '"D=$OWN" - OWN=inner - S=outer', "A=override - FROM_BASE=7", "size: 2048MB")
-        self.has(notes, "meseta: sub/compose.yaml:6: services.db.volumes[0]", "meseta: lib/base.yaml:4: services.web.env_file")
+        self.has(notes, "meseta: sub/compose.yaml:6: services.db.volumes[0]", "services.web: the result has values from env files")
         self.assertNotIn("will not work", notes)
         self.check_against_compose()
 

@@ -68,7 +68,7 @@ class OneMachine(unittest.TestCase):
         self.assertIn("db db-1", self.shop.run("logs", "group"))
         wait_until(lambda: "| api " in self.shop.attempt("logs", "job").stdout)
 
-        self.up(self.blog, server("web"))
+        self.up(self.blog, server("web", calls=["shop"]))
         self.assertIn("api ", self.ask(self.blog, "web", "api.shop"))
         address = self.shop.run("exec", "api", "--", "busybox", "awk", "/ db.shop/ {print $1}", "/etc/hosts")
         self.assertIn("db ", self.ask(self.shop, "api", address))

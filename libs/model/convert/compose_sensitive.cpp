@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <sstream>
+#include <utility>
 
 namespace meseta::convert {
 
@@ -16,18 +17,33 @@ std::set<std::string> unquoted_words(std::string command) {
   return words;
 }
 
+// Texts are compared by their ASCII letters, because a merge changes bytes that are not UTF-8.
+std::string ascii_part(std::string text) {
+  std::erase_if(text, [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
+  return text;
+}
+
 }  // namespace
+
+void SensitiveTexts::add_variable(std::string setting) {
+  settings_.insert(ascii_part(std::move(setting)));
+}
 
 void SensitiveTexts::add_command(const std::string& written, const std::string& filled) {
   const std::set<std::string> plain = unquoted_words(written);
   for (const std::string& word : unquoted_words(filled)) {
-    if (!plain.contains(word)) words_.insert(word);
+    if (!plain.contains(word)) words_.insert(ascii_part(word));
   }
 }
 
+bool SensitiveTexts::has_variable(const std::string& name, const std::string& value) const {
+  return settings_.contains(ascii_part(name + "=" + value));
+}
+
 bool SensitiveTexts::has_word_of(const std::string& command) const {
-  return std::ranges::any_of(unquoted_words(command),
-                             [&](const std::string& word) { return words_.contains(word); });
+  return std::ranges::any_of(unquoted_words(command), [&](const std::string& word) {
+    return words_.contains(ascii_part(word));
+  });
 }
 
 }  // namespace meseta::convert

@@ -11,13 +11,11 @@ namespace meseta::convert {
 class SensitiveTexts {
  public:
   // `setting` is `NAME=value`.
-  void add_variable(std::string setting) { settings_.insert(std::move(setting)); }
+  void add_variable(std::string setting);
   // Adds the words that `filled` has in place of the variables in `written`.
   void add_command(const std::string& written, const std::string& filled);
 
-  [[nodiscard]] bool has_variable(const std::string& name, const std::string& value) const {
-    return settings_.contains(name + "=" + value);
-  }
+  [[nodiscard]] bool has_variable(const std::string& name, const std::string& value) const;
   [[nodiscard]] bool has_word_of(const std::string& command) const;
 
  private:

@@ -11,6 +11,7 @@
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/json_writer.hpp"
+#include "text/page_values.hpp"
 
 namespace meseta {
 
