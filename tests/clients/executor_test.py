@@ -13,7 +13,7 @@ import urllib.parse
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Cluster, Daemon, meseta, started, wait_until
-from framework import scalar
+from framework import Framework, scalar
 from framework_test import DONE, ClusterTest
 from rights import needs_containers
 
@@ -49,6 +49,22 @@ class ExecutorTest(ClusterTest):
 
 
 class CustomExecutors(ExecutorTest):
+    def end_and_failure(self, framework: Framework) -> tuple[dict, dict]:
+        """Returns the last status of the one task, and the FAILURE of its executor.
+
+        They come in either order, because only the status waits until the one before it is acknowledged.
+        """
+        status: dict = {}
+        failure: dict = {}
+        while status.get("state") not in DONE or not failure:
+            event = framework.next("UPDATE", "FAILURE")
+            if event["type"] == "FAILURE":
+                failure = event["failure"]
+            else:
+                status = event["update"]["status"]
+                framework.acknowledge(status)
+        return status, failure
+
     def test_one_runs_task_after_task_and_says_how_they_fare(self):
         framework = self.subscribed()
         self.start(framework, "a", "hello")
@@ -71,8 +87,8 @@ class CustomExecutors(ExecutorTest):
         framework.call("MESSAGE", message={**whom, "data": encoded("ping")})
         self.assertEqual(framework.next("MESSAGE")["message"], {**whom, "data": encoded("ping")})
         framework.call("SHUTDOWN", shutdown=whom)
-        self.assertEqual(framework.state_of("a", *DONE)["reason"], "REASON_EXECUTOR_TERMINATED")
-        self.assertEqual(framework.next("FAILURE")["failure"]["executor_id"], {"value": "worker"})
+        status, failure = self.end_and_failure(framework)
+        self.assertEqual((status["reason"], failure["executor_id"]), ("REASON_EXECUTOR_TERMINATED", {"value": "worker"}))
 
     def test_it_also_does_so_on_an_agent_in_another_process(self) -> None:
         self.cluster = started(self, Daemon("master"))
@@ -91,10 +107,10 @@ class CustomExecutors(ExecutorTest):
     def test_its_end_is_that_of_its_tasks(self):
         framework = self.subscribed()
         self.start(framework, "a", "exit")
-        status = framework.state_of("a", *DONE)
+        status, failure = self.end_and_failure(framework)
         self.assertEqual((status["state"], status["reason"]),
                          ("TASK_FAILED", "REASON_EXECUTOR_TERMINATED"))
-        self.assertEqual(framework.next("FAILURE")["failure"]["status"], 7 << 8)
+        self.assertEqual(failure["status"], 7 << 8)
 
     def test_with_a_framework_that_checkpoints_it_outlives_the_agent(self):
         framework = self.subscribed(checkpoint=True, failover_timeout=60)
