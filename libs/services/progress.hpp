@@ -68,7 +68,7 @@ struct Progress {
   bool stalled = false;                 // and that is long ago.
   Time unoffered_since = kTimeMax;      // It has lacked instances, and seen no offer, since then.
   Time short_since = kTimeMax;          // Its offers have been too small under a limit since then.
-  bool awaits_limits = false;           // True while the cause of that is not known.
+  bool awaits_limits = false;           // True while it is too early to blame the agents.
   Time running_since =
       kTimeMax;              // All instances of the target have run since then, healthy or not.
   bool has_started = false;  // True if that has lasted for `healthy_for`.

@@ -91,7 +91,7 @@ class ComposeMergeTest(ComposeFolder):
         def services(file: str) -> list[list[str]]:
             self.meseta("convert", file, "--out", "out.yaml", "--force")
             text = (self.folder / "out.yaml").read_text().split("\nservices:")[1]
-            text = re.sub(r"\n    sensitive:(\n      - .*)+", "", text)  # The one file has no values from env files.
+            text = re.sub(r"\n    sensitive:(\n      - .*)+", "", text)  # flat.yaml has no env files, so nothing in it is sensitive.
             return sorted(sorted(re.findall(r"[^\s{},]+", one)) for one in text.split("\n  - "))  # Compose sorts the keys.
 
         self.assertEqual(services("compose.yaml"), services("flat.yaml"))

@@ -21,7 +21,8 @@ namespace {
 
 constexpr std::size_t kLacksShownMax = 3;
 constexpr Duration kOfferPatience = seconds(4);
-constexpr Duration kLimitsLag = seconds(2);  // The figures of limits can be older than an offer.
+// The scheduler can learn this much later than its offers how much of a limit is in use.
+constexpr Duration kLimitsLag = seconds(2);
 
 std::uint32_t bits_of(KeyNeed::Weight weight) {
   std::uint32_t bits = 0;
@@ -57,7 +58,8 @@ Condition describe_shortfall(const Service& service, const KeyNeed& need, const 
           std::move(remedy), key};
 }
 
-// Returns true if the limit is that of the role, of a role above it, or of a team of the owner.
+// Returns true if `limit` applies to a service that runs in `role` and belongs to `owner`. A quota
+// applies to its role and the roles below it, and a team's limit to the team's namespaces.
 bool is_over(const QuotaLimit& limit, const std::string& role, const Owner& owner) {
   if (limit.team.name.empty()) return limit.role == role || is_ancestor(limit.role, role);
   return limit.team.has_framework(owner.principal, owner.in_cluster ? owner.name : "");

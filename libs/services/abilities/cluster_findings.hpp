@@ -46,8 +46,8 @@ struct Owner;
                                                            std::span<const QuotaLimit> quotas,
                                                            const Owner& owner);
 
-// Notes whether the offers have been too small for so short a time that the figures of a limit may
-// not yet show it as the cause.
+// Sets `awaits_limits` for the first moments in which a limited service gets offers that are too
+// small. The limit may be the cause although `quotas` do not show that yet, so no agent is blamed.
 void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
                   Time now);
 

@@ -42,9 +42,10 @@ struct EtcdStart {
                                         const accounts::MachineRecord& record,
                                         const EtcdStart& start);
 
+// KeptMachineFiles says what remove_machine_files() must not delete.
 struct KeptMachineFiles {
-  bool master = false;  // The master's folder only gets another name.
-  bool agent_settings = false;
+  bool master = false;          // The master's folder is renamed instead.
+  bool agent_settings = false;  // agent.yaml stays, as the operator may have written it.
 };
 // Removes all but `keeps` and the agent's work, which has the volumes. Returns the new name of the
 // master's folder if that is kept.

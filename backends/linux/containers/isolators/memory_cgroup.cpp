@@ -40,8 +40,8 @@ bool has_exceeded(const Cgroups::Controller& controller, const std::string& fold
   if (Cgroups::read_number(folder + kills, "oom_kill").value_or(0) == 0) return false;
   if (controller.version == 2) return Cgroups::read_number(folder + kills, "oom").value_or(0) > 0;
   if (Cgroups::read_number(folder + "memory.failcnt").value_or(0) > 0) return true;
-  // A limit of memory and swap together is checked first. Linux 6.18 does not count its failures,
-  // so the peak must show that it was reached.
+  // The kernel checks the limit on memory and swap together first. Linux 6.18 does not count the
+  // failures at that limit, so there only the peak shows that it was reached.
   const auto limit = Cgroups::read_number(folder + kBoth);
   return Cgroups::read_number(folder + "memory.memsw.failcnt").value_or(0) > 0 ||
          (limit && Cgroups::read_number(folder + "memory.memsw.max_usage_in_bytes") >= limit);

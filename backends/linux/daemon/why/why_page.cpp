@@ -84,7 +84,8 @@ class WhyPage {
     return std::nullopt;
   }
 
-  // Those that have completed come last, the newest first. `id`: empty for all.
+  // Returns the frameworks that the client may see, or only the one with `id` if that is not empty.
+  // Completed frameworks come last, with the newest first.
   [[nodiscard]] std::vector<const FrameworkRecord*> visible_frameworks(
       const std::string& id) const {
     std::vector<const FrameworkRecord*> all;
