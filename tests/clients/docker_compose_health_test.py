@@ -12,6 +12,7 @@ from docker_engine import LIGHT, Engine
 from images import BUSYBOX, Image, layer, shell
 from namespace_case import NamespaceCase
 from service_case import Json
+from stored_files import stored_files
 from two_computers import need
 
 SECOND = 10**9
@@ -123,8 +124,8 @@ class HealthAndEnds(NamespaceCase):
         file = self.compose_file({"web": {"image": "box", "command": command}})
         self.meseta("up", file, "--pull", "missing", "--wait", "200s")
         self.assertEqual((self.folder / "out/word").read_text(), "open-sesame\n")
-        stored = [self.folder / "out/env", *Path(self.cluster.folder.name).rglob("*")]
-        self.assertEqual([path for path in stored if path.is_file() and b"open-sesame" in path.read_bytes()], [])
+        stored = {self.folder / "out/env": (self.folder / "out/env").read_bytes(), **stored_files(self.cluster.folder.name)}
+        self.assertEqual([path for path, content in stored.items() if b"open-sesame" in content], [])
 
     def test_a_stop_by_docker_finishes_nothing(self) -> None:
         self.engine.stop()

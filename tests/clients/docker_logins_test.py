@@ -20,6 +20,7 @@ from images import Image, digest, layer, shell
 from joined import NO_REGISTRY, Host, Person, service
 from releases import Has, Release, for_each_release
 from stack_case import StackCase
+from stored_files import stored_files
 
 FLAG = "--with-registry-auth"
 CONTAINERIZERS = ("docker", "mesos")
@@ -148,8 +149,8 @@ class Teams(unittest.TestCase):
             texts[address + path] = self.admin.ask(address, path, call, ticket if address == agent else None)[1].encode()
             self.assertIn(b"mesos", texts[address + path], path)
         processes = pathlib.Path("/proc")
-        files = [*self.admin.folder.rglob("*"), *processes.glob("[0-9]*/cmdline"), *processes.glob("[0-9]*/environ")]
-        for file in files:
+        texts.update((str(path), content) for path, content in stored_files(self.admin.folder).items())
+        for file in (*processes.glob("[0-9]*/cmdline"), *processes.glob("[0-9]*/environ")):
             with contextlib.suppress(OSError):
                 texts[str(file)] = file.read_bytes() if file.is_file() else b""
         for container in ENGINES[0].containers():

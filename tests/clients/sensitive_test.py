@@ -3,11 +3,11 @@
 import json
 import secrets
 import unittest
-from pathlib import Path
 
 from cluster import Daemon
 from compose_case import ComposeCase
 from rights import needs_containers
+from stored_files import stored_files
 
 
 @needs_containers
@@ -25,9 +25,9 @@ class ValuesOfEnvFiles(ComposeCase):
 
     def with_words(self, *daemons: Daemon) -> set[str]:
         """Returns the files of the daemons that have one of the words, apart from those that the task has written."""
-        files = (path for daemon in daemons for path in Path(daemon.folder.name).rglob("*") if path.is_file() and not path.is_symlink())
-        return {str(path) for path in files if path.name not in ("word", "checks")
-                and any(word.encode() in path.read_bytes() for word in self.words.values())}
+        files = stored_files(*(daemon.folder.name for daemon in daemons))
+        return {str(path) for path, content in files.items() if path.name not in ("word", "checks")
+                and any(word.encode() in content for word in self.words.values())}
 
     def test_they_outlast_a_restart_of_the_agent_without_being_stored(self) -> None:
         master, = self.start_masters()
