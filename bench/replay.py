@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Record a real master and its agents while tasks queue, replay the record, and compare waits and use.
 
-Two frameworks ask for `sleep` tasks of three sizes at random times. docs/reference/traces.md has the results.
+Two frameworks ask for `sleep` tasks of three sizes at random times. bench/README.md has the results.
 """
 
 import argparse
