@@ -281,7 +281,7 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
       all.insert(all.begin(), *std::move(missing));
   }
   if (const auto* const quotas = host_->quota_limits()) {
-    if (auto exceeded = find_exceeded_quota(service, *quotas, host_->owner()))
+    if (auto exceeded = why_limit_stops(service, *quotas, host_->owner()))
       all.push_back(*std::move(exceeded));
     watch_limits(service, *quotas, host_->owner(), now);
   }

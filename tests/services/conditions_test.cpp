@@ -61,7 +61,7 @@ TEST(Conditions, AQuotaIsBlamedOnlyIfItHasNoRoomForTheInstance) {
   web.unplaced = 1;
   const auto is_blamed = [&](const std::string& role, std::int64_t used) {
     const std::vector<QuotaLimit> quotas{{role, "cpus", Quantity{3'000}, Quantity{used}}};
-    return find_exceeded_quota(web, quotas, {}).has_value();
+    return why_limit_stops(web, quotas, {}).has_value();
   };
 
   EXPECT_TRUE(is_blamed("batch", 2'001));
@@ -79,7 +79,7 @@ TEST(Conditions, AGuaranteeIsBlamedOnlyIfTheInstanceWouldFitWithoutIt) {
   const auto is_blamed = [&](const std::string& role, std::int64_t used) {
     const std::vector<QuotaLimit> quotas{
         {role, "cpus", Quantity{2'000}, Quantity{used}, Quantity{2'000}}};
-    return find_exceeded_quota(web, quotas, {}).has_value();
+    return why_limit_stops(web, quotas, {}).has_value();
   };
 
   EXPECT_TRUE(is_blamed("shop", 2'000));

@@ -60,7 +60,7 @@ Condition describe_shortfall(const Service& service, const KeyNeed& need, const 
 
 // Returns true if `limit` applies to a service that runs in `role` and belongs to `owner`. A quota
 // applies to its role and the roles below it, and a team's limit to the team's namespaces.
-bool is_over(const QuotaLimit& limit, const std::string& role, const Owner& owner) {
+bool applies_to(const QuotaLimit& limit, const std::string& role, const Owner& owner) {
   if (limit.team.name.empty()) return limit.role == role || is_ancestor(limit.role, role);
   return limit.team.has_framework(owner.principal, owner.in_cluster ? owner.name : "");
 }
@@ -178,7 +178,7 @@ Quantities needs_of_next_instance(const Service& service, const TaskSpec& task) 
 std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std::string& role,
                                              std::span<const QuotaLimit> quotas,
                                              const Owner& owner) {
-  const auto covers = [&](const QuotaLimit& one) { return is_over(one, role, owner); };
+  const auto covers = [&](const QuotaLimit& one) { return applies_to(one, role, owner); };
   for (const QuotaLimit& quota : quotas) {
     const Quantity needed = needs.get(ResourceName(quota.resource));
     if (!quota.team.name.empty()) {
@@ -210,9 +210,8 @@ std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std:
 
 // An instance can use what is reserved for its role although the quota is used up. So the quota is
 // not blamed if the offers have failed only for other reasons than their size.
-std::optional<Condition> find_exceeded_quota(const Service& service,
-                                             std::span<const QuotaLimit> quotas,
-                                             const Owner& owner) {
+std::optional<Condition> why_limit_stops(const Service& service, std::span<const QuotaLimit> quotas,
+                                         const Owner& owner) {
   const Version* const version = service.terms.job ? &service.target : launched_version(service);
   if (service.unplaced == 0 || version == nullptr ||
       (!service.misfits.empty() && !has_misfit(service, Misfit::Kind::Resources)))
@@ -227,7 +226,7 @@ void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Ow
                   Time now) {
   const bool may_be_cut = has_misfit(service, Misfit::Kind::Resources) &&
                           std::ranges::any_of(quotas, [&](const QuotaLimit& one) {
-                            return is_over(one, service.target.task.role, owner);
+                            return applies_to(one, service.target.task.role, owner);
                           });
   Time& since = service.progress.short_since;
   since = may_be_cut ? std::min(since, now) : kTimeMax;

@@ -42,9 +42,9 @@ struct Owner;
 
 // Returns a condition if the service lacks an instance for which a quota, or the limit of a team of
 // its owner, has no room.
-[[nodiscard]] std::optional<Condition> find_exceeded_quota(const Service& service,
-                                                           std::span<const QuotaLimit> quotas,
-                                                           const Owner& owner);
+[[nodiscard]] std::optional<Condition> why_limit_stops(const Service& service,
+                                                       std::span<const QuotaLimit> quotas,
+                                                       const Owner& owner);
 
 // Sets `awaits_limits` for the first moments in which a limited service gets offers that are too
 // small. The limit may be the cause although `quotas` do not show that yet, so no agent is blamed.
