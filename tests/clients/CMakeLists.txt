@@ -12,8 +12,8 @@ set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_s
           docker_compose_health 60 docker_logins 60
           bounded_memory 15 cni 20 conditions 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 45
           docker_fault_steps 50 docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 35
-          dry_run 15 external_check 20 external_commands 25 external_correct 40 external_go 85 external_guide 55 external_java 40
-          external_mistakes 25 external_processes 30 fetch 20 help 35 hosted_framework 25 hosted_state 35 identity 20 image_cases 30
+          dry_run 15 external_check 55 external_commands 30 external_correct 50 external_go 85 external_guide 55 external_java 40
+          external_mistakes 60 external_processes 60 fetch 20 help 35 hosted_framework 25 hosted_state 35 identity 20 image_cases 30
           jvm_masters 30 listings_client 20 logs 35 many_agents 12 master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15
           priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 service_use 25 shop 70 spark 40
           postgres_data 40 stay_up 25

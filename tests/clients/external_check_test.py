@@ -52,10 +52,17 @@ from workers_repaired import RepairedWorkers as W
 workers.main(W)""", "{master}")
 
 
+SHORT_START = ("--start-timeout", "10s")  # For a framework that never launches a task.
 GREEDY = changed("workers.NEEDS['cpus'] = 5; print('too small')")
 QUITTING = changed("""updated = W.updated
 W.updated = lambda self, master, status: (master.call("TEARDOWN"), sys.exit("a bug")) if status["state"] == "TASK_FAILED" else updated(
     self, master, status)""")
+LATE = (*changed("""begun = time.monotonic()
+def heartbeat(self, master):
+    if not self.count and time.monotonic() > begun + 12:
+        self.count = 1
+        master.call("REVIVE")
+W.heartbeat = heartbeat"""), "--count", "0")
 # It ends with its stream, as Spark does.
 BRITTLE = changed("""run, start = W.run, W.__init__
 W.__init__ = lambda self, *more: start(self, *more) or self.info.update(failover_timeout=0)
@@ -135,9 +142,24 @@ class Reports(CheckCase):
         self.assertEqual(self.cases(), {"seed 1": "no-verdict"})
 
     def test_a_framework_that_launches_nothing_is_no_pass(self) -> None:
-        ran = self.check(2, *ONE_SEED, "--", *CORRECT, "--count", "0")
+        ran = self.check(2, *ONE_SEED, *SHORT_START, "--", *CORRECT, "--count", "0")
         self.assertIn("no task", ran.stderr)
         self.assertNotIn("no seed failed", ran.stdout)
+
+    def test_a_check_in_which_no_fault_struck_is_no_pass(self) -> None:
+        # The fault of this seed waits for a second launch.
+        one_task = ("--seeds", "12", "--faults", "rescind_offer", *QUICKLY, "--", *CORRECT, "--count", "1")
+        ran = self.check(2, *one_task)
+        self.assertRegex(ran.stderr, "no fault struck in 1 seed: .* --seeds")
+        self.assertNotIn("no seed failed", ran.stdout)
+        self.assertEqual(self.cases(), {"seed 12": "", "check": "incomplete"})
+        self.check(4, "--require-coverage", *one_task)
+
+    def test_faults_wait_for_the_first_launch(self) -> None:
+        self.scenario.write_text(SCENARIO + "faults: [{at: 20s, kind: kill_tasks, agents: rack, size: 100%}]\n"
+                                 "external: {faults: [{kind: repeat_update, after: UPDATE}]}")
+        result = json.loads(self.check(0, *ONE_SEED, "--repeat", "0", "--json", "--", *LATE).stdout)
+        self.assertEqual((result["faults_struck"], result["tasks"]), ({"kill_tasks": 1, "repeat_update": 1}, 2))
 
     def test_fail_fast_ends_at_the_first_failure_and_writes_no_scenario(self) -> None:
         self.check(3, "--faults", "none", *QUICKLY, "--jobs", "1", "--fail-fast", "--", *CRASHING)
@@ -181,27 +203,21 @@ class WithoutFaults(CheckCase):
     def test_no_seed_counts_before_that_run_has_passed(self) -> None:
         slow = changed("workers.NEEDS['cpus'] = 5; W.heartbeat = lambda *_: os.environ['MESETA_SEED'] == '0' or os._exit(1)")
         result = json.loads(self.check(2, "--seeds", "1..2", *QUICKLY, "--set", "faults=[{at: 0s, kind: restart, agents: rack}]",
-                                       "--fail-fast", "--json", "--", *slow).stdout)
+                                       *SHORT_START, "--fail-fast", "--json", "--", *slow).stdout)
         self.assertEqual((result["without_faults"], result["seeds"], result["failures"]), ("no-verdict", 0, []))
 
     def test_a_framework_that_fits_nowhere_is_not_accused(self) -> None:
-        ran = self.check(2, "--seeds", "1..2", *QUICKLY, *GOAL, "--", *GREEDY)
+        ran = self.check(2, "--seeds", "1..2", *QUICKLY, *GOAL, *SHORT_START, "--", *GREEDY)
         self.assertRegex(ran.stderr, r"(?s)launched no task.* it declined \d+ offers, the largest had cpus:4;.*mem:4096.*too small")
         self.assertEqual(ran.stdout, "nothing was tested: the run without faults has no verdict\n")
 
     def test_the_first_launch_has_the_whole_duration(self) -> None:
-        late = changed("""begun = time.monotonic()
-def heartbeat(self, master):
-    if not self.count and time.monotonic() > begun + 9:
-        self.count = 1
-        master.call("REVIVE")
-W.heartbeat = heartbeat""")
-        self.check(0, "--seeds", "1", "--faults", "none", "--speed", "1", "--settle", "3s", "--", *late, "--count", "0")
+        self.check(0, "--seeds", "1", "--faults", "none", "--speed", "1", "--settle", "3s", "--start-timeout", "8s", "--", *LATE)
 
     def test_a_repeat_needs_that_run_only_if_nothing_was_launched(self) -> None:
-        self.scenario.write_text(SCENARIO + FAULTS)
+        self.scenario.write_text(SCENARIO + FAULTS + "    - {kind: break_stream, after: SUBSCRIBE}\n")
         for status, command, result in ((3, MISTAKEN, ""), (2, GREEDY, "no-verdict")):
-            ran = self.check(status, *ONE_SEED, *GOAL, "--repeat", "0", "--json", "--", *command)
+            ran = self.check(status, *ONE_SEED, *GOAL, *SHORT_START, "--repeat", "0", "--json", "--", *command)
             self.assertEqual(json.loads(ran.stdout)["without_faults"], result)
 
 

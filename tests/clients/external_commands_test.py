@@ -12,8 +12,8 @@ from side_by_side import side_by_side
 from sizes import sized
 from waiting import wait_until
 
-# 24 seeds have each episode of faults. Both commands reach the master through RemoteFramework, so by default they share the episodes.
-UP_SEEDS, EXECUTE_SEEDS = sized(range(1, 10), range(1, 25)), sized(range(9, 21), range(1, 25))
+# 30 seeds have each episode of faults. Both commands reach the master through RemoteFramework, so by default they share the episodes.
+UP_SEEDS, EXECUTE_SEEDS = sized(range(1, 15), range(1, 31)), sized(range(14, 30), range(1, 31))
 EXECUTE = [MESETA, "execute", "--master", "{master}", "--command", "true"]
 
 

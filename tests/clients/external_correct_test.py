@@ -3,13 +3,13 @@
 
 import unittest
 
-from python_frameworks import EXAMPLES, PYTHON, QUICK, FrameworkCase
+from python_frameworks import EXAMPLES, PLANTED, PYTHON, QUICK, FrameworkCase
 from side_by_side import side_by_side
 from sizes import FULL_SIZE, sized
 
 OWN_FAULTS = {"lose_call", "lose_answer", "break_stream", "silence_stream", "repeat_update", "rescind_offer", "new_leader",
-              "kill_framework"}
-SEEDS = range(1, sized(7, 25))  # The first six have a lost launch, a failover and a silent stream.
+              "kill_framework", "redirect", "maintain", "drain", "take_down"}
+SEEDS = range(1, sized(7, 31))  # The first six have a lost launch, a failover and a silent stream.
 
 # The loop of docs/reference/scheduler_api.md, with its pauses.
 PATIENT = {
@@ -21,8 +21,11 @@ PATIENT = {
 
 class Repaired(FrameworkCase):
     def test_it_passes_each_episode_of_faults(self) -> None:
-        report = self.passes(self.workers(), range(1, 25), "--kill", *QUICK)
+        report = self.passes(self.workers(), range(1, 31), "--kill", *QUICK)
         self.assertLessEqual(OWN_FAULTS, set(report["faults_struck"]))
+
+    def test_the_framework_of_the_catalogue_passes_without_a_bug(self) -> None:
+        self.passes(PLANTED, range(1, 28))
 
 
 @unittest.skipUnless(FULL_SIZE, "needs FULL_SIZE=1 (optional)")
@@ -34,6 +37,7 @@ class ManySeeds(FrameworkCase):
     def passes_seeds(self, first: int, last: int) -> None:
         report = self.passes(self.workers(), range(first, last + 1), "--kill", *QUICK)
         self.assertLessEqual(OWN_FAULTS, set(report["faults_struck"]))
+        self.passes(PLANTED, range(first, last + 1))
         self.missing.append(set(report["kinds_missing"]))
         if len(self.missing) == 4:
             self.assertEqual(set.intersection(*self.missing), set())

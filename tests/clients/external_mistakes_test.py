@@ -1,51 +1,37 @@
 #!/usr/bin/env python3
-"""`meseta check` finds and names mistakes that are planted in the correct framework of the docs, one at a time."""
+"""`meseta check` finds each bug of the catalogue in docs/reference/check.md, with its default settings."""
 
+import re
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
 
-from python_frameworks import QUICK, QUICKER, FrameworkCase
+from python_frameworks import PLANTED, QUICK, FrameworkCase, verdict
 from side_by_side import side_by_side
-from sizes import FULL_SIZE, sized
+
+# Each row has the switch of a bug, the rule that it breaks, and the number of seeds that it needs.
+CATALOGUE = re.findall(r"^\| `(\w+)` \| .* \| ([a-z-]+) \| (\d+) \|$", Path("docs/reference/check.md").read_text(encoding="utf-8"), re.M)
 
 
-class Mistakes(FrameworkCase):
-    def finds(self, old: str, new: str, *rules: str, faults: str) -> None:
-        """With these `faults` the first seeds show the mistake. At the full size, 50 seeds with all faults must show it."""
-        aimed = ["--faults", faults, "--jobs", "1" if faults == "none" else "3", *(QUICK if "silence" in faults else QUICKER)]
-        report = self.check(self.workers({old: new}), "--seeds", "1..50", "--fail-fast", *sized(aimed, ["--jobs", "25", *QUICK]), status=3)
-        failure = report["failures"][0]
-        self.assertIn(failure["rule"], rules, failure)
-        self.assertLessEqual(set(failure["rules"]), set(rules), failure)
-        self.assertTrue(failure["story"] and failure["repair"] and failure["docs"], failure)
+def failures_of(bug: str, seeds_needed: int) -> list[dict[str, Any]]:
+    """Tries the seed that the catalogue names. On a busy machine a fault can miss its moment, and then all default seeds run."""
+    failures: list[dict[str, Any]] = verdict([*PLANTED, bug], "--seeds", str(max(1, seeds_needed)))["failures"]
+    return failures or verdict([*PLANTED, bug], "--fail-fast")["failures"]
 
-    def test_it_never_reconciles(self) -> None:
-        self.finds("dict(self.tasks)\n        super().reconcile(master)", "{}", "does-not-reconcile", "lost-task-runs", faults="lose_call")
 
-    def test_it_reconciles_only_with_an_empty_list(self) -> None:
-        self.finds("main(RepairedWorkers)", "main(Workers)", "does-not-reconcile", faults="lose_call")
+class Catalogue(unittest.TestCase):
+    def test_it_lists_each_switch_of_the_framework(self) -> None:
+        switches = set(re.findall(r'has\("(\w+)"\)', Path("tests/clients/planted_bugs.py").read_text(encoding="utf-8")))
+        self.assertCountEqual([bug for bug, _, _ in CATALOGUE], switches)
+        self.assertGreaterEqual(len(switches), 30)
 
-    def test_it_reconciles_only_the_tasks_that_it_knows(self) -> None:
-        self.finds('master.call("RECONCILE", tasks=[])', "pass", "lost-task-runs", faults="cut_off,break_stream")
-
-    def test_it_does_not_subscribe_again(self) -> None:
-        self.finds("time.sleep(1)", "time.sleep(3600)", "does-not-resubscribe", faults="none")
-
-    def test_it_ignores_that_heartbeats_are_missing(self) -> None:
-        self.finds("HEARTBEATS_MISSED_MAX = 5", "HEARTBEATS_MISSED_MAX = 1_000_000", "does-not-resubscribe", faults="silence_stream")
-
-    def test_it_forgets_its_id(self) -> None:
-        self.finds('self.info["id"] = master.framework_id', "pass", "new-framework-id", faults="none")
-
-    def test_it_does_not_acknowledge(self) -> None:
-        self.finds('if "uuid" in status:', "if False:", "does-not-acknowledge", faults="none")
-
-    def test_it_crashes_if_the_failure_of_a_task_comes_twice(self) -> None:
-        self.finds("state in TERMINAL and task_id in self.tasks", 'state == "TASK_FAILED" or state in TERMINAL and task_id in self.tasks',
-                   "crashed", faults="repeat_update,kill_tasks")
-
-    def test_it_does_not_replace_a_lost_task(self) -> None:
-        self.finds("del self.tasks[task_id]", 'del self.tasks[task_id]; self.count -= state == "TASK_LOST"', "misses-goal",
-                   faults="lose_call")
+    def test_each_bug_breaks_its_rule(self) -> None:
+        with ThreadPoolExecutor(len(CATALOGUE)) as pool:  # The checks mostly wait.
+            runs = {bug: pool.submit(failures_of, bug, int(seeds)) for bug, _, seeds in CATALOGUE}
+        found = {bug: next((failure["rule"] for failure in run.result()), "not found") for bug, run in runs.items()}
+        self.maxDiff = None
+        self.assertEqual(found, {bug: rule for bug, rule, _ in CATALOGUE})
 
 
 class Warnings(FrameworkCase):
@@ -59,8 +45,7 @@ class Warnings(FrameworkCase):
         self.assertCountEqual([one["rule"] for one in report["warnings"]], ["holds-offers", "no-backoff", "reuses-task-ids"])
 
 
-if not FULL_SIZE:  # There each case uses all processors.
-    load_tests = side_by_side
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -15,6 +15,18 @@ SCENARIO = "scenarios/examples/external.yaml"
 PYTHON = [sys.executable, "-S"]  # Hundreds of them start, and none needs a package.
 QUICK = ["--settle", "8s", "--speed", "60"]  # A framework needs 6 s to leave a silent stream.
 QUICKER = ["--settle", "4s", "--speed", "60"]  # For faults that leave no stream silent.
+PLANTED = [*PYTHON, "tests/clients/planted_bugs.py", "{master}"]  # The name of a bug can follow.
+
+
+def run_check(command: list[str], *flags: str, scenario: str = SCENARIO) -> subprocess.CompletedProcess[str]:
+    shrinking = [] if "--fail-fast" in flags else ["--repeat", "0"]
+    return subprocess.run([MESETA, "check", scenario, "--json", *shrinking, *flags, "--", *command],
+                          capture_output=True, text=True, check=False)
+
+
+def verdict(command: list[str], *flags: str) -> dict[str, Any]:
+    report: dict[str, Any] = json.loads(run_check(command, *flags).stdout)
+    return report
 
 
 class FrameworkCase(unittest.TestCase):
@@ -39,9 +51,7 @@ class FrameworkCase(unittest.TestCase):
         return [*PYTHON, str(self.copy(replacements or {}) / "workers_repaired.py"), "{master}", "{folder}"]
 
     def check(self, command: list[str], *flags: str, status: int, scenario: str = SCENARIO) -> dict[str, Any]:
-        shrinking = [] if "--fail-fast" in flags else ["--repeat", "0"]
-        ran = subprocess.run([MESETA, "check", scenario, "--json", *shrinking, *flags, "--", *command],
-                             capture_output=True, text=True, check=False)
+        ran = run_check(command, *flags, scenario=scenario)
         self.assertEqual(ran.returncode, status, ran.stdout[:8000] + ran.stderr[-2000:])
         report: dict[str, Any] = json.loads(ran.stdout)
         self.assertEqual(report["errors"], [])

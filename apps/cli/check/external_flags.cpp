@@ -12,13 +12,13 @@ std::vector<Flag> external_flags() {
        .standard = "such that the scenario's duration takes 10 seconds"},
       {.name = "settle",
        .value = std::string(kDuration),
-       .help = "Real time that the framework has to reconcile, after the faults have healed and "
-               "its stream was ended.",
+       .help = "Real time that the framework has to recover after the faults have healed, and "
+               "again after its stream was ended.",
        .range = "1s to 1h",
        .standard = "20s"},
       {.name = "start-timeout",
        .value = std::string(kDuration),
-       .help = "Real time that the command has to subscribe.",
+       .help = "Real time that the command has to subscribe, and then to launch its first task.",
        .range = "1s to 1h",
        .standard = "1m"},
       {.name = "zk",

@@ -114,6 +114,7 @@ std::string bottom_line(const SeedResults& results) {
                ? "nothing was tested: the run without faults has no verdict\n"
                : "the framework fails without faults, so there is no verdict on faults\n";
   }
+  if (!results.unstruck.empty()) return "no fault struck, so there is no verdict on faults\n";
   const bool whole = results.incomplete.empty() && results.unjudged.empty();
   const std::string gave_up = "the framework gave up in " + seeds_share(results.gave_up, results) +
                               seeds_listed(results.gave_up_seeds);
@@ -236,7 +237,7 @@ std::string seeds_json(const SeedResults& results) {
   json.key("without_faults").text(name_of(results.without_faults));
   json.key("gave_up").number(results.gave_up);
   json.key("interrupted").boolean(results.interrupted);
-  json.key("incomplete").text(results.incomplete);
+  json.key("incomplete").text(results.incomplete.empty() ? results.unstruck : results.incomplete);
   json.key("faults_struck").open_object();
   for (const auto& [kind, count] : results.struck) json.key(kind).number(count);
   json.close();
@@ -282,7 +283,7 @@ planning::JUnitSuite seeds_junit(const SeedResults& results) {
                            .output = outcome.output,
                            .took = outcome.took});
   }
-  suite.add_error(results.incomplete);
+  suite.add_error(results.incomplete.empty() ? results.unstruck : results.incomplete);
   return suite;
 }
 

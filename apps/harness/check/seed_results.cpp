@@ -44,6 +44,8 @@ class SeedRunner {
       ++results_.totals.kinds_total;
       if (!results_.struck.contains(kind)) results_.totals.kinds_missing.push_back(kind);
     }
+    if (results_.totals.seeds > 0 && results_.failed.empty() && results_.struck.empty())
+      results_.unstruck = why_unstruck();
     return std::move(results_);
   }
 
@@ -60,6 +62,15 @@ class SeedRunner {
     if (!results_.failed.empty()) return WithoutFaults::Failed;
     if (!results_.unjudged.empty()) return WithoutFaults::Unjudged;
     return results_.totals.seeds > 0 ? WithoutFaults::Passed : WithoutFaults::None;
+  }
+
+  // Returns an empty text if no faults were to be drawn.
+  [[nodiscard]] std::string why_unstruck() const {
+    if (plan_.allowed.external.empty() && plan_.allowed.cluster.empty()) return "";
+    return "no fault struck in " + counted(results_.totals.seeds, "seed") +
+           ": faults wait for calls and updates, and too few of them came within the scenario's "
+           "duration. Run more --seeds, give the framework more work, or raise `duration` or "
+           "lower --speed. For a check without faults, use --faults none";
   }
 
   FrameworkTrial plain_trial() {

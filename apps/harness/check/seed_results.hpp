@@ -61,6 +61,8 @@ struct SeedResults {
   std::map<std::uint64_t, TrialOutcome> unjudged;
   std::map<std::string, Warning> warnings;  // By rule.
   std::string incomplete;  // Why not all was tested that was asked for. Else empty.
+  // Faults were to be drawn, but none has struck in any seed. This says why, and what to change.
+  std::string unstruck;
   bool interrupted = false;
   std::uint64_t gave_up = 0;              // Of the seeds that have passed.
   std::set<std::uint64_t> gave_up_seeds;  // The first ones.

@@ -29,11 +29,8 @@ class EpisodeDrawer {
     // Seeds take turns with their first episode, so that a short range of seeds has each of them.
     const Episode first = deck[seed_ % deck.size()];
     std::vector<ExternalFault> faults = (this->*first)();
-    // Nearly any other fault hides what these show.
-    if (first == &EpisodeDrawer::return_while_away || first == &EpisodeDrawer::return_in_silence) {
-      return faults;
-    }
-    const auto episodes = one_of<std::uint64_t>({1, 2, 2, 3, 3, 4});
+    if (seed_ / deck.size() % kRoundsPerSingle == 0) return faults;
+    const auto episodes = one_of<std::uint64_t>({2, 2, 3, 3, 4});
     for (episode_ = 1; episode_ < episodes; ++episode_) {
       ordinal_ = 0;
       const Drawn more = (this->*deck[below(deck.size())])();
@@ -50,6 +47,9 @@ class EpisodeDrawer {
   using Episode = Drawn (EpisodeDrawer::*)();
 
   static constexpr Site kSite{"external.faults"};
+  // A later fault can hide what an episode shows. So the first round through the deck, and every
+  // third after it, has one episode for each seed.
+  static constexpr std::uint64_t kRoundsPerSingle = 3;
 
   // Those that show most mistakes are there several times.
   std::vector<Episode> allowed_episodes() {
@@ -60,25 +60,31 @@ class EpisodeDrawer {
                                   &D::return_while_away,
                                   &D::failover,
                                   &D::silence,
-                                  &D::repetition,
+                                  &D::repeated_end,
                                   &D::kill,
-                                  &D::reboot_while_away,
+                                  &D::redirect,
                                   &D::rescind,
                                   &D::lost_answer,
                                   &D::lost_machine,
-                                  &D::lost_launch,
+                                  &D::failure,
                                   &D::lost_call,
-                                  &D::long_partition,
+                                  &D::lost_kill,
                                   &D::kill,
-                                  &D::repeated_end,
-                                  &D::any_of_cluster,
-                                  &D::broken_stream,
+                                  &D::announced_maintenance,
+                                  &D::drain,
+                                  &D::machine_down,
                                   &D::failure_while_away,
-                                  &D::failover,
-                                  &D::silence,
-                                  &D::kill,
+                                  &D::reboot_while_away,
+                                  &D::launch_before_failover,
                                   &D::failover_in_partition,
-                                  &D::return_in_silence}) {
+                                  &D::kill,
+                                  &D::return_in_silence,
+                                  &D::failed_launch,
+                                  &D::broken_stream,
+                                  &D::long_partition,
+                                  &D::repetition,
+                                  &D::no_leader,
+                                  &D::any_of_cluster}) {
       const Drawn sample = (this->*episode)();
       const auto fits = [this](const ExternalFault& fault) { return allows(fault); };
       if (!sample.empty() && std::all_of(sample.begin(), sample.end(), fits)) {
@@ -173,6 +179,23 @@ class EpisodeDrawer {
     return {{What::NewLeader, later(trigger, delay)}};
   }
 
+  // It outlasts several attempts to subscribe. No failover timeout runs while no master does.
+  Drawn no_leader() {
+    return {{.trigger = at_any_moment(),
+             .heal = rounded(duration_ / 2),
+             .cluster = {.kind = Of::Crash, .master = FaultSpec::kAllMasters}}};
+  }
+  Drawn redirect() { return {{What::Redirect, at_any_moment()}}; }
+  Drawn failure() { return {of_agent(Of::KillTasks, while_it_runs())}; }
+  Drawn failed_launch() { return {of_agent(Of::FailLaunches, at({On::Accept}), a_while())}; }
+  Drawn maintenance(Of kind) {
+    const FaultTrigger trigger = while_it_runs();
+    return {of_agent(kind, trigger, rounded(while_max()))};
+  }
+  Drawn announced_maintenance() { return maintenance(Of::Maintain); }
+  Drawn drain() { return maintenance(Of::Drain); }
+  Drawn machine_down() { return maintenance(Of::TakeDown); }
+
   Drawn long_partition() {
     const FaultTrigger trigger = while_it_runs();
     return {of_agent(Of::CutOff, trigger, beyond_pings())};
@@ -184,6 +207,16 @@ class EpisodeDrawer {
   Drawn failover_in_partition() {
     const ExternalFault cut = long_partition().front();
     return {cut, {What::NewLeader, later(cut.trigger, up_to(cut.heal.value_or(duration_)))}};
+  }
+  // Most frameworks call KILL only for a task that returns after they have replaced it.
+  Drawn lost_kill() { return {long_partition().front(), {What::LoseCall, {.on = On::Kill}}}; }
+  // The new leader knows nothing of the launch, and answers no question about it while it waits
+  // for the agent.
+  Drawn launch_before_failover() {
+    const FaultTrigger launch = at({On::Accept});
+    return {{What::LoseCall, launch},
+            of_agent(Of::CutOff, launch, rounded(duration_ / 4 * 3)),
+            {What::NewLeader, later(launch, a_while())}};
   }
   // The master says only once that a lost task runs again.
   Drawn return_during(What kind, std::optional<Duration> heal) {
@@ -235,10 +268,10 @@ class EpisodeDrawer {
 
 AllowedFaults default_external_faults() {
   using Of = FaultSpec::Kind;
-  AllowedFaults allowed{
-      .external = {},
-      .cluster = {Of::Lose, Of::Crash, Of::Restart, Of::Reboot, Of::CutOff, Of::BreakSessions,
-                  Of::FailLaunches, Of::SlowLaunches, Of::KillTasks}};
+  AllowedFaults allowed{.external = {},
+                        .cluster = {Of::Lose, Of::Crash, Of::Restart, Of::Reboot, Of::CutOff,
+                                    Of::BreakSessions, Of::FailLaunches, Of::SlowLaunches,
+                                    Of::KillTasks, Of::Maintain, Of::Drain, Of::TakeDown}};
   for (const ExternalKind& kind : external_kinds()) {
     if (kind.kind != ExternalFault::Kind::KillFramework) allowed.external.push_back(kind.kind);
   }

@@ -1,6 +1,6 @@
 // draw_external_faults is the random choice of the faults of one trial of an external framework.
 //
-// A seed has a few episodes, each of one or two faults that belong together, such as a task that
+// A seed has a few episodes, each of a few faults that belong together, such as a task that
 // fails while the stream is broken. Few faults hide each other less than many do: each new
 // subscription makes up for what a framework has missed before.
 #pragma once

@@ -1,8 +1,10 @@
 #include "harness/faults/external_faults.hpp"
 
+#include <set>
 #include <string>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "harness/faults/fault_book.hpp"
 #include "harness/faults/faulty_connections.hpp"
 #include "harness/world/live_world.hpp"
@@ -20,7 +22,7 @@ class ExternalFaults::Parts {
         connections_({.world = world,
                       .framework_observer = framework_observer_,
                       .book = book_,
-                      .subscribes = [this] { begin(); },
+                      .calling = [this](FaultTrigger::On on) { begin_at(on); },
                       .counted = [this] { strike_armed(); }}) {
     for (const ExternalFault& fault : world.scenario().external.faults) book_.add(fault);
   }
@@ -32,8 +34,15 @@ class ExternalFaults::Parts {
 
   static constexpr Duration kLeaderPoll = seconds(1);
 
+  // A fault that strikes before the first launch tests little, unless it is aimed at the start.
+  void begin_at(FaultTrigger::On call) {
+    using On = FaultTrigger::On;
+    if (call == On::Accept || (call == On::Subscribe && book_.awaits_next(call))) begin();
+  }
+
   void begin() {
-    if (std::exchange(begun_, true)) return;
+    if (book_.is_open()) return;
+    book_.open();
     world_.begin();
     start_times();
   }
@@ -61,6 +70,8 @@ class ExternalFaults::Parts {
         return;
       case What::NewLeader:
         return replace_leader(entry);
+      case What::Redirect:
+        return redirect(entry);
       case What::KillFramework:
         return kill(entry);
       case What::LoseCall:  // These wait for their message.
@@ -93,6 +104,10 @@ class ExternalFaults::Parts {
     injected_ = world_.inject(spec);
     if (injected_)
       return book_.strike(entry, fault_kind(spec.kind).heals != FaultKind::Heals::AtOnce);
+    leave_out(entry);
+  }
+
+  void leave_out(Entry& entry) {
     entry.stage = Stage::Dropped;
     framework_observer_.happened("a fault is left out: " + injected_.error().message, {});
   }
@@ -107,6 +122,23 @@ class ExternalFaults::Parts {
     book_.strike(entry, false);
   }
 
+  // The v0 protocol has no redirects, and masters with their own ports need no further port.
+  void redirect(Entry& entry) {
+    if (!hooks_.move_leader || connections_.has_v0_driver()) return replace_leader(entry);
+    if (!has_leader()) return;
+    injected_ = move_leader();
+    if (!injected_) return leave_out(entry);
+    if (entry.fault.heal) moves_to_undo_.insert(entry.number);
+    book_.strike(entry, false);
+  }
+
+  Result<void> move_leader() {
+    TRY(hooks_.move_leader());
+    framework_observer_.happened("the leader moves to another port", {});
+    world_.replace_leader();
+    return {};
+  }
+
   void kill(Entry& entry) {
     if (!hooks_.kill || book_.is_active(What::KillFramework)) return;
     world_.after({}, [this] { hooks_.kill(); });
@@ -119,6 +151,8 @@ class ExternalFaults::Parts {
     if (entry.fault.kind == What::BreakStream)
       framework_observer_.happened("it can subscribe again", {});
     if (entry.fault.kind == What::KillFramework) world_.after({}, [this] { hooks_.restart(); });
+    // The way back cannot fail, because both ports are open by now.
+    if (moves_to_undo_.erase(entry.number) > 0) CHECK(move_leader().has_value());
   }
 
   LiveWorld& world_;
@@ -127,8 +161,8 @@ class ExternalFaults::Parts {
   Hooks hooks_;
   FaultBook book_;
   FaultyConnections connections_;
-  Result<void> injected_;  // What the world has said to the latest fault.
-  bool begun_ = false;
+  Result<void> injected_;                  // What the world has said to the latest fault.
+  std::set<std::uint64_t> moves_to_undo_;  // The numbers of the redirects that have a duration.
   bool awaits_leader_ = false;
 };
 
@@ -153,7 +187,7 @@ Result<void> ExternalFaults::add(const ExternalFault& fault) {
   }
   parts_->book_.add(fault);
   parts_->injected_ = {};
-  if (parts_->begun_) parts_->start_times();
+  if (parts_->book_.is_open()) parts_->start_times();
   return parts_->injected_;
 }
 

@@ -31,10 +31,12 @@ class ExternalFaults {
   // In real time. A framework that watches the heartbeats has left a silent stream by then.
   static constexpr Duration kSilenceNoticed = seconds(7);
 
-  // Called between two events. Without them, a fault that kills the framework never strikes.
   struct Hooks {
+    // These two are called between two events. Without them, `kill_framework` never strikes.
     std::function<void()> kill;
     std::function<void()> restart;  // Once after each kill.
+    // Gives the next leader another port. It is empty if each master has a port of its own.
+    std::function<Result<void>()> move_leader;
   };
   enum class Stage : std::uint8_t { Waiting, Due, Armed, Active, Over, Dropped };
   struct Listed {
@@ -52,7 +54,8 @@ class ExternalFaults {
   [[nodiscard]] Hooks& hooks();
   [[nodiscard]] SchedulerTap& tap();
 
-  // Starts the time of the scenario, also in the world. The first SUBSCRIBE does that too.
+  // Starts the time of the scenario, also in the world. No fault strikes earlier. The first ACCEPT
+  // starts the time too, and so does a SUBSCRIBE that is the trigger of a fault.
   void begin();
   // Its trigger and its time count from now.
   [[nodiscard]] Result<void> add(const ExternalFault& fault);

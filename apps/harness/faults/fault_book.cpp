@@ -26,11 +26,19 @@ FaultBook::Entry* FaultBook::find(std::uint64_t number, Stage stage) {
   return found == entries_.end() || found->second.stage != stage ? nullptr : &found->second;
 }
 
+bool FaultBook::awaits_next(FaultTrigger::On on) const {
+  return std::ranges::any_of(entries_, [on](const auto& numbered) {
+    const Entry& entry = numbered.second;
+    return entry.stage == Stage::Waiting && entry.fault.trigger.on == on &&
+           entry.counted + 1 >= entry.fault.trigger.number;
+  });
+}
+
 void FaultBook::count(FaultTrigger::On on, const std::string& agent) {
   for (auto& [number, entry] : entries_) {
     const FaultTrigger& trigger = entry.fault.trigger;
     if (entry.stage != Stage::Waiting || trigger.on != on) continue;
-    if (++entry.counted < trigger.number) continue;
+    if (++entry.counted < trigger.number || !open_) continue;
     entry.agent = agent;
     entry.stage = trigger.delay > Duration{} ? Stage::Due : Stage::Armed;
     if (entry.stage == Stage::Armed) continue;

@@ -32,6 +32,11 @@ class FaultBook {
   void add(const ExternalFault& fault);
   // Forgets the oldest that has ended, if the book is full. False: it stays full.
   [[nodiscard]] bool make_room();
+  // Lets triggers set off their faults from now on. Until then they are only counted.
+  void open() { open_ = true; }
+  [[nodiscard]] bool is_open() const { return open_; }
+  // Returns true if the next trigger of this kind would set off a fault.
+  [[nodiscard]] bool awaits_next(FaultTrigger::On on) const;
   // Time: starts the delay of those that wait for nothing else.
   void count(FaultTrigger::On on, const std::string& agent);
   // Without a duration it is over at once, unless it is `lasting`.
@@ -52,6 +57,7 @@ class FaultBook {
   Hooks hooks_;
   std::map<std::uint64_t, Entry> entries_;
   std::uint64_t added_ = 0;
+  bool open_ = false;
 };
 
 }  // namespace meseta::harness

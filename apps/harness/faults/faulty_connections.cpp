@@ -97,7 +97,7 @@ CallFate FaultyConnections::called(Session& session, const Body& call) {
   Line& line = lines_.at(session.session());
   const auto on = trigger_of(call);
   const bool accepts = on == FaultTrigger::On::Accept;
-  if (call.is<Subscribe>()) with_.subscribes();
+  if (on) with_.calling(*on);
   if (accepts) {
     for_each_task(call.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {
       if (task) note_agent(session, task->agent);
@@ -259,6 +259,10 @@ void FaultyConnections::end_streams() {
 
 void FaultyConnections::lose_no_more_answers() {
   for (auto& [session, line] : lines_) line.to_lose = Answer::None;
+}
+
+bool FaultyConnections::has_v0_driver() const {
+  return std::ranges::any_of(lines_, [](const auto& entry) { return entry.second.shown.v0; });
 }
 
 std::uint32_t FaultyConnections::unnoticed() const {

@@ -27,8 +27,9 @@ class FaultyConnections final : public SchedulerTap {
     LiveWorld& world;
     FrameworkObserver& framework_observer;
     FaultBook& book;
-    std::function<void()> subscribes;  // Before each SUBSCRIBE.
-    std::function<void()> counted;     // After each message that can be a trigger.
+    // Called before a call is counted as a trigger.
+    std::function<void(FaultTrigger::On on)> calling;
+    std::function<void()> counted;  // After each message that can be a trigger.
   };
 
   explicit FaultyConnections(Options options) : with_(std::move(options)) {}
@@ -49,6 +50,8 @@ class FaultyConnections final : public SchedulerTap {
   void end_streams();
   void lose_no_more_answers();
 
+  // Returns true if a driver of v0 is connected.
+  [[nodiscard]] bool has_v0_driver() const;
   // The silent streams that a framework may be about to leave.
   [[nodiscard]] std::uint32_t unnoticed() const;
   // Of the task that was last launched or has last sent an update. Empty: there was none.

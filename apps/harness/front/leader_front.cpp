@@ -35,7 +35,7 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
     : shared_(std::move(shared)),
       leader_(leader),
       master_(leader.master ? leader.master : std::make_shared<Master>(MasterOptions{})),
-      port_(has_own_ports() ? leader.index : 0),
+      port_(has_own_ports() ? leader.index : shared_.shared_port),
       id_(new_secret()),
       sites_(sites_of(shared_.options, shared_.ports.number(port_), {})),
       reactor_({.loop = shared_.world.loop(),
@@ -84,8 +84,8 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
           }) {
   messenger_.set_address(
       {.ip = parse_ipv4(shared_.options.ip).value_or(0), .port = pages_.info().port});
-  for (std::size_t port = 0; has_own_ports() && port < shared_.ports.size(); ++port) {
-    if (port != port_ || !leader_.master) add_standby(port);
+  for (std::size_t port = 0; port < shared_.ports.size(); ++port) {
+    if (port != port_ || (has_own_ports() && !leader_.master)) add_standby(port);
   }
   follow_masters();
   if (!leader_.master) return;
@@ -146,7 +146,8 @@ void LeaderFront::add_standby(std::size_t port) {
 void LeaderFront::follow_masters() {
   if (!standbys_.contains(port_)) shared_.ports.give(port_, &http_);
   for (const auto& [port, standby] : standbys_) {
-    const bool is_up = shared_.world.world().master(static_cast<std::uint32_t>(port)) != nullptr;
+    const bool is_up = !has_own_ports() ||
+                       shared_.world.world().master(static_cast<std::uint32_t>(port)) != nullptr;
     shared_.ports.give(port, is_up ? &standby->server() : nullptr);
   }
 }

@@ -1,6 +1,6 @@
 // LeaderFront is all that a real master has around its engine, for one leadership of a simulated
 // master: a reactor, an HTTP server, the endpoints and the pages. The time without a leader has one
-// too. If masters have their own ports, it also has the fronts of the standbys.
+// too. If there are several ports, it also has the fronts of the standbys.
 //
 // Endpoints leave callbacks in their reactor, so they can only end together with it.
 #pragma once
@@ -34,7 +34,8 @@ class LeaderFront final : private Observer {
     EventLog& log;
     RegistryEntries& settings;
     MasterPorts& ports;
-    bool announced;                  // Clients can find the leader in ZooKeeper.
+    std::size_t shared_port;  // The index of the leader's port, unless masters have their own.
+    bool announced;           // Clients can find the leader in ZooKeeper.
     std::function<Duration()> turn;  // See Reactor::Guest.
   };
 

@@ -134,6 +134,7 @@ class FrontedWorld final : public ServedCluster {
 
  private:
   [[nodiscard]] Result<void> open_ports();
+  [[nodiscard]] Result<void> move_leader();
   void add_front(const LiveWorld::Leader& leader);
   [[nodiscard]] MasterAnnouncer::Infos master_infos() const;
   void follow_masters();
@@ -159,6 +160,7 @@ class FrontedWorld final : public ServedCluster {
   std::unique_ptr<PlayedTasks> tasks_;
   ExternalFaults faults_;
   MasterPorts ports_;
+  std::size_t shared_port_ = 0;  // See LeaderFront::Shared.
   std::unique_ptr<MasterAnnouncer> announcer_;
   std::vector<bool> announced_;  // Which ports were open. Empty: the leader has changed.
   RegistryEntries settings_;
@@ -177,6 +179,13 @@ Result<void> FrontedWorld::open_ports() {
     TRY(ports_.add(static_cast<std::uint16_t>(port), each));
   }
   daemon_.port = ports_.number(0);
+  if (!each) faults_.hooks().move_leader = [this] { return move_leader(); };
+  return {};
+}
+
+Result<void> FrontedWorld::move_leader() {
+  if (ports_.size() == 1) TRY(ports_.add(0, false));
+  shared_port_ = 1 - shared_port_;
   return {};
 }
 
@@ -223,6 +232,7 @@ void FrontedWorld::add_front(const LiveWorld::Leader& leader) {
                              .log = log_,
                              .settings = settings_,
                              .ports = ports_,
+                             .shared_port = shared_port_,
                              .announced = options_.zookeeper.has_value(),
                              .turn = [this] { return turn(); }};
   fronts_.push_back(std::make_unique<LeaderFront>(std::move(shared), leader));

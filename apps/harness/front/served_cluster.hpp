@@ -43,7 +43,7 @@ class ServedCluster {
     std::uint16_t second_port = 0;
     std::optional<StoreUrl> zookeeper;        // Where the masters announce themselves.
     const ProgramStarter* starter = nullptr;  // Needed for real executors.
-    // The time of the scenario, its frameworks and its faults begin with the first subscription.
+    // The time of the scenario, its frameworks and its faults begin with the first launch.
     bool awaits_framework = false;
     FrameworkObserver* framework_observer = nullptr;  // It must outlive the cluster.
     std::map<std::string, std::string> flags;         // Shown on the page /flags.

@@ -158,6 +158,11 @@ Finding absent(const Observations& observations, const Example& example) {
   if (observations.error.at > observations.attempted) {
     finding.repair =
         "Correct its SUBSCRIBE. The master refuses it: '" + observations.error.text + "'.";
+  } else if (observations.refusal.at > observations.attempted &&
+             observations.refusal_status == 307) {
+    finding.repair =
+        "It keeps calling a master that answers 307. Subscribe at the address in the header "
+        "Location, which has no scheme, as in //HOST:PORT/api/v1/scheduler.";
   } else if (framework.v0 && observations.real_addresses) {
     finding.repair =
         "Its driver must register again with each new leader, also one with the same pid. Most "
@@ -192,6 +197,12 @@ Finding unacknowledged(const Observations& observations, const Example& example)
   } else if (receipt.acknowledged != Time{}) {
     finding.repair =
         "Its first acknowledgement was lost. Acknowledge an update each time that it comes.";
+  } else if (example.framework->acknowledged != Time{} &&
+             example.framework->acknowledged_up_to < receipt.due_since) {
+    finding.repair =
+        "It has acknowledged earlier updates, but neither this one nor a later one. Either it "
+        "skips such updates, or it has not read this one: a client that splits the stream into "
+        "lines or blocks gets each event only when the next one comes.";
   } else if (of_task) {
     finding.repair =
         "Call ACKNOWLEDGE for every update that has a uuid, whatever its state, and also if you do "
@@ -252,6 +263,11 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
       finding.repair += " After a restart count the tasks that RECONCILE finds.";
     if (observations.real_executors && !observations.ended())
       finding.repair += " If its tasks are still at work, raise --settle.";
+    if (observations.in_review() && !observations.ended()) {
+      finding.repair +=
+          " If it has declined offers with a filter, call REVIVE. If it waits longer on purpose, "
+          "raise --settle.";
+    }
   }
   return finding;
 }

@@ -18,13 +18,23 @@ namespace {
 
 // A number that goes up and down meets its goal if it does so at any moment after the deadline.
 void look_at_goals(const std::vector<Goal>& goals, Observations& observations) {
-  if (observations.deadline == Time{}) return;
+  if (observations.goals.empty()) return;
   auto result = observations.goals.begin();
   for (const Goal& goal : goals) {
     if (!is_external(goal)) continue;
     if (!result->met) *result = evaluate(goal, observations.figures);
     ++result;
   }
+}
+
+// Returns an empty result for each external goal, followed by the results of the cluster's goals.
+std::vector<GoalResult> first_results(const Judge::Options& options) {
+  std::vector<GoalResult> results(
+      static_cast<std::size_t>(std::ranges::count_if(options.goals, is_external)));
+  if (results.size() == options.goals.size()) return results;
+  CHECK(options.cluster_goals != nullptr);
+  for (GoalResult& result : options.cluster_goals()) results.push_back(std::move(result));
+  return results;
 }
 
 std::string declined_offers(const Observations& observations) {
@@ -51,7 +61,8 @@ std::string why_idle(const Observations& observations) {
       end += "; if it needs hostnames that resolve, set external.real_addresses";
     return "the framework has launched no task, so nothing was tested; " +
            declined_offers(observations) +
-           (end.empty() ? "; give it work, and agents that fit its tasks" : end);
+           (end.empty() ? "; give it work and agents that fit its tasks, or raise --start-timeout"
+                        : end);
   }
   if (observations.figures.running_max > 0) return "";
   if (!observations.invalid) {
@@ -69,6 +80,15 @@ bool was_stopped_early(const Observations& observations) {
   const auto is_expired = [](const auto& entry) { return entry.second.expired(); };
   return observations.figures.launched == 0 &&
          (observations.quit || std::ranges::any_of(observations.frameworks, is_expired));
+}
+
+// Each framework is judged by what it has done since its present subscription.
+void keep_streams(Observations& observations) {
+  for (auto& [id, framework] : observations.frameworks) {
+    if (framework.connection == 0) continue;
+    framework.spared = true;
+    framework.back = framework.subscribed;
+  }
 }
 
 }  // namespace
@@ -115,13 +135,34 @@ void Judge::command_killed() {
 }
 
 void Judge::command_exited(Exit exit) {
+  if (observations_->in_review()) {
+    start_round();
+    observations_->healed = {};
+  }
   observations_->exited = now();
   observations_->exit_status = exit.status;
   observations_->exit_signal = exit.signal;
   Recorder(*observations_, now_).note_course("the command ends");
 }
 
+void Judge::start_round() {
+  observations_->deadline = {};
+  observations_->goals.clear();
+  for (auto& [id, framework] : observations_->frameworks) {
+    framework.spared = false;
+    framework.back = {};
+  }
+}
+
+void Judge::begin_review() {
+  start_round();
+  observations_->healed = now();
+  keep_streams(*observations_);
+  if (options_.has_faults) Recorder(*observations_, now_).note_course("all faults have healed");
+}
+
 void Judge::stream_ended() {
+  start_round();
   observations_->stream_ended = now();
   observations_->set_back = true;
   Recorder(*observations_, now_)
@@ -134,12 +175,9 @@ bool Judge::spare_streams() {
     return entry.second.connection != 0 && entry.second.ends_with_stream();
   };
   if (std::ranges::none_of(observations_->frameworks, would_end)) return false;
+  start_round();
   observations_->stream_ended = now();
-  for (auto& [id, framework] : observations_->frameworks) {
-    if (framework.connection == 0) continue;
-    framework.spared = true;
-    framework.back = framework.subscribed;
-  }
+  keep_streams(*observations_);
   return true;
 }
 
@@ -149,15 +187,14 @@ std::optional<Verdict> Judge::verdict() {
     return Verdict{.untested = "the command has had more than " + observations.overflow +
                                ", which is too many to judge"};
   }
+  // Nothing has happened that could be judged, and the scenario may not even have begun.
+  if (!observations.faulted && observations.figures.launched == 0) {
+    const std::string idle = why_idle(observations);
+    return Verdict{.untested = idle, .idle = idle, .declined = declined_offers(observations)};
+  }
   if (observations.deadline == Time{}) {
     observations.deadline = now();
-    observations.goals.resize(
-        static_cast<std::size_t>(std::ranges::count_if(options_.goals, is_external)));
-    if (observations.goals.size() < options_.goals.size()) {
-      CHECK(options_.cluster_goals != nullptr);
-      for (GoalResult& goal : options_.cluster_goals())
-        observations.goals.push_back(std::move(goal));
-    }
+    if (!excuses_goals()) observations.goals = first_results(options_);
   }
   look_at_goals(options_.goals, observations);
   auto findings = check_rules(observations, now());
@@ -183,6 +220,13 @@ bool Judge::meets_goals() const {
   return std::ranges::all_of(options_.goals, [this](const Goal& goal) {
     return is_external(goal) && evaluate(goal, observations_->figures).met;
   });
+}
+
+bool Judge::excuses_goals() const {
+  return observations_->in_review() &&
+         std::ranges::any_of(observations_->frameworks, [](const auto& entry) {
+           return entry.second.connection != 0 && entry.second.lost_call;
+         });
 }
 
 void Judge::called(const Connection& from, const Body& call, Fate fate) {

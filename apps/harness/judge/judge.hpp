@@ -1,7 +1,11 @@
 // Judge is the FrameworkObserver that finds the mistakes of the external frameworks of one
 // command. It keeps Observations, and check_rules() compares them with the rules.
 //
-//     command_started --> faults --> stream_ended --settle--> verdict, verdict, ... --> a value
+//     command_started --> faults --> begin_review --> verdict, verdict, ... --> a value
+//          if it has no mistake: stream_ended --settle--> verdict, verdict, ... --> a value
+//
+// A new subscription makes a framework reconcile and clears its filters, which hides many mistakes.
+// So the review first judges what the framework does while its stream is left alone.
 //
 // 1. A framework is blamed only for what it could have known or done.
 // 2. A suspicion counts when it is old. One that begins after the deadline does not count.
@@ -44,7 +48,8 @@ class Judge final : public FrameworkObserver {
     std::function<Time()> clock;  // Real time, without what a busy machine has taken.
     Duration settle = seconds(20);
     std::vector<Goal> goals = {};  // From judged_goals().
-    // The results of the goals that are not is_external(). Called once, if there are any.
+    // The results of the goals that are not is_external(). Called at each deadline, if there are
+    // any.
     std::function<std::vector<GoalResult>()> cluster_goals = {};
     std::size_t tasks_max = 1'000'000;  // That it follows at one time.
     bool shares_cluster = false;        // The scenario has frameworks of its own.
@@ -64,21 +69,27 @@ class Judge final : public FrameworkObserver {
 
   void command_started();
   void command_killed();           // By a fault.
-  void command_exited(Exit exit);  // By itself.
-  // All faults have healed, and the streams are about to be ended.
+  void command_exited(Exit exit);  // By itself. That cancels a review.
+  // All faults have healed. No suspicion of the review counts until `settle` has passed.
+  void begin_review();
+  // Ends the review, if there was one. The streams are about to be ended.
   void stream_ended();
   // Takes the place of stream_ended() if that would end a framework. Else it returns false.
   [[nodiscard]] bool spare_streams();
 
-  // The first call is the deadline: `settle` after stream_ended(), or after command_exited().
+  // The first call is the deadline: when the goals hold or have had their time in a review,
+  // `settle` after stream_ended(), or after command_exited().
   // No value: a suspicion is too young. Let the cluster run, and ask again in about 250 ms. There
   // is a value at the latest after two more `settle` and 2 s.
   [[nodiscard]] std::optional<Verdict> verdict();
 
   [[nodiscard]] std::uint64_t tasks_launched() const;
-  // Whether all goals are known to hold now. Those of the cluster are known only at the deadline.
   [[nodiscard]] std::uint64_t tasks_finished() const;
+  // Whether all goals are known to hold now. Those of the cluster are known only at the deadline.
   [[nodiscard]] bool meets_goals() const;
+  // Returns true if a review cannot hold the framework to its goals. That is so after a call was
+  // lost without a sign, because the framework need not make up for it until it subscribes again.
+  [[nodiscard]] bool excuses_goals() const;
 
   void called(const Connection& from, const Body& call, Fate fate) override;
   void refused(unsigned status, std::string_view why) override;
@@ -89,6 +100,8 @@ class Judge final : public FrameworkObserver {
 
  private:
   Time now();
+  // Forgets the deadline, and whether each framework is back.
+  void start_round();
 
   Options options_;
   Time now_;

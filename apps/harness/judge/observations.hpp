@@ -41,7 +41,9 @@ struct FrameworkRecord {
   std::uint64_t connection = 0;  // 0: it has none.
   Time created;
   Time subscribed;  // The latest time that it was told so.
-  Time back;        // The first such time after the streams were ended.
+  // The subscription after which it must have reconciled: the first one after the streams were
+  // ended, or the present one while its stream is left alone.
+  Time back;
   Time disconnected;
   Time launched;
   Time asked_for_all;
@@ -53,6 +55,7 @@ struct FrameworkRecord {
   bool cut = false;         // It has not ended its latest connection itself.
   bool spared = false;      // Its stream was not ended, so `back` is an earlier subscription.
   bool suppressed = false;
+  bool lost_call = false;  // A call since its latest subscription was lost without a sign.
   bool v0 = false;
   std::map<Text, TaskRecord> tasks;
   // Some tasks whose ACCEPT got an error, and that it has neither launched again nor asked for.
@@ -88,6 +91,7 @@ struct Observations {
   Time exited;
   int exit_status = 0;
   int exit_signal = 0;
+  Time healed;  // The start of the review, during which the streams are left alone.
   Time stream_ended;
   Time deadline;
   bool faulted = false;    // A fault has struck.
@@ -98,6 +102,7 @@ struct Observations {
   Time attempted;          // To subscribe.
   TaskId repeated;         // The latest task whose end was told twice.
   StoryLine refusal;
+  unsigned refusal_status = 0;
   StoryLine error;
   std::optional<std::string> invalid;  // The message of the first TASK_ERROR.
 
@@ -124,6 +129,7 @@ struct Observations {
   std::optional<Finding> haste;
   std::optional<Finding> reuse;
 
+  [[nodiscard]] bool in_review() const { return healed != Time{} && stream_ended == Time{}; }
   [[nodiscard]] bool ended() const { return exited > started; }
   [[nodiscard]] bool failed() const { return ended() && (exit_status != 0 || exit_signal != 0); }
   // How long a framework has for what it should do at once.

@@ -97,6 +97,7 @@ void Recorder::note_repetition(std::string_view calls, Digest of) {
 
 void Recorder::note_refusal(unsigned status, std::string_view why) {
   if (why.ends_with('\n')) why.remove_suffix(1);
+  observations_.refusal_status = status;
   observations_.refusal = {
       now_, "a call is refused with " + std::to_string(status) + ": " + story_word(why)};
   if (observations_.offers_to_answer == 0) return note_repetition("calls that were refused", {});
@@ -126,6 +127,7 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
   }
   FrameworkRecord* const framework = find(from.framework);
   if (framework == nullptr) return;
+  framework->lost_call = framework->lost_call || lost;
   if (call.is<Accept>()) {
     note_launches(*framework, from, call.as<Accept>(), lost);
   } else if (call.is<Decline>()) {
@@ -287,7 +289,9 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
   framework.v0 = to.v0;
   framework.subscribed = now_;
   framework.torn_down = framework.removed = framework.suppressed = observations_.quit = false;
-  if (observations_.stream_ended != Time{} && framework.back == Time{}) framework.back = now_;
+  framework.lost_call = false;
+  const bool is_awaited = observations_.stream_ended != Time{} || observations_.in_review();
+  if (is_awaited && framework.back == Time{}) framework.back = now_;
 }
 
 void Recorder::note_error(const Connection& to, std::string_view message) {

@@ -18,6 +18,9 @@
 //    findings, and each of them hides missed goals, which probably follow from it. The end
 //    of the failover timeout hides them all, as the framework has asked for that.
 //
+// In the review before that, a framework is `back` since its present subscription. The deadline
+// comes as soon as the goals hold, but no suspicion counts until `settle` after the faults healed.
+//
 // For example, `settle` is 20 s, so patience() is 10 s. The stream is ended at 0 s, and the
 // framework is back at 1 s. It was told that a task runs, which has in fact ended during a fault.
 //
@@ -98,6 +101,7 @@ class RuleCheck {
 
   // Whether the time has come. If not, the verdict waits for it.
   bool ripe(Time at) {
+    if (observations_.in_review()) at = std::max(at, observations_.healed + observations_.settle);
     if (now_ >= std::max(at, observations_.deadline + kSecondLook)) return true;
     waits_ = waits_ || now_ < observations_.deadline + observations_.settle * 2 + seconds(2);
     return false;

@@ -78,7 +78,8 @@ class TrialPhases {
     auto cluster = ServedCluster::start(setting_.trial.scenario, std::move(options));
     if (!cluster) return {.error = cluster.error().message};
     cluster_ = std::move(*cluster);
-    faults().hooks() = {.kill = [this] { kill_command(); }, .restart = [this] { --kills_; }};
+    faults().hooks().kill = [this] { kill_command(); };
+    faults().hooks().restart = [this] { --kills_; };
     cluster_->after({}, [this] { tick(); });
     cluster_->run();
 
@@ -95,7 +96,18 @@ class TrialPhases {
   }
 
  private:
-  enum class Phase : std::uint8_t { Start, Faults, Heal, Return, Settle, Judge, Over };
+  enum class Phase : std::uint8_t {
+    Start,
+    Launch,
+    Faults,
+    Heal,
+    Alone,
+    Review,
+    Return,
+    Settle,
+    Judge,
+    Over
+  };
 
   [[nodiscard]] LiveWorld& world() const { return cluster_->world(); }
   [[nodiscard]] ExternalFaults& faults() const { return cluster_->faults(); }
@@ -139,8 +151,11 @@ class TrialPhases {
 
   // One step for each tick, so that the world has turned before the next phase looks at it.
   void advance() {
+    if (phase_ == Phase::Launch) return await_launch();
     if (phase_ == Phase::Faults) return await_faults();
     if (phase_ == Phase::Heal) return await_healing();
+    if (phase_ == Phase::Alone) return await_goals();
+    if (phase_ == Phase::Review) return await_review();
     if (phase_ == Phase::Return) return await_return();
     if (phase_ == Phase::Settle) return await_settling();
     if (phase_ == Phase::Judge) await_verdict();
@@ -199,8 +214,9 @@ class TrialPhases {
     judge_.command_exited(WIFSIGNALED(status) ? Judge::Exit{.signal = WTERMSIG(status)}
                                               : Judge::Exit{.status = WEXITSTATUS(status)});
     unsteady_at_ = now();
-    if (!terms_.restart || status == 0 || presence_.torn_down()) return;
     const bool is_late = phase_ > Phase::Heal || calm_at_;
+    if (phase_ == Phase::Alone || phase_ == Phase::Review) enter(Phase::Heal);
+    if (!terms_.restart || status == 0 || presence_.torn_down()) return;
     if (is_late && ++late_restarts_ > kLateRestartsMax) return;
     start_at_ = now() + kRestartPause;
     if (phase_ > Phase::Heal) enter(Phase::Return);
@@ -252,10 +268,24 @@ class TrialPhases {
       setting_.board.ran_milli = std::min(setting_.board.ran_milli.load(), kGuessedRanMilli);
       setting_.board.waited_milli = 0;
       setting_.board.subscribed = true;
-      enter(Phase::Faults);
+      enter(Phase::Launch);
     } else if (!is_starting()) {
       give_up("the command has not subscribed within " + print_duration(terms_.start_timeout.ns) +
               advice());
+    }
+  }
+
+  void await_launch() {
+    const Duration duration = world().to_real(*setting_.trial.scenario.duration);
+    const bool is_over =
+        has_ended() || now() - entered_ >= std::max(terms_.start_timeout, duration + terms_.settle);
+    // A fault that has struck already can be why the framework launches nothing.
+    const bool was_hit = !faults().struck().empty();
+    if (judge_.tasks_launched() > 0 || (was_hit && (is_over || !presence_.connected()))) {
+      faults().begin();
+      enter(Phase::Faults);
+    } else if (is_over) {
+      enter(Phase::Judge);
     }
   }
 
@@ -281,6 +311,26 @@ class TrialPhases {
     if (!is_ready && now() - *calm_at_ < time_to_return()) return;
     if (has_ended()) return enter(Phase::Judge);
     if (judge_.spare_streams()) return enter(Phase::Settle);
+    if (!presence_.connected()) return end_streams();
+    judge_.begin_review();
+    enter(Phase::Alone);
+  }
+
+  void await_goals() {
+    const bool is_done = has_held(judge_.meets_goals() || judge_.excuses_goals());
+    if (has_settled() || is_done) enter(Phase::Review);
+  }
+
+  void await_review() {
+    // Only the next phases can tell whether the processes that remain are the framework.
+    if (seems_ended()) return end_streams();
+    auto verdict = judge_.verdict();
+    if (!verdict) return;
+    if (std::ranges::all_of(verdict->findings, &Finding::warning)) return end_streams();
+    conclude(*std::move(verdict));
+  }
+
+  void end_streams() {
     had_stream_ = presence_.connected();
     subscriptions_at_end_ = presence_.subscriptions();
     judge_.stream_ended();
@@ -296,12 +346,16 @@ class TrialPhases {
   }
 
   void await_settling() {
+    if (has_settled() || has_held(has_ended())) enter(Phase::Judge);
+  }
+
+  bool has_settled() {
     // Goals and the first launch have the whole duration, which takes longer at a low speed.
     const bool had_time = now() - entered_ >= terms_.settle &&
                           (simulated() >= *setting_.trial.scenario.duration ||
                            (judge_.meets_goals() && judge_.tasks_launched() > 0));
     const bool progresses = makes_progress();
-    if (has_held(has_ended()) || (had_time && !progresses)) enter(Phase::Judge);
+    return had_time && !progresses;
   }
 
   // Real executors take real time, so a goal can wait for as long as their tasks keep finishing.
@@ -317,13 +371,15 @@ class TrialPhases {
       command_.kill();
       note_exit(0);
     }
-    auto verdict = judge_.verdict();
-    if (!verdict) return;
-    outcome_.findings = std::move(verdict->findings);
-    outcome_.error = std::move(verdict->untested);
-    outcome_.idle = !verdict->idle.empty();
-    outcome_.gave_up = verdict->gave_up;
-    outcome_.declined = std::move(verdict->declined);
+    if (auto verdict = judge_.verdict()) conclude(*std::move(verdict));
+  }
+
+  void conclude(Verdict verdict) {
+    outcome_.findings = std::move(verdict.findings);
+    outcome_.error = std::move(verdict.untested);
+    outcome_.idle = !verdict.idle.empty();
+    outcome_.gave_up = verdict.gave_up;
+    outcome_.declined = std::move(verdict.declined);
     enter(Phase::Over);
   }
 

@@ -368,7 +368,7 @@ bool LiveWorld::calm() const {
 planning::RunOutcome LiveWorld::outcome() {
   CHECK(parts_->measured_ && parts_->faults() != nullptr);
   static_cast<void>(now());
-  return parts_->measured_->outcome();
+  return parts_->measured_->interim_outcome();
 }
 
 LiveWorld::Hooks& LiveWorld::hooks() { return parts_->hooks_; }

@@ -132,7 +132,7 @@ class LiveWorld {
   [[nodiscard]] bool calm() const;
 
   [[nodiscard]] std::vector<std::string> violations() const;
-  // The figures from begin() until now. Once, and only with Options::goals.
+  // The figures from begin() until now. They are only kept with Options::goals.
   [[nodiscard]] planning::RunOutcome outcome();
 
   [[nodiscard]] const Scenario& scenario() const;

@@ -262,6 +262,17 @@ RunOutcome Simulation::outcome() {
   return outcome;
 }
 
+RunOutcome Simulation::interim_outcome() {
+  CHECK(recorder_ == nullptr);
+  // outcome() closes the open waits and periods in these two.
+  Tally tally = tally_;
+  GoalParts parts = parts_;
+  RunOutcome interim = outcome();
+  tally_ = std::move(tally);
+  parts_ = std::move(parts);
+  return interim;
+}
+
 ReplayCast::ReplayCast(const Scenario& scenario)
     : census_(framework_count(scenario)), cast_(scenario, scenario.seed, census_) {}
 

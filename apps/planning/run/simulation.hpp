@@ -54,6 +54,8 @@ class Simulation final : private Observer {
 
   // After the run.
   [[nodiscard]] RunOutcome outcome();
+  // Returns the outcome as if the run ended now, and lets the run continue. It needs no recorder.
+  [[nodiscard]] RunOutcome interim_outcome();
 
  private:
   void handled(const Handled& what, std::span<const Want> wants) override;

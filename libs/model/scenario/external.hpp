@@ -76,6 +76,7 @@ struct ExternalFault {
     RescindOffer,
     NewLeader,
     KillFramework,
+    Redirect,
   };
 
   Kind kind = Kind::OfCluster;

@@ -46,6 +46,9 @@ constexpr ExternalKind kExternalKinds[] = {
     {ExternalFault::Kind::KillFramework, "kill_framework",
      "The command of `meseta check` gets SIGKILL, and is started again.",
      "It is started again after that time.", kAnyTrigger},
+    {ExternalFault::Kind::Redirect, "redirect",
+     "A new leader has another port, and the former port redirects to it.",
+     "The leader returns to the former port after that time.", kAnyTrigger},
 };
 
 constexpr std::string_view kTriggerNames[] = {

@@ -67,8 +67,6 @@ class Census {
 
   explicit Census(std::uint32_t frameworks)
       : of_(frameworks), busy_of_(frameworks), stuck_of_(frameworks), removed_of_(frameworks) {}
-  Census(const Census&) = delete;
-  Census& operator=(const Census&) = delete;
   virtual ~Census() = default;
 
   void subscribed(std::uint32_t framework, FrameworkId id) { framework_of_[id] = framework; }
@@ -128,6 +126,9 @@ class Census {
   [[nodiscard]] const std::map<std::uint32_t, WaitBook>& wait_books() const { return wait_books_; }
 
  protected:
+  Census(const Census&) = default;
+  Census& operator=(const Census&) = default;
+
   void follow_tasks() { follows_tasks_ = true; }
 
  private:

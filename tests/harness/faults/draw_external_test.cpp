@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <map>
+#include <set>
 
 #include "model/reader/external_section.hpp"
 #include "model/scenario/external_kinds.hpp"
@@ -47,6 +48,19 @@ TEST(DrawExternal, OnlyTheAllowedKindIsDrawn) {
     }
   }
   EXPECT_TRUE(draw_external_faults(rack_for(minutes(5)), {}, 1).empty());
+}
+
+TEST(DrawExternal, AnyThirtySeedsHaveEachDefaultEpisode) {
+  for (std::uint64_t first = 1; first < 200; ++first) {
+    std::set<std::string_view> kinds;
+    for (std::uint64_t seed = first; seed < first + 30; ++seed) {
+      for (const auto& fault :
+           draw_external_faults(rack_for(minutes(5)), default_external_faults(), seed))
+        kinds.insert(kind_name(fault));
+    }
+    for (const char* kind : {"redirect", "maintain", "drain", "take_down", "lose_call", "reboot"})
+      EXPECT_TRUE(kinds.contains(kind)) << kind << " from seed " << first;
+  }
 }
 
 TEST(DrawExternal, FiftySeedsHaveEachKindSeveralTimesButKillNoFramework) {

@@ -64,6 +64,27 @@ TEST(Judge, AMissingAcknowledgementHidesItsConsequences) {
   c.expect("does-not-acknowledge", "every update");
 }
 
+TEST(Judge, TheAdviceForAnUnacknowledgedUpdateDependsOnTheLaterOnes) {
+  for (const bool acknowledges_later_one : {false, true}) {
+    JudgeBench c;
+    c.run("t");
+    c.come_back();
+    c.launch("u");
+    c.is("u", State::Running);
+    c.tell("u", State::Running, 1);
+    if (acknowledges_later_one) c.run("v");
+    c.expect("does-not-acknowledge", acknowledges_later_one ? "every update" : "has not read");
+  }
+}
+
+TEST(Judge, ARedirectThatIsNotFollowedIsNamed) {
+  JudgeBench c;
+  c.run("t");
+  c.end_stream();
+  c.judge.refused(307, "This master is not the leader");
+  c.expect("does-not-resubscribe", "Location");
+}
+
 TEST(Judge, ARepeatedUpdateNeedsAnAcknowledgement) {
   JudgeBench c;
   c.run("t");

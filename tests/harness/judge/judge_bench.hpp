@@ -81,6 +81,12 @@ class JudgeBench {
     tell(id, State::Finished, 2);
     ack(id, 2);
   }
+  // The faults have healed, and the verdict is asked for at once.
+  void review() {
+    wait(seconds(10));
+    judge.begin_review();
+    deadline_ = now_;
+  }
   void end_stream() {
     wait(seconds(10));
     judge.stream_ended();
