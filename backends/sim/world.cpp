@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "backends/sim/checkers/availability_checker.hpp"
+#include "backends/sim/checkers/claim_checker.hpp"
 #include "backends/sim/checkers/health_checker.hpp"
 #include "backends/sim/checkers/leadership_checker.hpp"
 #include "backends/sim/checkers/route_checker.hpp"
@@ -51,6 +52,10 @@ SimStore::Options store_options(const World::Options& options) {
 std::uint32_t processes_of(const ScenarioComponents& cast) {
   return cast.count(Boot::Role::Master) + cast.count(Boot::Role::Agent) +
          cast.count(Boot::Role::Scheduler);
+}
+
+bool has_custom_policy(const FrameworkSpec& framework) {
+  return !framework.policy.empty() && !framework.runs_services();
 }
 
 void add_new(std::vector<FrameworkId>& ids, FrameworkId id) {
@@ -174,6 +179,9 @@ void World::begin() {
   }
   if (options_.thorough && cast_.services_index())
     checkers_.own(std::make_unique<HealthChecker>(*this));
+  if (options_.thorough && std::ranges::any_of(scenario_.frameworks, has_custom_policy)) {
+    checkers_.own(std::make_unique<ClaimChecker>(*this));
+  }
   if (moves_data(scenario_)) {
     auto transfers = std::make_unique<SimTransfers>(*this, control, *volumes_, agenda_, choices_,
                                                     faults_->troubles());

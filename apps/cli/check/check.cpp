@@ -93,7 +93,8 @@ Command check_command() {
        .about =
            "Each seed draws other faults. At the end of the scenario's duration they are healed. "
            "Then, within some time, a master must lead, all views of the cluster must agree, and "
-           "no task may wait. Each seed runs at least twice, and must give the same results. "
+           "no task may wait. Goals on running, active and pending tasks must hold then; other "
+           "goals are only listed. Each seed runs at least twice, and must give the same results. "
            "Failing scenarios are shrunk.\n\n"
            "With a COMMAND it tests that framework, in any language. Each seed starts it once, "
            "with the address of a simulated cluster in place of {master} and in MESOS_MASTER, and "

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "backends/sim/check/recovery.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/jobs_flag.hpp"
 #include "engine/base/closest.hpp"
@@ -64,12 +65,12 @@ Result<std::vector<FaultSpec::Kind>> read_kinds(const std::string& text) {
   return kinds;
 }
 
-// A forgotten command must not look like a framework that has passed.
-Result<void> check_no_external_goal(const std::string& path, const Scenario& scenario) {
-  for (const GoalSpec& spec : scenario.goals) {
-    const auto goal = parse_goal(spec.expr, {});
-    if (goal && is_external(*goal))
-      return refuse(path + ": " + planning::why_unmeasured(*goal, scenario));
+// Neither a misspelled goal nor a forgotten command may look like a pass.
+Result<void> check_goals(const std::string& path, const Scenario& scenario) {
+  const auto goals = parse_goals(scenario);
+  if (!goals) return refuse(path + ": " + goals.error().message);
+  for (const Goal& goal : *goals) {
+    if (is_external(goal)) return refuse(path + ": " + planning::why_unmeasured(goal, scenario));
   }
   return {};
 }
@@ -138,7 +139,7 @@ Result<planning::CheckPlan> plan_check(const Flags& flags) {
                   ": detail is 'placement', but `check` tests each message under faults; add --set "
                   "detail=full");
   }
-  if (!external) TRY(check_no_external_goal(plan.scenario_path, *scenario));
+  if (!external) TRY(check_goals(plan.scenario_path, *scenario));
   if (const auto unused = unused_external(*scenario); unused && !external)
     warnings.push_back(*unused);
   for (const std::string& warning : warnings) complain("warning: " + warning);

@@ -40,6 +40,11 @@ Result<void> Campaign::run() {
   }
 }
 
+std::uint64_t Campaign::seeds_excused_from(const std::string& goal) const {
+  const auto found = excused_seeds_.find(goal);
+  return found == excused_seeds_.end() ? 0 : found->second;
+}
+
 bool Campaign::more_seeds() const {
   if (options_.fail_fast && !(failed_.empty() && crashes_.empty())) return false;
   return next_seed_ <= options_.last_seed &&
@@ -206,6 +211,10 @@ void Campaign::conclude(Trial trial) {
   simulated_ = simulated_ + trial.simulated;
   kinds_.insert(trial.kinds.begin(), trial.kinds.end());
   probes_.insert(trial.probes.begin(), trial.probes.end());
+  // A scenario can have the same goal twice.
+  for (const std::string& goal : std::set(trial.excused_goals.begin(), trial.excused_goals.end())) {
+    ++excused_seeds_[goal];
+  }
   for (const Shortfall& one : trial.shortfalls) {
     Shortfalls& all =
         shortfalls_.try_emplace(one.service, Shortfalls{.seed = trial.seed}).first->second;

@@ -59,6 +59,8 @@ class Campaign {
   [[nodiscard]] const std::set<FaultSpec::Kind>& kinds() const { return kinds_; }
   [[nodiscard]] const std::set<std::string>& probes() const { return probes_; }
   [[nodiscard]] const std::map<std::string, Shortfalls>& shortfalls() const { return shortfalls_; }
+  // Returns the number of seeds that have this goal in Trial::excused_goals.
+  [[nodiscard]] std::uint64_t seeds_excused_from(const std::string& goal) const;
 
  private:
   enum class Round : std::uint8_t { First, Second, Alone, Recorded, Compared };
@@ -105,6 +107,7 @@ class Campaign {
   std::set<FaultSpec::Kind> kinds_;
   std::set<std::string> probes_;
   std::map<std::string, Shortfalls> shortfalls_;
+  std::map<std::string, std::uint64_t> excused_seeds_;  // By goal.
 };
 
 }  // namespace meseta::planning

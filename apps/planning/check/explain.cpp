@@ -36,10 +36,13 @@ Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& 
   const std::string repeat = check_command_for(path, " --faults none", std::to_string(trial.seed));
   auto kept = make_folder(plan.out);
   if (kept) {
-    kept = write_file(path,
-                      as_comment("Fails: " + shrunk->trial.failures.front() + "\n\n    " + repeat) +
-                          shrunk->yaml + "\n# The last events before the failure:\n#\n" +
-                          as_comment(shrunk->trial.last_events));
+    std::string text =
+        as_comment("Fails: " + shrunk->trial.failures.front() + "\n\n    " + repeat) + shrunk->yaml;
+    if (!shrunk->trial.last_events.empty()) {
+      text +=
+          "\n# The last events before the failure:\n#\n" + as_comment(shrunk->trial.last_events);
+    }
+    kept = write_file(path, text);
   }
   if (!kept) {
     warn(kept.error().message);

@@ -77,7 +77,7 @@ std::string seed_name(std::uint64_t seed) { return "seed " + std::to_string(seed
 
 JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign, const Verdict& verdict,
                           const Result<void>& ran) {
-  JUnitSuite suite{.name = verdict.scenario};
+  JUnitSuite suite{.name = verdict.scenario, .output = goals_text(verdict)};
   // Only a campaign that has ended has no gaps between its seeds.
   const std::uint64_t listed = ran ? std::min(verdict.seeds, kJUnitPassesMax) : 0;
   for (std::uint64_t i = 0; i < listed; ++i) {

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "backends/sim/check/recovery.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "model/reader/reduction.hpp"
@@ -54,8 +55,10 @@ class Shrinker {
     if (!fails(*root, false)) {
       return refuse("the failure did not occur again: " + culprit_.trial.failures.front());
     }
+    // With fewer agents or tasks a goal would be missed for another reason, so only faults go.
+    YamlNode& part = culprit_.trial.only_misses_goals ? value_at(*root, "faults") : *root;
     reduce(
-        *root, [this](const YamlNode& smaller) { return fails(smaller, false); },
+        part, [&](const YamlNode&) { return fails(*root, false); },
         [this] { return since_.elapsed() > lasts_; });
     set_seed(*root, culprit_.trial.seed);
     if (!fails(*root, true)) return refuse("the failure does not occur in each run");
@@ -86,7 +89,7 @@ class Shrinker {
 
   bool fails(const YamlNode& root, bool told) {
     auto scenario = parse(root);
-    if (!scenario || !scenario->duration) return false;
+    if (!scenario || !scenario->duration || !parse_goals(*scenario)) return false;
     // A fault that is never healed would be another reason for the same failure.
     if (heals_ && !all_heals(*scenario)) return false;
     if (!worker_ || worker_->crashed()) {

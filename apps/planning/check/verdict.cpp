@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "backends/sim/check/recovery.hpp"
 #include "backends/sim/faults/draw.hpp"
 #include "engine/base/probe.hpp"
 #include "model/components/volume_use.hpp"
@@ -60,6 +61,15 @@ bool can_reach(const Scenario& scenario, std::string_view probe) {
          std::ranges::any_of(scenario.frameworks, &FrameworkSpec::runs_services);
 }
 
+Verdict::GoalUse use_of_goal(const Goal& goal, const Campaign& campaign) {
+  const std::string never = why_not_judged(goal);
+  if (!never.empty()) return {.expr = goal.expr, .why_not = never};
+  const std::uint64_t excused = campaign.seeds_excused_from(goal.expr);
+  return {.expr = goal.expr,
+          .seeds_judged = campaign.seeds() - excused,
+          .why_not = excused == 0 ? "" : kExcusedByRemoval};
+}
+
 }  // namespace
 
 Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
@@ -79,7 +89,26 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
     if (!campaign.probes().contains(probe.name)) verdict.probes_missing.emplace_back(probe.name);
   }
   std::sort(verdict.probes_missing.begin(), verdict.probes_missing.end());
+  for (const Goal& goal : parse_goals(request.scenario).value_or(std::vector<Goal>{})) {
+    verdict.goals.push_back(use_of_goal(goal, campaign));
+  }
   return verdict;
+}
+
+std::string goals_text(const Verdict& verdict) {
+  std::string text;
+  for (const Verdict::GoalUse& goal : verdict.goals) {
+    text += "  " + goal.expr + ": ";
+    if (goal.why_not.empty()) {
+      text += "judged after the faults healed\n";
+    } else if (goal.seeds_judged == 0) {
+      text += "not judged, because " + goal.why_not + "\n";
+    } else {
+      text += "not judged in " + part_of(goal.seeds_judged, verdict.seeds) + " seeds, because " +
+              goal.why_not + "\n";
+    }
+  }
+  return text.empty() ? "" : "goals:\n" + text;
 }
 
 std::string failure_text(const Verdict::Failure& failure) {
@@ -105,7 +134,7 @@ std::string verdict_text(const Verdict& verdict) {
   text += list_line("faults that never occurred: ", verdict.kinds_missing);
   if (verdict.lists_probes)
     text += list_line("probes that were never reached: ", verdict.probes_missing);
-  text += shortfall_lines(verdict);
+  text += shortfall_lines(verdict) + goals_text(verdict);
   for (const Verdict::Failure& failure : verdict.failures) {
     text += "\n" + failure_text(failure);
   }
@@ -143,6 +172,17 @@ std::string verdict_json(const Verdict& verdict) {
       json.key("mean_seconds").number(mean_seconds(one, verdict));
       json.key("longest_seconds").number(one.longest / seconds(1));
       json.key("longest_seed").number(one.seed);
+      json.close();
+    }
+    json.close();
+  }
+  if (!verdict.goals.empty()) {
+    json.key("goals").open_array();
+    for (const Verdict::GoalUse& goal : verdict.goals) {
+      json.open_object();
+      json.key("expr").text(goal.expr);
+      json.key("seeds_judged").number(goal.seeds_judged);
+      json.key("why_not").text(goal.why_not);
       json.close();
     }
     json.close();

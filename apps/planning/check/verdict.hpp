@@ -21,6 +21,12 @@ struct Verdict {
     std::uint32_t tried = 0;  // Number of scenarios that were run to shrink it.
   };
 
+  struct GoalUse {
+    std::string expr;
+    std::uint64_t seeds_judged = 0;
+    std::string why_not;  // Why the other seeds did not judge the goal. Empty if all did.
+  };
+
   std::string scenario;
   std::uint64_t seeds = 0;
   std::uint64_t events = 0;
@@ -31,7 +37,8 @@ struct Verdict {
   std::vector<std::string> probes_missing;
   std::vector<Failure> failures;
   std::map<std::string, Campaign::Shortfalls> shortfalls = {};  // By service.
-  bool lists_probes = true;  // False: the text only counts the probes that were not reached.
+  bool lists_probes = true;         // False: the text only counts the probes that were not reached.
+  std::vector<GoalUse> goals = {};  // The goals of the scenario. Missed goals are in `failures`.
 
   [[nodiscard]] bool covered() const { return kinds_missing.empty() && probes_missing.empty(); }
 };
@@ -43,6 +50,7 @@ std::string verdict_text(const Verdict& verdict);
 std::string verdict_json(const Verdict& verdict);
 
 // Parts of these. The keys go into an object that is open.
+std::string goals_text(const Verdict& verdict);
 std::string failure_text(const Verdict::Failure& failure);
 void write_counts(JsonWriter& json, const Verdict& verdict);
 void write_failure(JsonWriter& json, const Verdict::Failure& failure);

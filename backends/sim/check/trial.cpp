@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "backends/sim/check/recovery.hpp"
 #include "backends/sim/check/subject_events.hpp"
 #include "backends/sim/check/views.hpp"
 #include "backends/sim/checkers/liveness.hpp"
@@ -16,7 +17,7 @@ namespace meseta {
 
 namespace {
 
-// Interval of checks of the components' tables and, after the last fault has healed, of Views.
+// The interval at which the tables of the components are checked.
 constexpr Duration kLookInterval = seconds(10);
 
 class Memory final : public Sink {
@@ -28,33 +29,12 @@ class Memory final : public Sink {
   std::string bytes_;
 };
 
-// A framework that was refused for good, for example for calling too fast, leaves its tasks running
-// until its failover timeout.
-bool any_framework_ended(const World& world) {
-  for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Scheduler); ++i) {
-    const Driver* const driver = world.scheduler(i);
-    if (driver != nullptr && driver->ended()) return true;
-  }
-  return false;
-}
-
 Duration longest_failover(const Scenario& scenario) {
   Duration longest;
   for (const FrameworkSpec& framework : scenario.frameworks) {
     longest = std::max(longest, framework.failover_timeout);
   }
   return longest;
-}
-
-// Empty as soon as all agree. They must by `by`, or before the end of the run if a framework ended.
-std::string wait_for_agreement(World& world, const Views& views, Time by) {
-  std::string disagreement = views.disagreement(world);
-  while (!disagreement.empty() && !world.over() &&
-         (world.now() < by || any_framework_ended(world))) {
-    world.run_until(world.now() + kLookInterval);
-    disagreement = views.disagreement(world);
-  }
-  return disagreement;
 }
 
 std::vector<FaultSpec::Kind> kinds_before(Duration end, const std::vector<FaultSpec>& faults) {
@@ -101,6 +81,24 @@ Trial repeated(const Scenario& scenario, Duration lasted, const TrialBegan& bega
           .simulated = world.now() - world.start()};
 }
 
+// Adds the disagreement at the end of the trial, if there is one, and the results of the goals.
+void add_recovery(const Recovery& recovery, const std::string& disagreement, Duration waited,
+                  Trial& trial) {
+  using enum Recovery::JudgedGoal::Status;
+  const std::string when = std::to_string(waited / seconds(1)) + " s after the last fault healed: ";
+  std::vector<std::string> missed;
+  for (const Recovery::JudgedGoal& goal : recovery.goals()) {
+    if (goal.status == Excused) trial.excused_goals.push_back(goal.expr);
+    if (goal.status != Missed) continue;
+    missed.push_back(when + "the goal '" + goal.expr + "' is missed; the value is " + goal.value);
+  }
+  // If the trial went on only for a goal, its end can fall between a launch and its update.
+  const bool in_passing = recovery.has_agreed() && !missed.empty();
+  if (!disagreement.empty() && !in_passing) trial.failures.push_back(when + disagreement);
+  trial.only_misses_goals = trial.failures.empty() && !missed.empty();
+  trial.failures.insert(trial.failures.end(), missed.begin(), missed.end());
+}
+
 }  // namespace
 
 std::vector<FaultSpec> faults_of(const TrialRequest& request) {
@@ -135,7 +133,9 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   if (began) began(world.dispatcher());
 
   world.run_until(world.start() + healed);
-  const std::string disagreement = wait_for_agreement(world, views, world.now() + bound);
+  const auto goals = parse_goals(scenario);
+  Recovery recovery(world, census, views, goals.value_or(std::vector<Goal>{}));
+  recovery.wait(world.now() + bound);
   Trial trial{.seed = scenario.seed,
               .digest = world.dispatcher().digest().hex(),
               .events = world.dispatcher().events(),
@@ -148,11 +148,10 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
     recorder.end(world.dispatcher());
     trial.history = memory.take();
   }
-  if (!disagreement.empty()) {
-    trial.failures.push_back(std::to_string((trial.simulated - healed) / seconds(1)) +
-                             " s after the last fault healed: " + disagreement);
-  }
-  if (request.told && !trial.failures.empty()) {
+  if (!goals) trial.failures.push_back(goals.error().message);
+  add_recovery(recovery, views.disagreement(world), trial.simulated - healed, trial);
+  // The last events of the cluster say nothing about a goal that has been missed for long.
+  if (request.told && !trial.failures.empty() && !trial.only_misses_goals) {
     trial.last_events = events_about(trial.failures.front(), scenario, trial.simulated);
   }
   return trial;

@@ -1,7 +1,8 @@
 // run_trial is one run of a scenario under faults drawn from its seed.
 //
 //     0 --- faults, drawn from the seed ---> the scenario's duration: all faults heal
-//       --- liveness ---> within liveness_bound() a master leads, all agree and no framework waits
+//       --- liveness ---> within liveness_bound() a master leads, all agree, no framework waits,
+//                         and the goals about the present tasks hold
 //
 // Checkers run all the time. The result is plain data, which can be sent to another process.
 #pragma once
@@ -50,6 +51,9 @@ struct Trial {
   std::string last_events;                 // About the first failure and up to it, if requested.
   std::string history;                     // If requested.
   std::vector<Shortfall> shortfalls = {};  // Of its services.
+  // The goals that were not judged because the master removed a framework after a fault.
+  std::vector<std::string> excused_goals = {};
+  bool only_misses_goals = false;  // True if there are failures, and each is a missed goal.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -63,6 +67,8 @@ struct Trial {
     v("last_events", self.last_events);
     v("history", self.history);
     v("shortfalls", self.shortfalls);
+    v("excused_goals", self.excused_goals);
+    v("only_misses_goals", self.only_misses_goals);
   }
 };
 

@@ -52,6 +52,76 @@ TEST(Check, ShrinksAFailingScenario) {
   EXPECT_EQ(again.status, 3) << again.out << again.err;
 }
 
+// Four instances need both agents.
+std::string service_scenario(const std::string& goals, const std::string& timeout = "1h") {
+  return R"(name: tiny
+duration: 5m
+cluster: [{name: rack, count: 2, resources: "cpus:2;mem:4096"}]
+frameworks:
+  - {name: web, service: {instances: 4, task: {resources: "cpus:1;mem:64"}}, failover_timeout: )" +
+         timeout + "}\ngoals: " + goals + "\n";
+}
+
+TEST(Check, JudgesGoalsOnPresentTasksAfterTheFaultsAndNamesTheOthers) {
+  const Scratch scratch;
+  const std::string check =
+      "check --seeds 1..20 --faults lose,crash --out " + scratch.path("found") + " " +
+      scratch.write("s.yaml", service_scenario("[tasks.running == 4 for web, tasks.lost == 0, "
+                                               "tasks.pending == 9 from 1m]"));
+  const Ran ran = meseta(check + " --junit " + scratch.path("junit.xml"));
+  EXPECT_EQ(ran.status, 0) << ran.out << ran.err;
+  EXPECT_NE(ran.out.find(R"(goals:
+  tasks.running == 4 for web: judged after the faults healed
+  tasks.lost == 0: not judged, because faults can change this figure for good
+  tasks.pending == 9 from 1m: not judged, because it is about a part of the run
+)"),
+            std::string::npos)
+      << ran.out;
+  EXPECT_NE(scratch.read("junit.xml").find("tasks.lost == 0: not judged"), std::string::npos);
+  const std::string json = meseta(check + " --json").out;
+  EXPECT_NE(json.find("\"seeds_judged\": 20"), std::string::npos) << json;
+  EXPECT_NE(json.find("\"seeds_judged\": 0"), std::string::npos) << json;
+}
+
+// With one agent less, or without the framework, the goal would be missed too.
+TEST(Check, ShrinksOnlyTheFaultsOfAMissedGoal) {
+  const Scratch scratch;
+  const std::string path =
+      scratch.write("s.yaml", service_scenario("[tasks.running == 5]") + R"(faults:
+  - {at: 2m, kind: crash, master: leader, for: 5s}
+)");
+  const Ran ran =
+      meseta("check " + path + " --seeds 1 --faults none --out " + scratch.path("found"));
+  ASSERT_EQ(ran.status, 3) << ran.out << ran.err;
+  EXPECT_NE(ran.out.find("the goal 'tasks.running == 5' is missed; the value is 4"),
+            std::string::npos)
+      << ran.out;
+  const std::string smallest = scratch.read("found/tiny-1.yaml");
+  EXPECT_NE(smallest.find("instances: 4"), std::string::npos) << smallest;
+  EXPECT_NE(smallest.find("count: 2"), std::string::npos) << smallest;
+  EXPECT_EQ(smallest.find("kind: crash"), std::string::npos) << smallest;
+}
+
+TEST(Check, NamesAGoalThatARemovedFrameworkCannotMeet) {
+  const Scratch scratch;
+  const std::string path =
+      scratch.write("s.yaml", service_scenario("[tasks.running == 4]", "1s") +
+                                  "faults: [{at: 1m, kind: crash, framework: web, for: 1m}]");
+  const Ran ran = meseta("check " + path + " --seeds 1 --faults none --fail-fast");
+  EXPECT_EQ(ran.status, 0) << ran.out << ran.err;
+  EXPECT_NE(ran.out.find("== 4: not judged, because the master removed a framework"),
+            std::string::npos)
+      << ran.out;
+}
+
+TEST(Check, RefusesAMisspelledGoal) {
+  const Scratch scratch;
+  const Ran ran =
+      meseta("check " + scratch.write("s.yaml", service_scenario("[task.running == 4]")));
+  EXPECT_EQ(ran.status, 2) << ran.out;
+  EXPECT_NE(ran.err.find("did you mean 'tasks.running'?"), std::string::npos) << ran.err;
+}
+
 TEST(Check, WritesTheHistoryOfOneSeed) {
   const Scratch scratch;
   const std::string check = "check " + scratch.write("s.yaml", checked_scenario()) + " --out " +
