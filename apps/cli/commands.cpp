@@ -1,6 +1,7 @@
 #include "cli/commands.hpp"
 
 #include <algorithm>
+#include <fstream>
 #include <vector>
 
 #include "cli/check/check.hpp"
@@ -72,6 +73,16 @@ int serve_as_worker(std::span<const std::string> arguments) {
   return loaded ? planning::serve_trials() : bad_input(loaded.error().message);
 }
 
+// Returns true if these are the arguments with which this process was started. Only then is it
+// known that main() passes its arguments on, so that the program can be started again as a worker.
+bool are_own_arguments(const std::vector<std::string>& arguments) {
+  std::ifstream file("/proc/self/cmdline");
+  std::vector<std::string> words;
+  for (std::string word; std::getline(file, word, '\0');) words.push_back(word);
+  return !words.empty() &&
+         std::equal(words.begin() + 1, words.end(), arguments.begin(), arguments.end());
+}
+
 }  // namespace
 
 std::span<const Command> commands() { return known(); }
@@ -95,6 +106,7 @@ std::string unknown_subcommand(const std::string& name) {
 int run_meseta(int argc, char** argv) {
   std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
   if (arguments.empty()) return bad_input("missing subcommand\n\n" + overview());
+  if (arguments.front() == "check") planning::Worker::start_by_fork(!are_own_arguments(arguments));
   join_name(arguments);
   std::string name = arguments.front();
   if (name == "serve-trials") return serve_as_worker(std::span(arguments).subspan(1));

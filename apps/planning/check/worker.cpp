@@ -10,7 +10,9 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstring>
+#include <thread>
 #include <utility>
 
 #include "planning/check/frames.hpp"
@@ -44,7 +46,51 @@ std::string end_of(int file) {
   return text;
 }
 
+bool workers_fork = false;
+
+// The descriptors that become the standard streams of a worker.
+struct WorkerStreams {
+  int in = -1;
+  int out = -1;
+  int errors = -1;
+};
+
+// Starts this program again as a worker. Returns 0, or the number of the error.
+int spawn_worker(const WorkerStreams& streams, pid_t& process) {
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_adddup2(&actions, streams.in, STDIN_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, streams.out, STDOUT_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, streams.errors, STDERR_FILENO);
+  std::string program = "/proc/self/exe";
+  std::string command = "serve-trials";
+  std::vector<std::string> modules = module_arguments();
+  std::vector<char*> arguments{program.data(), command.data()};
+  for (std::string& argument : modules) arguments.push_back(argument.data());
+  arguments.push_back(nullptr);
+  const int error =
+      posix_spawn(&process, program.c_str(), &actions, nullptr, arguments.data(), environ);
+  posix_spawn_file_actions_destroy(&actions);
+  return error;
+}
+
+// Makes a copy of this process a worker. Returns 0, or the number of the error.
+int fork_worker(const WorkerStreams& streams, pid_t& process) {
+  std::fflush(nullptr);  // The copy must not write the buffered output of this process again.
+  process = fork();
+  if (process != 0) return process < 0 ? errno : 0;
+  dup2(streams.in, STDIN_FILENO);
+  dup2(streams.out, STDOUT_FILENO);
+  dup2(streams.errors, STDERR_FILENO);
+  // On a new thread, an exception of a policy ends the worker. On this thread a handler of the
+  // caller, such as a test runner, would catch it and go on to run the rest of the program.
+  std::thread([] { _exit(serve_trials()); }).join();
+  _exit(1);
+}
+
 }  // namespace
+
+void Worker::start_by_fork(bool forks) { workers_fork = forks; }
 
 Result<std::unique_ptr<Worker>> Worker::start() {
   const auto refuse_with = [](int error) {
@@ -56,21 +102,9 @@ Result<std::unique_ptr<Worker>> Worker::start() {
   const int errors = memfd_create("stderr", MFD_CLOEXEC);
   if (errors < 0) return refuse_with(errno);
 
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, requests.ends[0], STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, answers.ends[1], STDOUT_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO);
-  std::string program = "/proc/self/exe";
-  std::string command = "serve-trials";
-  std::vector<std::string> modules = module_arguments();
-  std::vector<char*> arguments{program.data(), command.data()};
-  for (std::string& argument : modules) arguments.push_back(argument.data());
-  arguments.push_back(nullptr);
+  const WorkerStreams streams{.in = requests.ends[0], .out = answers.ends[1], .errors = errors};
   pid_t process = 0;
-  const int error =
-      posix_spawn(&process, program.c_str(), &actions, nullptr, arguments.data(), environ);
-  posix_spawn_file_actions_destroy(&actions);
+  const int error = workers_fork ? fork_worker(streams, process) : spawn_worker(streams, process);
   if (error != 0) {
     close(errors);
     return refuse_with(error);
@@ -82,7 +116,8 @@ Worker::Worker(pid_t process, int requests, int answers, int errors)
     : process_(process), requests_(requests), answers_(answers), errors_(errors) {}
 
 Worker::~Worker() {
-  if (busy() || crashed_) kill(process_, SIGKILL);
+  // Forked workers hold copies of the pipes, so they do not notice that the requests have ended.
+  if (busy() || crashed_ || workers_fork) kill(process_, SIGKILL);
   close(requests_);  // An idle worker ends then.
   waitpid(process_, nullptr, 0);
   for (const int file : {answers_, errors_}) close(file);

@@ -36,6 +36,11 @@ class Worker {
   // Real time after which a trial counts as hung.
   static constexpr Duration kTrialMax = minutes(2);
 
+  // By default a worker runs this program again, whose main() must pass its arguments to
+  // run_meseta(). If `forks` is true, later workers are copies of this process instead. They do not
+  // run main(), but they all have the same address layout.
+  static void start_by_fork(bool forks);
+
   [[nodiscard]] static Result<std::unique_ptr<Worker>> start();
   Worker(const Worker&) = delete;
   Worker& operator=(const Worker&) = delete;
