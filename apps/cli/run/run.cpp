@@ -4,15 +4,24 @@
 #include "cli/flags/module_flags.hpp"
 #include "cli/run/run_flags.hpp"
 #include "cli/run/run_scenario.hpp"
+#include "planning/run/backend.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
 int run(const Flags& flags) {
-  const auto plan = plan_run(flags);
+  auto plan = plan_run(flags);
   if (!plan) return bad_input(plan.error().message);
-  return run_scenario(*plan, {.screen = terminal()});
+  const bool all_checks = flags.has("all-checks");
+  if (all_checks && plan->backend->name != "sim") {
+    return bad_input("--all-checks: only a simulation can be checked; remove --backend");
+  }
+  if (all_checks && plan->scenario.detail != Scenario::Detail::Full) {
+    return bad_input("--all-checks: the scenario's detail is 'placement'; add --set detail=full");
+  }
+  if (all_checks) plan->again += " --all-checks";
+  return run_scenario(*plan, {.screen = terminal(), .all_checks = all_checks});
 }
 
 }  // namespace
@@ -62,6 +71,9 @@ Command run_command() {
             .value = "FILE",
             .help = "Write all events to this file, for `meseta replay`.",
             .standard = "none"},
+           {.name = "all-checks",
+            .help = "Watch all invariants of `meseta check`, and require that master, agents and "
+                    "frameworks agree at the end."},
            {.name = "chart", .help = "Draw the chart even if the output is not a terminal."},
        }});
   return {Purpose::Simulate, &kLine, run};

@@ -197,7 +197,8 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
                                   {.observer = histories.any() ? &histories : nullptr,
                                    .checker = options.checker,
                                    .goals = plan.goals,
-                                   .recorder = options.recorder},
+                                   .recorder = options.recorder,
+                                   .all_checks = options.all_checks},
                                   progress);
   const planning::CrashReport crash(plan.again, simulation.dispatcher());
   histories.on_failure([&simulation] { simulation.stop(); });

@@ -17,8 +17,9 @@ struct RunOptions {
   Checker* checker = nullptr;  // In addition to the checkers of every run.
   std::uint64_t out_history_events_max = planning::kOutHistoryEventsMax;
   planning::RunRecorder* recorder =
-      nullptr;        // For the backend: run_scenario() sets it if the plan needs one.
-  bool hints = true;  // Whether a long simulation names faster settings.
+      nullptr;              // For the backend: run_scenario() sets it if the plan needs one.
+  bool hints = true;        // Whether a long simulation names faster settings.
+  bool all_checks = false;  // See Simulation::Options.
 };
 
 // Returns the exit status.

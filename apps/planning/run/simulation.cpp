@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "backends/sim/check/views.hpp"
 #include "engine/base/int128.hpp"
 #include "engine/resources/text_form.hpp"
 #include "planning/money/money_watch.hpp"
@@ -48,6 +49,10 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
                                                   : nullptr),
       world_(scenario, tally_, this->options(progress, options)),
       withheld_(world_, tally_) {
+  if (options.all_checks) {
+    views_ = std::make_unique<Views>();
+    world_.add_checker(*views_);
+  }
   if (cards_) cards_->use_clock_of(world_);
   if (cards_ && light()) world_.add_checker(*cards_);
   const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.teams.empty() ||
@@ -135,6 +140,7 @@ World::Options Simulation::options(Progress& progress, const Options& given) {
                          .start = given.start,
                          .assembled = true,
                          .checker = given.checker,
+                         .thorough = given.all_checks,
                          .host = given.host};
   options.joins_tasks =
       recorder_ == nullptr && given.checker == nullptr && !cards_ && !has_prices(scenario_);
@@ -199,6 +205,10 @@ void Simulation::add_removals(Summary& summary) const {
 
 void Simulation::fill_more(Summary& summary) const {
   summary.violations = world_.violations();
+  if (const std::string disagreement = views_ ? views_->disagreement(world_) : "";
+      !disagreement.empty()) {
+    summary.violations.push_back("at the end: " + disagreement);
+  }
   add_removals(summary);
   summary.stuck = world_.stuck();
   for (std::uint32_t i = 0; i < summary.frameworks_detail.size(); ++i) {

@@ -19,6 +19,10 @@
 #include "planning/run/victim_watch.hpp"
 #include "planning/run/withheld_watch.hpp"
 
+namespace meseta {
+class Views;
+}  // namespace meseta
+
 namespace meseta::planning {
 
 // The start time of correct simulated clocks. A replay needs the same one.
@@ -36,6 +40,9 @@ class Simulation final : private Observer {
     RunRecorder* recorder = nullptr;  // It is finished by outcome().
     WorldHost* host = nullptr;        // See WorldOptions.
     Time start = kSimulationStart;
+    // Runs all checkers, and requires that master, agents and frameworks agree at the end. The
+    // scenario must have full detail.
+    bool all_checks = false;
   };
 
   // All arguments must outlive the simulation.
@@ -82,6 +89,7 @@ class Simulation final : private Observer {
   std::optional<ServiceWatch> services_;
   std::unique_ptr<RecordWatch> record_;
   std::unique_ptr<MoneyWatch> money_;  // Null without prices.
+  std::unique_ptr<Views> views_;       // Null without Options::all_checks.
 };
 
 // Creates the components for a replay.
