@@ -76,6 +76,11 @@ if(TARGET cli_test AND TARGET meseta)
   endif()
 endif()
 
+# The scenarios that a test prints are replayed by the command line.
+if(TARGET testing_test)
+  meseta_link(testing_test PRIVATE cli)
+endif()
+
 if(TARGET planning_calibrate)
   meseta_link(planning_test PRIVATE planning_calibrate planning_dry_run)
 endif()

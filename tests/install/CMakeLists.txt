@@ -58,6 +58,12 @@ if(TARGET cli)
   meseta_schedule_test(install.tutorial 25 BUSY)
 endif()
 
+# What docs/frameworks/property_tests.md says, outside the checkout and with only the installed package.
+if(TARGET testing)
+  meseta_install_script(property_tests property_tests_test.py "${PROJECT_BINARY_DIR}" BUSY 60
+                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>" ${building})
+endif()
+
 # What docs/modules/README.md says, with only the installed package.
 if(TARGET cli_linux AND TARGET meseta_lua)
   meseta_install_script(modules modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"

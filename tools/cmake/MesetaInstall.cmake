@@ -4,6 +4,7 @@
 #   find_package(meseta COMPONENTS cli)    the simulator and the program too: link meseta::cli, and
 #                                          call meseta::cli::run_meseta() (docs/frameworks/policies.md)
 #   find_package(meseta COMPONENTS module) modules: call meseta_add_module() (docs/modules/cpp.md)
+#   find_package(meseta COMPONENTS testing) tests of a policy: link meseta::testing (docs/frameworks/property_tests.md)
 #
 # tests/install checks all of them.
 
@@ -35,6 +36,9 @@ if(TARGET cli)
   # The headers of model/reader include it.
   install(FILES "${PROJECT_BINARY_DIR}/api/meseta/scenario.pb.h" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/meseta/api/meseta"
           COMPONENT cli)
+endif()
+if(TARGET testing)
+  meseta_install(testing testing)
 endif()
 include(MesetaOlderNames)
 

@@ -53,8 +53,8 @@ set(CPACK_DEBIAN_MODULES_DESCRIPTION "The modules that come with Meseta, and exa
 set(CPACK_DEBIAN_MODULES_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_MODULES_PACKAGE_DEPENDS "${same_meseta}")
 
-meseta_package(DEV meseta-dev engine cli)
-set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake package for modules and frameworks.")
+meseta_package(DEV meseta-dev engine cli testing)
+set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake package for modules, frameworks and their tests.")
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 # What Config.cmake.in names and looks for. Boost's packages have the version in their names.
 find_package(Boost 1.81 REQUIRED CONFIG)
@@ -62,6 +62,8 @@ set(boost "${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}")
 string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost${boost}-dev libboost-program-options${boost}-dev
        libexpected-dev libprotobuf-dev libre2-dev libsimdjson-dev libyaml-cpp-dev pkg-config zlib1g-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake (>= 3.25), g++ | clang, make | ninja-build")
+# Only the component testing needs these.
+set(CPACK_DEBIAN_DEV_PACKAGE_SUGGESTS "libgmock-dev, libgtest-dev, librapidcheck-dev")
 
 # It does not depend on meseta, as the machine of a framework needs nothing else.
 if(TARGET libmesos)

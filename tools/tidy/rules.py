@@ -80,8 +80,9 @@ LAYERS: dict[str, list[str]] = {
     **_floors("harness", _HARNESS, _BELOW_PLANNING + ["planning"]),
     "cli": _BELOW_PLANNING + ["planning", "harness", "cli"],  # main() and the list of subcommands.
     **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "harness"]),
+    "testing": _SIM + ["backends/sim"],
     "bench": _BELOW_PLANNING + ["planning"],
-    "tests": _BELOW_PLANNING + ["planning", "harness", "cli", "bench"],
+    "tests": _BELOW_PLANNING + ["planning", "harness", "cli", "testing", "bench"],
 }
 
 # These include the paths that an installation has for released programs.

@@ -1,0 +1,121 @@
+#include "testing/guarded_policy.hpp"
+
+#include <exception>
+#include <span>
+#include <vector>
+
+#include "model/workload/invariants.hpp"
+#include "testing/story_writer.hpp"
+
+namespace meseta::test {
+
+namespace {
+
+// This class must override every callback of SchedulerPolicy, or a replay would differ from its
+// test. Only prefetch() is left out, because it has no effect.
+class GuardedPolicy final : public SchedulerPolicy, public Invariants {
+ public:
+  GuardedPolicy(SchedulerPolicy& policy, StoryWriter& story, std::optional<std::string>& exception)
+      : policy_(policy),
+        invariants_(dynamic_cast<const Invariants*>(&policy)),
+        story_(story),
+        exception_(exception) {}
+
+  void started(Time now, Calls& calls) override {
+    if (!exception_) story_.add("the process of the framework starts");
+    guard("started", [&] { policy_.started(now, calls); });
+  }
+  void subscribed(FrameworkId id, Time now, Calls& calls) override {
+    if (!exception_) story_.add("the framework is subscribed");
+    guard("subscribed", [&] { policy_.subscribed(id, now, calls); });
+  }
+  void disconnected(Time now, Calls& calls) override {
+    if (!exception_) story_.add("the framework is disconnected");
+    guard("disconnected", [&] { policy_.disconnected(now, calls); });
+  }
+  void refused(const Text& message, Time now, Calls& calls) override {
+    if (!exception_) story_.add("the master refuses the framework: " + message.str());
+    guard("refused", [&] { policy_.refused(message, now, calls); });
+  }
+  void update(const StatusUpdate& status, Time now, Calls& calls) override {
+    if (!exception_) story_.add_update(status);
+    guard("update", [&] { policy_.update(status, now, calls); });
+  }
+  void offered(std::span<const Offer> offers, Time now, Calls& calls) override {
+    guard("offered", [&] { policy_.offered(offers, now, calls); });
+  }
+  void rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override {
+    guard("rescinded", [&] { policy_.rescinded(offers, now, calls); });
+  }
+  void inverse_offered(std::span<const InverseOffer> offers, Time now, Calls& calls) override {
+    guard("inverse_offered", [&] { policy_.inverse_offered(offers, now, calls); });
+  }
+  void inverse_rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override {
+    guard("inverse_rescinded", [&] { policy_.inverse_rescinded(offers, now, calls); });
+  }
+  void operation_update(const OperationStatus& status, Time now, Calls& calls) override {
+    guard("operation_update", [&] { policy_.operation_update(status, now, calls); });
+  }
+  void agent_failed(AgentId agent, Time now, Calls& calls) override {
+    guard("agent_failed", [&] { policy_.agent_failed(agent, now, calls); });
+  }
+  void executor_failed(const ExecutorFailure& failure, Time now, Calls& calls) override {
+    guard("executor_failed", [&] { policy_.executor_failed(failure, now, calls); });
+  }
+  void calls_queued(const CallsQueued& warning, Time now, Calls& calls) override {
+    guard("calls_queued", [&] { policy_.calls_queued(warning, now, calls); });
+  }
+  void woken(Time now, Calls& calls) override {
+    guard("woken", [&] { policy_.woken(now, calls); });
+  }
+  void allotted(const Allotted& answer, Time now, Calls& calls) override {
+    guard("allotted", [&] { policy_.allotted(answer, now, calls); });
+  }
+  void allotment_preempted(const AllotmentPreempted& message, Time now, Calls& calls) override {
+    guard("allotment_preempted", [&] { policy_.allotment_preempted(message, now, calls); });
+  }
+
+  [[nodiscard]] std::vector<Reconcile::Claim> claims() const override {
+    std::vector<Reconcile::Claim> tasks;
+    guard("claims", [&] { tasks = policy_.claims(); });
+    return tasks;
+  }
+  [[nodiscard]] std::string unsettled() const override {
+    std::string text;
+    guard("unsettled", [&] { text = policy_.unsettled(); });
+    return text;
+  }
+  [[nodiscard]] std::string violated() const override {
+    std::string text;
+    if (invariants_ != nullptr) guard("violated", [&] { text = invariants_->violated(); });
+    return text;
+  }
+
+ private:
+  template <class Call>
+  void guard(const char* function, Call call) const {
+    if (exception_) return;
+    try {
+      return call();
+    } catch (const std::exception& thrown) {
+      exception_ = std::string(function) + "() threw an exception: " + thrown.what();
+    } catch (...) {
+      exception_ = std::string(function) + "() threw something that is not a std::exception";
+    }
+    story_.add(*exception_);
+  }
+
+  SchedulerPolicy& policy_;
+  const Invariants* invariants_;  // Null if the policy has no invariants.
+  StoryWriter& story_;
+  std::optional<std::string>& exception_;
+};
+
+}  // namespace
+
+std::unique_ptr<SchedulerPolicy> guard_policy(SchedulerPolicy& policy, StoryWriter& story,
+                                              std::optional<std::string>& exception) {
+  return std::make_unique<GuardedPolicy>(policy, story, exception);
+}
+
+}  // namespace meseta::test
