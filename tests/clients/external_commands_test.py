@@ -12,12 +12,14 @@ from side_by_side import side_by_side
 from sizes import sized
 from waiting import wait_until
 
-# 30 seeds have each episode of faults. Both commands reach the master through RemoteFramework, so by default they share the episodes.
-UP_SEEDS, EXECUTE_SEEDS = sized(range(1, 15), range(1, 31)), sized(range(14, 30), range(1, 31))
+# 31 seeds have each episode of faults. Both commands reach the master through RemoteFramework, so by default they share the episodes.
+UP_SEEDS, EXECUTE_SEEDS = sized(range(1, 15), range(1, 32)), sized(range(14, 27), range(1, 32))
 EXECUTE = [MESETA, "execute", "--master", "{master}", "--command", "true"]
 
 
 class Up(FrameworkCase):
+    expected_warnings = ("revives-once",)  # A real master loses no call while the stream lasts.
+
     def test_it_keeps_its_instances_running_also_if_it_is_killed(self) -> None:
         file = self.folder() / "services.yaml"
         file.write_text("services:\n  - {name: worker, command: sleep 86400, instances: 4}\n", encoding="utf-8")

@@ -37,6 +37,9 @@ class Planning(unittest.TestCase):
     def test_a_sweep_finds_the_cheapest_size(self) -> None:
         self.follow("docs/planning/sweeps.md", 1)
 
+    def test_a_sweep_benchmarks_an_sla(self) -> None:
+        self.follow("docs/planning/sla.md", 2)
+
     def test_the_example_of_priorities_meets_its_goal(self) -> None:
         self.save_scenarios("docs/reference/simulator.md")
         subprocess.run([MESETA, "run", self.folder / "priorities.yaml"], check=True, stdout=subprocess.DEVNULL)

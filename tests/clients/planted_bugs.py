@@ -133,6 +133,8 @@ class Framework:
             self.link.call("RECONCILE", tasks=tasks)
         if has("asks_once"):
             self.unconfirmed.clear()
+        if self.missing > 0:
+            self.revive()
         if not has("kills_once"):
             for task, agent in self.strays.items():
                 self.link.call("KILL", task_id={"value": task}, agent_id=agent)
@@ -192,6 +194,9 @@ class Framework:
         elif is_stray or not has("replaces_twice"):
             return
         self.missing += 1
+        self.revive()
+
+    def revive(self) -> None:
         if not has("never_revives") and not has("filters_for_long"):
             self.link.call("REVIVE")
 

@@ -96,6 +96,10 @@ std::string what_was_tested(const SeedResults& results) {
                      (results.tasks == 0 ? "no task" : counted(results.tasks, "task"));
   if (results.tasks > 0 && results.seeds_without_tasks > 0)
     text += ", but none in " + counted(results.seeds_without_tasks, "seed");
+  if (results.lowest_availability.present) {
+    text += "\nlowest availability: " + to_text(results.lowest_availability) +
+            "; longest outage: " + to_text(results.longest_outage);
+  }
   std::vector<std::string> struck;
   struck.reserve(results.struck.size());
   for (const auto& [kind, count] : results.struck)
@@ -234,6 +238,10 @@ std::string seeds_json(const SeedResults& results) {
   json.open_object();
   planning::write_counts(json, results.totals);
   json.key("tasks").number(results.tasks);
+  if (results.lowest_availability.present) {
+    json.key("availability_min").fixed(results.lowest_availability.value, 6);
+    json.key("outage_longest_seconds").fixed(results.longest_outage.ns, 9);
+  }
   json.key("without_faults").text(name_of(results.without_faults));
   json.key("gave_up").number(results.gave_up);
   json.key("interrupted").boolean(results.interrupted);

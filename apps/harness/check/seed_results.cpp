@@ -138,6 +138,7 @@ class SeedRunner {
     results_.totals.simulated = results_.totals.simulated + outcome.simulated;
     results_.tasks += outcome.tasks;
     if (outcome.tasks == 0) ++results_.seeds_without_tasks;
+    note_outage(outcome);
     for (const ExternalFault& fault : struck.all())
       ++results_.struck[std::string(kind_name(fault))];
     for (const Finding& finding : outcome.findings) {
@@ -180,6 +181,14 @@ class SeedRunner {
         outcome.struck.empty() && outcome.tasks == 0 && results_.totals.seeds == 0;
     results_.unjudged[seed] = std::move(outcome);
     return !hopeless && !options_.fail_fast;
+  }
+
+  void note_outage(const TrialOutcome& outcome) {
+    if (outcome.availability_millionths < 0) return;
+    Measure& lowest = results_.lowest_availability;
+    if (!lowest.present || outcome.availability_millionths < lowest.value)
+      lowest = Measure::fraction({outcome.availability_millionths});
+    results_.longest_outage = std::max(results_.longest_outage, outcome.longest_outage);
   }
 
   void note_warning(std::uint64_t seed, const Finding& finding) {

@@ -9,6 +9,7 @@
 
 #include "harness/check/external_plan.hpp"
 #include "harness/check/fault_shrinker.hpp"
+#include "model/results/measure.hpp"
 #include "planning/check/explain.hpp"
 #include "planning/check/verdict.hpp"
 #include "planning/run/progress.hpp"
@@ -55,6 +56,9 @@ struct SeedResults {
   planning::Verdict totals;  // Without failures. It counts the seeds that have a verdict.
   std::uint64_t tasks = 0;
   std::uint64_t seeds_without_tasks = 0;
+  // The worst figures of any seed. They are absent if no seed has measured its outages.
+  Measure lowest_availability = Measure::absent(Measure::Unit::Fraction);
+  Duration longest_outage;
   std::map<std::string, std::uint64_t> struck;  // By kind.
   std::map<std::uint64_t, Duration> passed;     // The first ones.
   std::map<std::uint64_t, FailedSeed> failed;

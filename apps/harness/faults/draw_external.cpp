@@ -84,7 +84,8 @@ class EpisodeDrawer {
                                   &D::long_partition,
                                   &D::repetition,
                                   &D::no_leader,
-                                  &D::any_of_cluster}) {
+                                  &D::any_of_cluster,
+                                  &D::lost_revive}) {
       const Drawn sample = (this->*episode)();
       const auto fits = [this](const ExternalFault& fault) { return allows(fault); };
       if (!sample.empty() && std::all_of(sample.begin(), sample.end(), fits)) {
@@ -187,12 +188,21 @@ class EpisodeDrawer {
   }
   Drawn redirect() { return {{What::Redirect, at_any_moment()}}; }
   Drawn failure() { return {of_agent(Of::KillTasks, while_it_runs())}; }
+  Drawn lost_revive() {
+    const FaultTrigger trigger = while_it_runs();
+    return {of_agent(Of::KillTasks, trigger), {What::LoseCall, {.on = On::Revive}}};
+  }
   Drawn failed_launch() { return {of_agent(Of::FailLaunches, at({On::Accept}), a_while())}; }
   Drawn maintenance(Of kind) {
     const FaultTrigger trigger = while_it_runs();
     return {of_agent(kind, trigger, rounded(while_max()))};
   }
-  Drawn announced_maintenance() { return maintenance(Of::Maintain); }
+  // A task fails meanwhile, so that the framework is offered the agent with its unavailability.
+  Drawn announced_maintenance() {
+    const FaultTrigger trigger = while_it_runs();
+    return {of_agent(Of::Maintain, trigger, rounded(duration_ / 2)),
+            of_agent(Of::KillTasks, later(trigger, a_while()))};
+  }
   Drawn drain() { return maintenance(Of::Drain); }
   Drawn machine_down() { return maintenance(Of::TakeDown); }
 

@@ -89,11 +89,18 @@ Example behind_crash(const Observations& observations) {
   if (task == framework->second.tasks.end()) return {};
   const Time fault =
       observations.faults.size() == 0 ? Time{} : observations.faults.list().back().at;
-  const Time other =
-      std::max({fault, observations.stream_ended, observations.started, observations.error.at,
-                observations.refusal.at, observations.exited - seconds(2)});
+  const Time other = std::max({fault, observations.stream_ended, observations.started,
+                               observations.error.at, observations.refusal.at,
+                               observations.last_event.at, observations.exited - seconds(2)});
   if (task->second.told_at < other) return {};
   return {&framework->second, task->first, &task->second};
+}
+
+// Returns true if the goal is about the tasks that run or have finished.
+bool counts_work(const GoalResult& result) {
+  const auto goal = parse_goal(result.expr, {});
+  return goal && (goal->path.starts_with("external.tasks.running") ||
+                  goal->path == "external.tasks.finished");
 }
 
 // A task that may explain a wrong number: one that has returned, or else the last that has ended.
@@ -242,6 +249,10 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
     finding.repair =
         "See whether the framework takes or holds what others need, and whether the goal can be "
         "met under these faults.";
+  } else if (!counts_work(goal)) {
+    finding.repair =
+        "See in its output why it launches or kills tasks, and whether the goal can be met under "
+        "these faults.";
   } else if (example.task != nullptr && example.task->lives()) {
     finding.repair =
         example.task->kill_asked
@@ -270,6 +281,44 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
     }
   }
   return finding;
+}
+
+Finding missed_sla(const Observations& observations, const GoalResult& goal) {
+  Finding finding = missed(observations, goal);
+  finding.repair =
+      "Replace tasks sooner, or see whether the goal can be met under these faults. Outages are in "
+      "simulated time, so --speed multiplies the framework's own delays.";
+  if (goal.why_unmeasured.empty()) return finding;
+  finding.what =
+      "The goal '" + story_word(goal.expr) + "' cannot be measured: " + goal.why_unmeasured + ".";
+  finding.repair = "Keep the framework running for the whole duration.";
+  return finding;
+}
+
+Finding revives_once(const Observations& observations, const GoalResult& goal) {
+  Finding finding = about(kRevivesOnce, observations, {});
+  finding.warning = true;
+  finding.what = "A REVIVE was lost, and the goal '" + story_word(goal.expr) +
+                 "' stayed missed until the stream was ended.";
+  finding.repair = "Repeat REVIVE every few seconds while work waits and no offer comes.";
+  return finding;
+}
+
+Finding killed_healthy(const Observations& observations, const Example& example) {
+  Finding finding = about("kills-after-subscribing", observations, example);
+  finding.warning = true;
+  finding.what = "The goals were met, but the framework has killed task '" + finding.task +
+                 "' right after it subscribed again.";
+  finding.repair =
+      "Unless that is meant, keep the tasks across subscriptions, and let RECONCILE confirm them.";
+  return finding;
+}
+
+void blame_refusals(const Observations& observations, Finding& finding) {
+  const bool is_invalid = observations.refusal_status == 400;
+  if (!is_invalid || observations.refusal.at < observations.call_taken || observations.ended())
+    return;
+  finding.repair = "Correct its calls, which have no effect because " + observations.refusal.text;
 }
 
 Finding gave_up(const Observations& observations) {

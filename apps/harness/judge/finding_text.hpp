@@ -23,6 +23,7 @@ Finding unacknowledged(const Observations& observations, const Example& example)
 Finding unreconciled(const Observations& observations, const Example& example);
 Finding lost_task_runs(const Observations& observations, const Example& example);
 Finding missed(const Observations& observations, const GoalResult& goal);
+Finding missed_sla(const Observations& observations, const GoalResult& goal);
 
 Finding gave_up(const Observations& observations);
 Finding expires(const Observations& observations, const FrameworkRecord& framework);
@@ -30,5 +31,13 @@ Finding held(const Observations& observations, const FrameworkRecord::HeldOffer&
 Finding hasty(const Observations& observations, std::string_view calls, const CallBurst& burst,
               Time now);
 Finding reused(const Observations& observations, const Example& example, Time now);
+[[nodiscard]] Finding killed_healthy(const Observations& observations, const Example& example);
+
+inline constexpr const char* kRevivesOnce = "revives-once";
+[[nodiscard]] Finding revives_once(const Observations& observations, const GoalResult& goal);
+
+// If the master rejects the framework's calls as invalid, that is the cause of the finding. Then
+// this replaces its advice, which assumes that the calls were never made.
+void blame_refusals(const Observations& observations, Finding& finding);
 
 }  // namespace meseta::harness::finding_text

@@ -5,6 +5,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "harness/judge/finding_text.hpp"
 #include "harness/judge/recorder.hpp"
 #include "harness/judge/rule_check.hpp"
 #include "harness/judge/story.hpp"
@@ -15,17 +16,6 @@
 namespace meseta::harness {
 
 namespace {
-
-// A number that goes up and down meets its goal if it does so at any moment after the deadline.
-void look_at_goals(const std::vector<Goal>& goals, Observations& observations) {
-  if (observations.goals.empty()) return;
-  auto result = observations.goals.begin();
-  for (const Goal& goal : goals) {
-    if (!is_external(goal)) continue;
-    if (!result->met) *result = evaluate(goal, observations.figures);
-    ++result;
-  }
-}
 
 // Returns an empty result for each external goal, followed by the results of the cluster's goals.
 std::vector<GoalResult> first_results(const Judge::Options& options) {
@@ -114,6 +104,7 @@ Judge::Judge(Options options)
   observations_->real_addresses = options_.real_addresses;
   observations_->real_executors = options_.real_executors;
   observations_->elapsed = options_.elapsed;
+  headcount_.want({}, options_.wants);
 }
 
 Judge::~Judge() = default;
@@ -162,6 +153,8 @@ void Judge::begin_review() {
 }
 
 void Judge::stream_ended() {
+  observations_->was_in_order =
+      !observations_->goals.empty() && std::ranges::all_of(observations_->goals, &GoalResult::met);
   start_round();
   observations_->stream_ended = now();
   observations_->set_back = true;
@@ -196,9 +189,11 @@ std::optional<Verdict> Judge::verdict() {
     observations.deadline = now();
     if (!excuses_goals()) observations.goals = first_results(options_);
   }
-  look_at_goals(options_.goals, observations);
+  look_at_goals();
   auto findings = check_rules(observations, now());
   if (!findings) return std::nullopt;
+  const auto stall = std::ranges::find(*findings, finding_text::kRevivesOnce, &Finding::rule);
+  if (stall != findings->end()) observations.stall = *stall;
   Verdict verdict{.findings = *std::move(findings),
                   .idle = why_idle(observations),
                   .declined = declined_offers(observations),
@@ -216,9 +211,39 @@ std::uint64_t Judge::tasks_launched() const { return observations_->figures.laun
 
 std::uint64_t Judge::tasks_finished() const { return observations_->figures.finished; }
 
+Outage Judge::outage() const {
+  if (!outage_ && options_.wants > 0 && options_.simulated() >= options_.duration)
+    outage_ = headcount_.until(Time{} + options_.duration).outage;
+  return outage_.value_or(Outage{});
+}
+
+GoalResult Judge::result_of(const Goal& goal) const {
+  ExternalFigures figures = observations_->figures;
+  figures.outage = outage();
+  if (goal.partial() && figures.outage.instances > 0) {
+    const Duration to = std::min(goal.to.value_or(options_.duration), options_.duration);
+    const Outage before = headcount_.until(Time{} + goal.from).outage;
+    figures.outage = headcount_.until(Time{} + to).outage;
+    figures.outage.missing_ns -= before.missing_ns;
+    figures.outage.wanted_ns -= before.wanted_ns;
+  }
+  return evaluate(goal, figures);
+}
+
+// A number that goes up and down meets its goal if it does so at any moment after the deadline.
+void Judge::look_at_goals() {
+  if (observations_->goals.empty()) return;
+  auto result = observations_->goals.begin();
+  for (const Goal& goal : options_.goals) {
+    if (!is_external(goal)) continue;
+    if (!result->met) *result = result_of(goal);
+    ++result;
+  }
+}
+
 bool Judge::meets_goals() const {
   return std::ranges::all_of(options_.goals, [this](const Goal& goal) {
-    return is_external(goal) && evaluate(goal, observations_->figures).met;
+    return is_external(goal) && result_of(goal).met;
   });
 }
 
@@ -247,8 +272,14 @@ void Judge::disconnected(const Connection& connection) {
 }
 
 void Judge::task_is(const Task& task, TaskState state) {
+  const std::uint64_t ran = observations_->figures.running;
   Recorder(*observations_, now()).note_truth(task, state);
-  look_at_goals(options_.goals, *observations_);
+  const std::uint64_t runs = observations_->figures.running;
+  if (options_.wants > 0 && !outage_) {
+    if (runs > ran) headcount_.up(Time{} + options_.simulated());
+    if (runs < ran) headcount_.down(Time{} + options_.simulated());
+  }
+  look_at_goals();
 }
 
 void Judge::happened(std::string_view what, std::string_view hostname) {

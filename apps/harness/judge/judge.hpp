@@ -23,6 +23,7 @@
 #include "harness/judge/finding.hpp"
 #include "harness/observer/framework_observer.hpp"
 #include "model/results/external_figures.hpp"
+#include "model/results/outages.hpp"
 #include "model/scenario/scenario.hpp"
 #include "planning/run/stopwatch.hpp"
 
@@ -58,6 +59,11 @@ class Judge final : public FrameworkObserver {
     std::function<Duration()> elapsed = [watch = planning::Stopwatch()] { return watch.elapsed(); };
     bool real_addresses = false;  // As in the scenario.
     bool real_executors = false;
+    // Outages are measured if `wants` is above 0. They last from the start of the scenario until
+    // `duration`, and `simulated` returns the time since that start.
+    std::uint32_t wants = 0;
+    Duration duration = {};
+    std::function<Duration()> simulated = {};
   };
   struct Exit {
     int status = 0;
@@ -85,6 +91,8 @@ class Judge final : public FrameworkObserver {
 
   [[nodiscard]] std::uint64_t tasks_launched() const;
   [[nodiscard]] std::uint64_t tasks_finished() const;
+  // Returns the outage of the scenario's duration. It has no instances until that has passed.
+  [[nodiscard]] Outage outage() const;
   // Whether all goals are known to hold now. Those of the cluster are known only at the deadline.
   [[nodiscard]] bool meets_goals() const;
   // Returns true if a review cannot hold the framework to its goals. That is so after a call was
@@ -100,11 +108,16 @@ class Judge final : public FrameworkObserver {
 
  private:
   Time now();
+  // Judges an external goal by the present figures.
+  [[nodiscard]] GoalResult result_of(const Goal& goal) const;
+  void look_at_goals();
   // Forgets the deadline, and whether each framework is back.
   void start_round();
 
   Options options_;
   Time now_;
+  Headcount headcount_;                   // Its times count from the start of the scenario.
+  mutable std::optional<Outage> outage_;  // Kept when the duration has passed.
   std::unique_ptr<Observations> observations_;
 };
 

@@ -55,7 +55,9 @@ struct FrameworkRecord {
   bool cut = false;         // It has not ended its latest connection itself.
   bool spared = false;      // Its stream was not ended, so `back` is an earlier subscription.
   bool suppressed = false;
-  bool lost_call = false;  // A call since its latest subscription was lost without a sign.
+  // A call other than REVIVE was lost without a sign since its latest subscription.
+  bool lost_call = false;
+  bool lost_revive = false;  // Its latest REVIVE of this subscription was lost without a sign.
   bool v0 = false;
   std::map<Text, TaskRecord> tasks;
   // Some tasks whose ACCEPT got an error, and that it has neither launched again nor asked for.
@@ -98,11 +100,15 @@ struct Observations {
   bool set_back = false;   // That, or its stream was ended, or a task has not finished.
   bool succeeded = false;  // The latest end that was told is TASK_FINISHED.
   bool quit = false;       // It has called TEARDOWN after a fault, and not after finished work.
-  Time changed;            // A task, or what a framework knows of it.
-  Time attempted;          // To subscribe.
-  TaskId repeated;         // The latest task whose end was told twice.
+  // Its goals held and no call was lost when the stream was ended, so it had nothing to correct.
+  bool was_in_order = false;
+  Time changed;     // A task, or what a framework knows of it.
+  Time attempted;   // To subscribe.
+  TaskId repeated;  // The latest task whose end was told twice.
   StoryLine refusal;
   unsigned refusal_status = 0;
+  Time call_taken;       // The latest call, other than SUBSCRIBE, that was not refused.
+  StoryLine last_event;  // The kind of the latest event that a framework got, except for updates.
   StoryLine error;
   std::optional<std::string> invalid;  // The message of the first TASK_ERROR.
 
@@ -128,6 +134,8 @@ struct Observations {
   std::size_t offers_to_answer = 0;  // Each explains one refused call.
   std::optional<Finding> haste;
   std::optional<Finding> reuse;
+  std::optional<Finding> stall;  // A lost REVIVE has kept it from its goal during the review.
+  std::optional<Finding> churn;  // It has killed a healthy task after its stream was ended.
 
   [[nodiscard]] bool in_review() const { return healed != Time{} && stream_ended == Time{}; }
   [[nodiscard]] bool ended() const { return exited > started; }

@@ -127,7 +127,8 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
   }
   FrameworkRecord* const framework = find(from.framework);
   if (framework == nullptr) return;
-  framework->lost_call = framework->lost_call || lost;
+  observations_.call_taken = now_;
+  framework->lost_call = framework->lost_call || (lost && !call.is<Revive>());
   if (call.is<Accept>()) {
     note_launches(*framework, from, call.as<Accept>(), lost);
   } else if (call.is<Decline>()) {
@@ -144,20 +145,32 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
     note_questions(*framework, call.as<Reconcile>());
     note_repetition("equal calls of RECONCILE", call.digest());
   } else if (call.is<Kill>()) {
-    if (auto* const task = entry_in(framework->tasks, call.as<Kill>().task)) {
-      task->kill_asked = true;
-      task->kill_arrived = task->kill_arrived || !lost;
-      task->note({now_, lost ? TaskNote::What::NotKilled : TaskNote::What::Killed});
-    }
+    note_kill(*framework, call.as<Kill>().task, lost);
     note_repetition("equal calls of KILL", call.digest());
   } else if (call.is<Revive>()) {
     framework->suppressed = false;
+    framework->lost_revive = lost;
     note_repetition("equal calls of REVIVE", call.digest());
   } else if (call.is<Suppress>()) {
     framework->suppressed = true;
   } else if (call.is<Teardown>()) {
     note_teardown(*framework);
   }
+}
+
+void Recorder::note_kill(FrameworkRecord& framework, const Text& id, bool lost) {
+  TaskRecord* const task = entry_in(framework.tasks, id);
+  if (task == nullptr) return;
+  const bool was_wanted = task->lives() && task->launched != Time{} &&
+                          task->launched < observations_.stream_ended && !task->kill_asked &&
+                          !task->was_given_up;
+  task->kill_asked = true;
+  task->kill_arrived = task->kill_arrived || !lost;
+  task->note({now_, lost ? TaskNote::What::NotKilled : TaskNote::What::Killed});
+  const bool follows_subscription = !framework.spared && framework.back != Time{} &&
+                                    now_ < framework.back + observations_.patience();
+  if (was_wanted && follows_subscription && observations_.was_in_order && !observations_.churn)
+    observations_.churn = finding_text::killed_healthy(observations_, {&framework, id, task});
 }
 
 void Recorder::note_teardown(FrameworkRecord& framework) {
@@ -244,6 +257,9 @@ void Recorder::note_event(const Connection& to, const Body& event, bool lost) {
   if (framework == nullptr) return;
   // A framework does not read a stream that it has replaced, or whose SUBSCRIBED it has not got.
   lost = lost || to.number != framework->connection;
+  if (!lost && !event.is<UpdateForward>())
+    observations_.last_event = {
+        now_, std::string("the framework gets the event '") + kind_name(event.kind()) + "'"};
   if (event.is<UpdateForward>()) {
     note_update(*framework, event.as<UpdateForward>().status, lost);
   } else if (event.is<Rescind>()) {
@@ -289,7 +305,7 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
   framework.v0 = to.v0;
   framework.subscribed = now_;
   framework.torn_down = framework.removed = framework.suppressed = observations_.quit = false;
-  framework.lost_call = false;
+  framework.lost_call = framework.lost_revive = false;
   const bool is_awaited = observations_.stream_ended != Time{} || observations_.in_review();
   if (is_awaited && framework.back == Time{}) framework.back = now_;
 }

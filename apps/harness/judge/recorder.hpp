@@ -35,6 +35,7 @@ class Recorder {
   void note_launches(FrameworkRecord& framework, const Connection& from, const Accept& call,
                      bool lost);
   void note_declines(FrameworkRecord& framework, const std::vector<OfferId>& offers);
+  void note_kill(FrameworkRecord& framework, const Text& id, bool lost);
   void note_teardown(FrameworkRecord& framework);
   void note_questions(FrameworkRecord& framework, const Reconcile& call);
   void note_receipt(FrameworkRecord& framework, Receipt& receipt, Uuid uuid, AgentId agent);

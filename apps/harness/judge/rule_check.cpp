@@ -54,6 +54,7 @@ class RuleCheck {
     for (const auto& [id, framework] : observations.frameworks) {
       if (newest_ == nullptr || framework.created > newest_->created) newest_ = &framework;
       if (latest_ == nullptr || framework.subscribed > latest_->subscribed) latest_ = &framework;
+      lost_revive_ = lost_revive_ || (framework.lost_revive && framework.connection != 0);
       any_back_ = any_back_ || framework.back != Time{};
       if (framework.spared && framework.ends_with_stream()) spared_ = &framework;
       any_torn_down_ =
@@ -84,6 +85,10 @@ class RuleCheck {
     }
     if (waits_) return std::nullopt;
     examine_offers();
+    for (Finding& finding : findings_) finding_text::blame_refusals(observations_, finding);
+    if (observations_.stall && !observations_.in_review())
+      findings_.push_back(*observations_.stall);
+    if (observations_.churn) findings_.push_back(*observations_.churn);
     if (observations_.haste) findings_.push_back(*observations_.haste);
     if (observations_.reuse) findings_.push_back(*observations_.reuse);
     std::ranges::stable_sort(findings_, {}, &Finding::warning);
@@ -233,13 +238,18 @@ class RuleCheck {
 
   static bool lacks_tasks(const GoalResult& result) {
     const auto goal = parse_goal(result.expr, {});
-    return goal && is_external(*goal) && result.value.value <= goal->bound &&
-           goal->op != Goal::Op::Less;
+    return goal && is_external(*goal) && !is_about_outages(*goal) &&
+           result.value.value <= goal->bound && goal->op != Goal::Op::Less;
   }
 
   static bool is_own(const GoalResult& result) {
     const auto goal = parse_goal(result.expr, {});
     return goal && is_external(*goal);
+  }
+
+  static bool is_own_outage(const GoalResult& result) {
+    const auto goal = parse_goal(result.expr, {});
+    return goal && is_external(*goal) && is_about_outages(*goal);
   }
 
   // Faults that are drawn for this framework also hit the others.
@@ -253,6 +263,10 @@ class RuleCheck {
     for (const GoalResult& goal : observations_.goals) {
       if (goal.met || (at_work_ && !ripe(std::max(calm, last_back_ + observations_.settle))))
         continue;
+      if (observations_.in_review() && lost_revive_ && lacks_tasks(goal)) {
+        findings_.push_back(finding_text::revives_once(observations_, goal));
+        continue;
+      }
       if (refused_.task != nullptr && !misled_ && lacks_tasks(goal)) {
         findings_ = {finding_text::unreconciled(observations_, refused_)};
         return;
@@ -261,6 +275,11 @@ class RuleCheck {
       // The master may not have killed the tasks of a framework that has ended.
       const bool excused =
           !at_work_ && (!is_own(goal) || (observations_.figures.running > 0 && !lacks_tasks(goal)));
+      // An outage has happened, whatever the framework could know of it.
+      if (is_own_outage(goal)) {
+        findings_.push_back(finding_text::missed_sla(observations_, goal));
+        continue;
+      }
       finding.warning = excused || misled_ || is_shared(goal);
       if (is_shared(goal)) {
         finding.repair =
@@ -305,6 +324,7 @@ class RuleCheck {
   const FrameworkRecord* spared_ = nullptr;
   Time last_back_;
   bool any_back_ = false;
+  bool lost_revive_ = false;
   bool any_torn_down_ = false;
   bool at_work_ = false;  // Not all frameworks have ended.
   bool misled_ = false;   // See excuse().

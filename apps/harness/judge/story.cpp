@@ -117,6 +117,8 @@ std::vector<std::string> story_until(const Observations& observations, Time mome
   add_nearest(observations.faults.list(), {}, moment, moment, 3, lines);
   add_nearest(std::move(of_agents), {}, moment, moment, 2, lines);
   add_nearest(observations.course.list(), {}, kTimeMax, kTimeMax, 4, lines);
+  if (observations.failed() && observations.last_event.at > observations.exited - seconds(2))
+    lines.push_back(observations.last_event);
   if (observations.refusal.at > observations.attempted) lines.push_back(observations.refusal);
   return in_order_of_time(observations, std::move(lines));
 }

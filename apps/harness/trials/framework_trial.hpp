@@ -55,6 +55,8 @@ struct TrialOutcome {
   bool idle = false;
   bool gave_up = false;
   std::string declined;
+  std::int64_t availability_millionths = -1;  // Negative if it was not measured.
+  Duration longest_outage;
 };
 
 struct TrialQueue {

@@ -17,10 +17,11 @@ namespace {
 // The bindings stop compiling when a struct gets another field.
 template <class Visit>
 void visit_outcome(TrialOutcome& outcome, Visit visit) {
-  auto& [error, findings, struck, output, tasks, events, simulated, took, idle, gave_up, declined] =
-      outcome;
+  auto& [error, findings, struck, output, tasks, events, simulated, took, idle, gave_up, declined,
+         availability, outage] = outcome;
   std::uint64_t found = findings.size();
-  visit(error, found, struck, output, tasks, events, simulated, took, idle, gave_up, declined);
+  visit(error, found, struck, output, tasks, events, simulated, took, idle, gave_up, declined,
+        availability, outage);
   findings.resize(found);
   for (auto& [rule, warning, what, task, count, story, docs, repair] : findings) {
     visit(rule, warning, what, task, count, story, docs, repair);

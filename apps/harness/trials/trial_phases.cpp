@@ -61,7 +61,10 @@ class TrialPhases {
                 .shares_cluster = !setting.trial.scenario.frameworks.empty(),
                 .has_faults = has_faults(setting.trial.scenario),
                 .real_addresses = setting.trial.scenario.external.real_addresses,
-                .real_executors = setting.trial.scenario.external.real_executors}) {
+                .real_executors = setting.trial.scenario.external.real_executors,
+                .wants = setting.trial.scenario.external.wants,
+                .duration = *setting.trial.scenario.duration,
+                .simulated = [this] { return simulated(); }}) {
     std::ranges::copy_if(goals, std::back_inserter(cluster_goals_),
                          [](const Goal& goal) { return !is_external(goal); });
   }
@@ -92,6 +95,9 @@ class TrialPhases {
     outcome_.tasks = judge_.tasks_launched();
     outcome_.events = world().loop().dispatcher().events();
     outcome_.simulated = simulated();
+    outcome_.availability_millionths =
+        judge_.outage().availability().present ? judge_.outage().availability().value : -1;
+    outcome_.longest_outage = judge_.outage().longest;
     return outcome_;
   }
 
@@ -353,7 +359,8 @@ class TrialPhases {
     // Goals and the first launch have the whole duration, which takes longer at a low speed.
     const bool had_time = now() - entered_ >= terms_.settle &&
                           (simulated() >= *setting_.trial.scenario.duration ||
-                           (judge_.meets_goals() && judge_.tasks_launched() > 0));
+                           (judge_.meets_goals() && judge_.tasks_launched() > 0 &&
+                            setting_.trial.scenario.external.wants == 0));
     const bool progresses = makes_progress();
     return had_time && !progresses;
   }

@@ -9,7 +9,7 @@ namespace meseta::planning {
 
 Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
   for (const std::string& text : goals) {
-    auto goal = parse_goal(text, framework_names(plan.scenario));
+    auto goal = parse_goal(text, goal_subjects(plan.scenario));
     if (!goal) return refuse(quoted_value("--goal", text) + ": " + goal.error().message);
     if (depends_on_computer(goal->path)) {
       return refuse(quoted_value("--goal", text) +

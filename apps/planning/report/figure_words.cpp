@@ -31,6 +31,7 @@ constexpr auto kPathWords = std::to_array<Wording>({
     {"tasks.running_max", "peak of running tasks"},
     {"tasks.error", "number of refused tasks"},
     {"offers.made", "number of offers"},
+    {"availability", "availability"},
     {"outage.longest", "longest outage"},
     {"outage.recovery", "time until all instances ran again"},
     {"outage.instance_seconds", "sum of outages in instance seconds"},

@@ -70,10 +70,12 @@ std::string remarks_json(const Recording& recording) {
 }
 
 std::string page_goal_json(const GoalResult& goal) {
-  return page_json::object({{"goal", page_json::text(goal.expr)},
-                            {"words", page_json::text(figure_words(goal.expr))},
-                            {"value", page_json::text(to_text(goal.value))},
-                            {"met", goal.met ? "true" : "false"}});
+  return page_json::object(
+      {{"goal", page_json::text(goal.expr)},
+       {"words", page_json::text(figure_words(goal.expr))},
+       {"value",
+        page_json::text(goal.why_unmeasured.empty() ? to_text(goal.value) : goal.why_unmeasured)},
+       {"met", goal.met ? "true" : "false"}});
 }
 
 std::string page_reason_json(const WaitGroup& group) {

@@ -92,7 +92,9 @@ Summary GoalParts::summary_of(Part& part) {
   };
   const Outage outage{
       .instances = last.instances,
-      .seconds_milli = static_cast<std::int64_t>((last.missing - first.missing) / 1'000'000)};
+      .seconds_milli = static_cast<std::int64_t>((last.missing - first.missing) / 1'000'000),
+      .missing_ns = last.missing - first.missing,
+      .wanted_ns = last.wanted - first.wanted};
   Summary summary;
   summary.preemptions = between(first.preemptions, last.preemptions);
   if (part.framework) {
@@ -119,7 +121,7 @@ GoalResult GoalParts::result(std::size_t goal) {
   Summary nothing;
   if (part.framework) nothing.frameworks_detail = {{.name = part.goal.framework}};
   const Measure::Unit unit = evaluate(part.goal, nothing).value.unit;
-  return {part.goal.expr, Measure::absent(unit), false};
+  return {part.goal.expr, Measure::absent(unit), false, "the run ended before that period"};
 }
 
 }  // namespace meseta::planning

@@ -25,7 +25,7 @@ namespace meseta::planning {
 
 class GoalParts {
  public:
-  // `frameworks`: their names, by index.
+  // `frameworks` are the names from goal_subjects(). A service has its index among them.
   GoalParts(std::span<const Goal> goals, std::span<const std::string> frameworks);
 
   // What has been counted since the start of the run, of one framework or of all.
@@ -36,6 +36,7 @@ class GoalParts {
     Int128 missing = 0;  // Of the instances of services, in nanoseconds.
     std::uint64_t instances = 0;
     Preemptions preemptions = {};
+    Int128 wanted = 0;  // The time in which instances should have run, like `missing`.
   };
   using Count = std::function<Totals(std::optional<std::uint32_t> framework)>;
 

@@ -17,6 +17,9 @@ namespace meseta::planning {
 
 namespace {
 
+constexpr const char* kEndsBeforeFrom =
+    "the run ends before the time after 'from'; expected an earlier one";
+
 // Whether the goal is in quotes. Then its text begins one column later.
 bool is_quoted(const std::string& path, const GoalSpec& goal) {
   std::ifstream file(path);
@@ -66,8 +69,11 @@ std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
            "' is a figure of an external framework, and none runs here; use `meseta check SCENARIO "
            "-- COMMAND`";
   }
-  if (scenario.duration && goal.from >= *scenario.duration) {
-    return "the run ends before the time after 'from'; expected an earlier one";
+  if (scenario.duration && goal.from >= *scenario.duration) return kEndsBeforeFrom;
+  if (!goal.framework.empty() && !is_about_outages(goal) &&
+      std::ranges::count(framework_names(scenario), goal.framework) == 0) {
+    return "'" + goal.framework +
+           "' is a service, for which only `availability` and `outage` are measured";
   }
   if (!goal.path.starts_with("money.")) return "";
   const Money money = money_before_run(scenario);
@@ -92,16 +98,24 @@ std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {
 
 namespace {
 
+// Returns why a goal about an external framework cannot be measured, or an empty text.
+std::string why_unserved(const Goal& goal, const Scenario& scenario) {
+  if (scenario.duration && goal.from >= *scenario.duration) return kEndsBeforeFrom;
+  if (!is_about_outages(goal) || scenario.external.wants > 0) return "";
+  return "'" + goal.path + "' needs the number of tasks that should run; set external.wants";
+}
+
 Result<std::vector<Goal>> checked_goals(const std::string& path, const Scenario& scenario,
                                         bool served) {
-  const std::vector<std::string> frameworks = framework_names(scenario);
+  const std::vector<std::string> subjects = goal_subjects(scenario);
   std::vector<Goal> goals;
   for (const GoalSpec& spec : scenario.goals) {
-    auto goal = parse_goal(spec.expr, frameworks);
+    auto goal = parse_goal(spec.expr, subjects);
     if (!goal) {
       return refuse(place_of(path, spec, goal.error().offset) + ": " + goal.error().message);
     }
-    const std::string why = served && is_external(*goal) ? "" : why_unmeasured(*goal, scenario);
+    const std::string why = served && is_external(*goal) ? why_unserved(*goal, scenario)
+                                                         : why_unmeasured(*goal, scenario);
     if (!why.empty()) return refuse(place_of(path, spec, 0) + ": " + why);
     goals.push_back(std::move(*goal));
   }

@@ -9,6 +9,7 @@
 
 #include "backends/sim/checkers/checker.hpp"
 #include "engine/base/int128.hpp"
+#include "model/results/outages.hpp"
 #include "model/results/summary.hpp"
 #include "model/results/wide.hpp"
 #include "model/scenario/scenario.hpp"
@@ -28,27 +29,24 @@ class ServiceWatch final : public Checker {
   [[nodiscard]] std::uint32_t framework() const { return framework_; }
   // In the order of their names. `state` is that at `end`; null if the framework has never run.
   [[nodiscard]] std::vector<ServiceSummary> summaries(const services::State* state, Time end) const;
+  // Returns the outage of one service. `state` is as for summaries().
+  [[nodiscard]] Outage outage_of(const std::string& name, const services::State* state,
+                                 Time end) const {
+    return course_of(name, state, end).outage;
+  }
   // Of all services together, until `end`.
   [[nodiscard]] Outage outage(Time end) const;
-  [[nodiscard]] Int128 missing(Time end) const;
+  [[nodiscard]] Int128 missing(Time end) const { return outage(end).missing_ns; }
 
  private:
-  struct Step {
-    Time at;
-    std::int64_t running = 0;  // What is added to the number.
-    std::int64_t wanted = -1;  // The number from now on. Negative: as before.
-  };
-  struct Course {
-    ServiceSummary summary;
-    Int128 missing = 0;
-  };
-
-  [[nodiscard]] std::vector<Step>* steps_of(const Run& run);
-  [[nodiscard]] static Course follow(std::vector<Step> steps, Time end);
+  [[nodiscard]] Headcount* headcount_of(const Run& run);
+  [[nodiscard]] Headcount::Course course_of(const std::string& name, const services::State* state,
+                                            Time end) const;
 
   const Census& census_;
   std::uint32_t framework_;
-  std::map<std::string, std::vector<Step>> steps_;  // By service.
+  Time start_;
+  std::map<std::string, Headcount> headcounts_;  // By service.
 };
 
 }  // namespace meseta::planning

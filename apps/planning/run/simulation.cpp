@@ -41,7 +41,7 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
     : scenario_(scenario),
       observer_(options.observer),
       recorder_(options.recorder),
-      parts_(options.goals, framework_names(scenario)),
+      parts_(options.goals, goal_subjects(scenario)),
       goals_(options.goals.size()),
       tally_(framework_count(scenario)),
       cards_(card_watch(scenario)),
@@ -77,7 +77,7 @@ std::vector<Duration> Simulation::begin() {
     money_ = std::make_unique<MoneyWatch>(world_, tally_);
     world_.add_checker(*money_);
   }
-  outages_.emplace(scenario_, tally_, world_.start());
+  outages_.emplace(scenario_, tally_, world_.start(), &world_.cast());
   world_.add_checker(*outages_);
   if (world_.cast().services_index()) {
     world_.add_checker(services_.emplace(scenario_, tally_, world_.start()));
@@ -109,6 +109,15 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
   const Time now = world_.end();
   const std::int64_t past = (now - world_.start()).ns;
   GoalParts::Totals totals;
+  const auto add = [&totals](const Outage& outage) {
+    totals.missing += outage.missing_ns;
+    totals.wanted += outage.wanted_ns;
+    totals.instances += outage.instances;
+  };
+  if (framework >= world_.cast().count(Boot::Role::Scheduler)) {
+    add(services_->outage_of(goal_subjects(scenario_)[*framework], world_.cast().services(), now));
+    return totals;
+  }
   if (victims_) totals.preemptions = victims_->counted(framework);
   if (framework) {
     const FrameworkId id = world_.framework_id(*framework);
@@ -126,11 +135,7 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
   }
   for (std::uint32_t i = 0; i < world_.cast().count(Boot::Role::Scheduler); ++i) {
     if (framework.value_or(i) != i) continue;
-    totals.missing += outages_->missing(i, now);
-    totals.instances += outages_->instances(i);
-    if (!services_ || services_->framework() != i) continue;
-    totals.missing += services_->missing(now);
-    totals.instances += services_->outage(now).instances;
+    add(services_ && services_->framework() == i ? services_->outage(now) : outages_->of(i, now));
   }
   return totals;
 }

@@ -57,12 +57,12 @@ class Stripper {
       leave_out(scenario_.cluster[i].terms, {}, item("cluster", i), kNoRules);
     }
     std::size_t index = 0;
-    const std::vector<std::string> frameworks = framework_names(scenario_);
+    const std::vector<std::string> subjects = goal_subjects(scenario_);
     std::erase_if(scenario_.goals, [&](const GoalSpec& goal) {
       const std::string part = item("goals", index++);
-      const auto parsed = parse_goal(goal.expr, frameworks);
+      const auto parsed = parse_goal(goal.expr, subjects);
       const bool never = goal.expr.starts_with("failover.") || goal.expr.starts_with("gpu_") ||
-                         goal.expr.starts_with("outage.") || (parsed && parsed->partial());
+                         (parsed && (parsed->partial() || is_about_outages(*parsed)));
       if (never) found_.push_back({part, "the backend linux cannot measure this", {}});
       return never;
     });

@@ -99,6 +99,11 @@ Row row_of(const Summary& summary, std::span<const Goal> goals, std::span<const 
           .violations = summary.violations,
           .warnings = summary.warnings,
           .jobs_too_large = summary.jobs.too_large};
+  for (const GoalResult& goal : summary.goals) {
+    if (goal.met) continue;
+    row.missed_goals.push_back(
+        goal.expr + (goal.why_unmeasured.empty() ? "" : " (" + goal.why_unmeasured + ")"));
+  }
   for (const Column& column : columns) {
     const auto found = all.find(column.name);
     const bool present = found != all.end() && found->second.present;

@@ -36,6 +36,8 @@ struct Row {
   std::vector<std::string> warnings;
   std::string error;  // Why the run has no values. Such a row is not stored.
   std::uint64_t jobs_too_large = 0;
+  // The goals that the run has missed. One that cannot be measured is followed by the reason.
+  std::vector<std::string> missed_goals = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -44,6 +46,7 @@ struct Row {
     v("violations", self.violations);
     v("warnings", self.warnings);
     v("jobs_too_large", self.jobs_too_large);
+    v("missed_goals", self.missed_goals);
   }
 };
 

@@ -1,6 +1,8 @@
 #include "planning/sweep/sweep_text.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -8,6 +10,8 @@
 #include "model/results/loss_text.hpp"
 #include "planning/report/figure_words.hpp"
 #include "planning/sweep/recommendation.hpp"
+#include "text/numbers.hpp"
+#include "text/readable.hpp"
 #include "text/table.hpp"
 
 namespace meseta::planning {
@@ -20,14 +24,43 @@ std::string mean_with_margin(const std::optional<CellFigure>& figure, Measure::U
   if (!figure) return "-";
   std::string text = figure_text(figure->mean, unit);
   const bool price = unit == Measure::Unit::Money && figure->min == figure->max;
-  if (figure->interval && !price)
-    text += " ± " + figure_text(figure->interval->high - figure->mean, unit);
-  return text;
+  if (!figure->interval || price) return text;
+  const double margin = figure->interval->high - figure->mean;
+  // The margin of an availability has as many decimals as its mean.
+  if (unit == Measure::Unit::Fraction && figure->mean > 0.99)
+    return text + " ± " + decimal(std::llround(margin * 100'000), 3) + " %";
+  return text + " ± " + figure_text(margin, unit);
+}
+
+// Adds a note for each goal that some run has missed, with the first settings that miss it.
+void note_missed_goals(const SweepFindings& findings, std::vector<std::string>& notes) {
+  const SweepPlan& plan = findings.plan();
+  std::map<std::string, std::map<std::size_t, std::uint64_t>> misses;  // By goal and cell.
+  for (std::size_t run = 0; run < plan.runs(); ++run) {
+    for (const std::string& goal : findings.rows()[run].missed_goals)
+      ++misses[goal][plan.cell_of(run)];
+  }
+  for (const auto& [goal, by_cell] : misses) {
+    std::string note = "Missed: " + goal;
+    std::size_t named = 0;
+    for (const auto& [cell, seeds] : by_cell) {
+      if (named++ == kNamedInNotesMax) break;
+      note += (named == 1 ? ", in " : "; in ") + with_separators(seeds) + " of " +
+              counted(plan.seeds.count(), "seed");
+      const std::vector<std::string> labels = plan.grid.labels(cell);
+      for (std::size_t i = 0; i < labels.size(); ++i)
+        note += (i == 0 ? " with " : " and ") + plan.grid.axes()[i].path + "=" + labels[i];
+    }
+    if (by_cell.size() > kNamedInNotesMax)
+      note += "; and with " + counted(by_cell.size() - kNamedInNotesMax, "other setting");
+    notes.push_back(note + ".");
+  }
 }
 
 }  // namespace
 
 void note_troubles(const SweepFindings& findings, std::vector<std::string>& notes) {
+  note_missed_goals(findings, notes);
   const SweepPlan& plan = findings.plan();
   std::size_t failed = 0;
   std::size_t warned = 0;

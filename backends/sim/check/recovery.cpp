@@ -28,14 +28,9 @@ std::string why_not_judged(const Goal& goal) {
 Result<std::vector<Goal>> parse_goals(const Scenario& scenario) {
   std::vector<Goal> goals;
   if (scenario.goals.empty()) return goals;
-  std::vector<std::string> frameworks;
-  for (const FrameworkSpec& framework : scenario.frameworks) {
-    for (std::uint32_t i = 0; i < framework.count; ++i) {
-      frameworks.push_back(framework_name(framework, i));
-    }
-  }
+  const std::vector<std::string> subjects = goal_subjects(scenario);
   for (const GoalSpec& spec : scenario.goals) {
-    auto goal = parse_goal(spec.expr, frameworks);
+    auto goal = parse_goal(spec.expr, subjects);
     if (!goal) return refuse("goal '" + spec.expr + "': " + goal.error().message);
     goals.push_back(*std::move(goal));
   }

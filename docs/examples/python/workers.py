@@ -54,6 +54,8 @@ class Workers:
     def heartbeat(self, master: Connection) -> None:
         if time.monotonic() > self.reconciled_at + RECONCILE_INTERVAL:
             self.reconcile(master)
+        if len(self.tasks) < self.count:
+            master.call("REVIVE")  # An earlier one may have been lost.
 
     def offered(self, master: Connection, offer: Json) -> None:
         free = {one["name"]: one["scalar"]["value"] for one in offer["resources"] if one["type"] == "SCALAR"}

@@ -196,7 +196,8 @@ ExternalFault build_external_fault(const scenario::ExternalFault& from, const Sc
 ExternalSpec build_external(const scenario::External& from, const Scenario& within,
                             const Building& building) {
   ExternalSpec made{.real_addresses = from.real_addresses(),
-                    .real_executors = from.real_executors()};
+                    .real_executors = from.real_executors(),
+                    .wants = from.wants()};
   for (const scenario::TaskRule& one : from.tasks()) {
     const TaskRule rule = build_task_rule(one, building);
     if (std::any_of(made.tasks.begin(), made.tasks.end(),

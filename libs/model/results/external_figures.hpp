@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -23,10 +24,11 @@ struct ExternalFigures {
   std::uint64_t failed = 0;
   std::uint64_t killed = 0;
   std::uint64_t lost = 0;
+  Outage outage;  // Of the scenario's whole duration. It has no instances until that has passed.
 };
 
 inline std::vector<NamedMeasure> measures(const ExternalFigures& figures) {
-  return {
+  std::vector<NamedMeasure> all{
       {"external.frameworks", Measure::count(figures.frameworks)},
       {"external.tasks.launched", Measure::count(figures.launched)},
       {"external.tasks.running", Measure::count(figures.running)},
@@ -36,6 +38,11 @@ inline std::vector<NamedMeasure> measures(const ExternalFigures& figures) {
       {"external.tasks.killed", Measure::count(figures.killed)},
       {"external.tasks.lost", Measure::count(figures.lost)},
   };
+  for (const auto& [path, measure] : measures(FrameworkSummary{.outage = figures.outage})) {
+    if (is_about_outages({.path = path}))
+      all.push_back({std::string(kExternalGroup) + path, measure});
+  }
+  return all;
 }
 
 inline bool is_external(const Goal& goal) { return goal.path.starts_with(kExternalGroup); }

@@ -68,6 +68,7 @@ void visit_outage(const Outage& outage, V& v) {
                                  : Measure::absent(Measure::Unit::Thousandths),
             "");
   v.close();
+  v.measure("availability", outage.availability(), "");
 }
 
 template <class V>

@@ -170,11 +170,46 @@ bool known_of_parts(std::string_view path) {
   constexpr std::array<std::string_view, 5> kGroups{"tasks.", "launch_latency.", "waiting.",
                                                     "utilization.", "preemptions"};
   return std::any_of(kGroups.begin(), kGroups.end(), begins) || path == "dominant_share" ||
-         path == "outage.instance_seconds" || path == "lost_work.cpu_seconds" ||
+         path == "outage.instance_seconds" || path == "availability" ||
+         path == "external.availability" || path == "lost_work.cpu_seconds" ||
          path == "lost_work.gpu_seconds";
 }
 
+// Returns why a run has no value for the figure of the goal.
+std::string why_absent(const Goal& goal) {
+  if (is_external(goal)) return "no external framework runs here";
+  if (is_about_outages(goal)) {
+    return "no number of tasks was wanted in that time; a service says that number in `instances`, "
+           "and a C++ policy with meseta::WantsTasks";
+  }
+  constexpr std::array<std::pair<std::string_view, const char*>, 6> kCauses{{
+      {"failover.", "no failover was completed"},
+      {"money.", "no agent has a price"},
+      {"critical_path.", "no jobs depend on each other, or not all of them have ended"},
+      {"job_", "no parallel job has started or waited"},
+      {"waiting.", "no task was submitted"},
+      {"launch_latency.", "no task was submitted"},
+  }};
+  for (const auto& [group, cause] : kCauses) {
+    if (goal.path.starts_with(group)) return cause;
+  }
+  return "only availability and outages are measured for a single service";
+}
+
+GoalResult compare(const Goal& goal, const Measure& measure) {
+  const Int128 left = Int128{measure.value} * ten_to(goal.decimals);
+  // The bound of a duration is in nanoseconds, whatever the unit in the report.
+  const Int128 right = Int128{goal.bound} * (measure.is_span() ? 1 : ten_to(measure.decimals()));
+  return {goal.expr, measure, measure.present && holds(goal.op, left, right)};
+}
+
 }  // namespace
+
+bool is_about_outages(const Goal& goal) {
+  std::string_view path = goal.path;
+  if (is_external(goal)) path.remove_prefix(kExternalGroup.size());
+  return path == "availability" || path.starts_with("outage.");
+}
 
 std::vector<std::string> goal_paths() { return paths_of(all_measures()); }
 
@@ -236,7 +271,9 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
 GoalResult evaluate(const Goal& goal, const ExternalFigures& figures) {
   const std::optional<Measure> measure = find(measures(figures), goal.path);
   CHECK(measure.has_value());
-  return {goal.expr, *measure, holds(goal.op, measure->value, goal.bound)};
+  GoalResult result = compare(goal, *measure);
+  if (!measure->present) result.why_unmeasured = "the trial ended before the scenario's duration";
+  return result;
 }
 
 GoalResult evaluate(const Goal& goal, const Summary& summary) {
@@ -245,6 +282,12 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
   if (goal.framework.empty()) {
     measure = find(measures(summary), goal.path);
   } else {
+    measure = find(measures(FrameworkSummary{}), goal.path);
+    if (measure) measure->present = false;
+    for (const ServiceSummary& service : summary.services) {
+      if (service.name != goal.framework || !is_about_outages(goal)) continue;
+      measure = find(measures(FrameworkSummary{.outage = service.outage}), goal.path);
+    }
     for (const FrameworkSummary& framework : summary.frameworks_detail) {
       if (framework.name != goal.framework) continue;
       measure = find(measures(framework), goal.path);
@@ -257,11 +300,11 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
   if (is_external(goal)) measure = Measure::absent(Measure::Unit::Count);
   CHECK(measure.has_value());
   // Otherwise a cluster could meet the goal by being too small for most jobs.
-  if (too_large > 0 && goal.path.starts_with("job_")) return {goal.expr, *measure, false};
-  const Int128 left = Int128{measure->value} * ten_to(goal.decimals);
-  // The bound of a duration is in nanoseconds, whatever the unit in the report.
-  const Int128 right = Int128{goal.bound} * (measure->is_span() ? 1 : ten_to(measure->decimals()));
-  return {goal.expr, *measure, measure->present && holds(goal.op, left, right)};
+  if (too_large > 0 && goal.path.starts_with("job_"))
+    return {goal.expr, *measure, false, "some jobs are too large for the cluster"};
+  GoalResult result = compare(goal, *measure);
+  if (!measure->present) result.why_unmeasured = why_absent(goal);
+  return result;
 }
 
 }  // namespace meseta

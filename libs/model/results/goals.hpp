@@ -1,7 +1,7 @@
 // Goal is a condition that a run must meet: `tasks.lost == 0`, `launch_latency.p99 < 5s for web`,
 // `utilization.cpus > 80% from 10m`.
 //
-//     goal  = PATH OP VALUE [ "for" FRAMEWORK ] [ "from" TIME ] [ "to" TIME ]
+//     goal  = PATH OP VALUE [ "for" FRAMEWORK or SERVICE ] [ "from" TIME ] [ "to" TIME ]
 //     PATH  = a path in the summary (fields.hpp), or in the part of one framework
 //     OP    = "<" | "<=" | "==" | "!=" | ">=" | ">"
 //     VALUE = an integer, a decimal, a percentage or a duration, depending on the path
@@ -58,7 +58,9 @@ struct GoalProblem {
 std::vector<std::string> goal_paths();
 std::vector<std::string> framework_goal_paths();
 
-// The summary must have the goal's framework.
+// Returns true if the goal is about availability or outages, which single services have too.
+[[nodiscard]] bool is_about_outages(const Goal& goal);
+
 GoalResult evaluate(const Goal& goal, const Summary& summary);
 
 }  // namespace meseta

@@ -24,6 +24,9 @@ std::string to_text(const Measure& measure) {
     case Measure::Unit::Count:
       return sign + with_separators(size);
     case Measure::Unit::Fraction:
+      // One decimal cannot tell apart the availabilities that matter.
+      if (990'000 < size && size < 1'000'000)
+        return sign + decimal(static_cast<std::int64_t>(size / 10), 3) + " %";
       return sign + with_one_decimal(size, 10'000) + " %";
     case Measure::Unit::Thousandths: {
       std::string text = sign + with_separators(size / 1000);

@@ -58,6 +58,38 @@ class Outages {
   std::vector<Service> services_;
 };
 
+// Headcount follows instances that have no identity: it knows only how many run, and how many are
+// wanted. Surplus tasks do not make up for an outage at another time.
+class Headcount {
+ public:
+  struct Course {
+    Outage outage;
+    std::uint64_t wanted = 0;  // At the end, like `running`.
+    std::uint64_t running = 0;
+    std::uint64_t fewest = 0;  // After all have run for the first time.
+    std::uint64_t most = 0;
+  };
+
+  // The times of these calls can be in any order.
+  void want(Time from, std::uint32_t instances) {
+    steps_.push_back({.at = from, .wanted = instances});
+  }
+  void up(Time at) { steps_.push_back({.at = at, .running = 1}); }
+  void down(Time at) { steps_.push_back({.at = at, .running = -1}); }
+
+  // Returns the figures from the first call until `end`.
+  [[nodiscard]] Course until(Time end) const;
+
+ private:
+  struct Step {
+    Time at;
+    std::int64_t running = 0;  // What is added to the number.
+    std::int64_t wanted = -1;  // The number from now on. Negative: as before.
+  };
+
+  std::vector<Step> steps_;
+};
+
 // Several services together.
 [[nodiscard]] Outage operator+(const Outage& one, const Outage& other);
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/base/digest.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 #include "model/results/counts.hpp"
 #include "model/results/job_summary.hpp"
@@ -59,6 +60,12 @@ struct Outage {
   std::int64_t seconds_milli = 0;  // Sum over all instances, in thousandths of a second.
   Duration longest;                // The longest time without a single instance.
   Duration recovery;               // The longest time until all instances of a service ran again.
+  Int128 missing_ns = 0;           // The exact form of `seconds_milli`.
+  Int128 wanted_ns = 0;  // The time in which each instance should have run, summed over all.
+
+  // Returns the part of the wanted time in which instances ran. It is rounded down, so that a run
+  // never meets a goal by rounding.
+  [[nodiscard]] Measure availability() const;
 
   friend bool operator==(const Outage&, const Outage&) = default;
 };
@@ -109,6 +116,7 @@ struct GoalResult {
   std::string expr;
   Measure value;
   bool met = false;
+  std::string why_unmeasured = {};  // Empty if the value decides whether the goal is met.
 
   friend bool operator==(const GoalResult&, const GoalResult&) = default;
 };

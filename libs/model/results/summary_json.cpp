@@ -66,6 +66,8 @@ void write_services(const Summary& summary, JsonWriter& json) {
     json.key("most").number(service.most);
     json.key("missing_instance_seconds").fixed(service.outage.seconds_milli, 3);
     json.key("recovery_ms").fixed(service.outage.recovery.ns, 6);
+    json.key("availability");
+    JsonFields(json).value(service.outage.availability());
     json.close();
   }
   json.close();
@@ -120,6 +122,7 @@ void write_goals(const Summary& summary, JsonWriter& json) {
     json.key("value");
     fields.value(goal.value);
     json.key("met").boolean(goal.met);
+    if (!goal.why_unmeasured.empty()) json.key("why").text(goal.why_unmeasured);
     json.close();
   }
   json.close();

@@ -150,7 +150,10 @@ std::string totals(const Summary& summary, const SystemNouns& nouns) {
                                  money_text(money.monthly, money.currency) + " a month"});
   }
   if (summary.preempts) add_preemption_rows(summary.preemptions, nouns, rows);
-  if (summary.outage.instances > 0) rows.push_back({"outages", outage_text(summary.outage)});
+  if (summary.outage.instances > 0) {
+    rows.push_back({"availability", meseta::to_text(summary.outage.availability())});
+    rows.push_back({"outages", outage_text(summary.outage)});
+  }
   if (summary.calls != CallCounts{}) {
     rows.push_back(
         {"calls", counts({{"queued", summary.calls.queued}, {"dropped", summary.calls.dropped}})});
@@ -277,7 +280,12 @@ std::string goals(const Summary& summary) {
   for (const GoalResult& goal : summary.goals) {
     rows.push_back({goal.met ? "met" : "MISSED", goal.expr, meseta::to_text(goal.value)});
   }
-  return "goals\n" + table(rows, 2, 2) + "\n";
+  std::string text = "goals\n" + table(rows, 2, 2);
+  for (const GoalResult& goal : summary.goals) {
+    if (goal.why_unmeasured.empty()) continue;
+    text += "  '" + goal.expr + "' cannot be measured: " + goal.why_unmeasured + "\n";
+  }
+  return text + "\n";
 }
 
 std::string violations(const Summary& summary) {

@@ -94,6 +94,7 @@ struct ExternalSpec {
   bool real_addresses =
       false;  // Masters have their own ports, and agents their addresses as names.
   bool real_executors = false;
+  std::uint32_t wants = 0;  // The number of tasks that should run at all times. 0: not known.
 
   friend bool operator==(const ExternalSpec&, const ExternalSpec&) = default;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 #include "engine/base/check.hpp"
 #include "engine/event/decoder.hpp"
@@ -62,6 +63,22 @@ std::uint32_t framework_count(const Scenario& scenario) {
   std::uint32_t count = 0;
   for (const FrameworkSpec& framework : scenario.frameworks) count += framework.count;
   return count;
+}
+
+std::vector<std::string> goal_subjects(const Scenario& scenario) {
+  std::vector<std::string> names;
+  std::set<std::string> services;
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    for (std::uint32_t i = 0; i < framework.count; ++i)
+      names.push_back(framework_name(framework, i));
+    for (const services::Change& change : framework.changes) {
+      for (const services::ServiceSpec& spec : change.stack.services) {
+        if (!spec.terms.job) services.insert(spec.name);
+      }
+    }
+  }
+  names.insert(names.end(), services.begin(), services.end());
+  return names;
 }
 
 std::string encode_scenario(const Scenario& scenario) {

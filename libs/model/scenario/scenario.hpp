@@ -148,6 +148,8 @@ struct Scenario {
 };
 
 std::uint32_t framework_count(const Scenario& scenario);
+// Returns what a goal can name after `for`: the frameworks in their order, and then the services.
+std::vector<std::string> goal_subjects(const Scenario& scenario);
 
 // The scenario as a history stores it.
 [[nodiscard]] std::string encode_scenario(const Scenario& scenario);

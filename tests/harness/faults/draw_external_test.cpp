@@ -50,10 +50,10 @@ TEST(DrawExternal, OnlyTheAllowedKindIsDrawn) {
   EXPECT_TRUE(draw_external_faults(rack_for(minutes(5)), {}, 1).empty());
 }
 
-TEST(DrawExternal, AnyThirtySeedsHaveEachDefaultEpisode) {
+TEST(DrawExternal, AnyThirtyOneSeedsHaveEachDefaultEpisode) {
   for (std::uint64_t first = 1; first < 200; ++first) {
     std::set<std::string_view> kinds;
-    for (std::uint64_t seed = first; seed < first + 30; ++seed) {
+    for (std::uint64_t seed = first; seed < first + 31; ++seed) {
       for (const auto& fault :
            draw_external_faults(rack_for(minutes(5)), default_external_faults(), seed))
         kinds.insert(kind_name(fault));

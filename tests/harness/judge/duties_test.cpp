@@ -77,6 +77,26 @@ TEST(Judge, TheAdviceForAnUnacknowledgedUpdateDependsOnTheLaterOnes) {
   }
 }
 
+TEST(Judge, RefusedCallsAreNotReportedAsNeverMade) {
+  JudgeBench c;
+  c.launch("t", kLost);
+  c.come_back();
+  c.judge.refused(400, "wrong Mesos-Stream-Id");
+  c.expect("does-not-reconcile", "wrong Mesos-Stream-Id");
+}
+
+TEST(Judge, ACrashIsNotBlamedOnARepeatedUpdateIfAnotherEventCameLater) {
+  JudgeBench c;
+  c.run("t");
+  c.finish("t");
+  c.tell("t", State::Finished, 2);
+  c.event(Rescind{});
+  c.exit({.status = 1});
+  ASSERT_EQ(c.rules(), "crashed");
+  EXPECT_EQ(c.findings[0].repair.find("come twice"), std::string::npos);
+  EXPECT_TRUE(c.findings[0].story.end()[-2].ends_with("gets the event 'rescind'"));
+}
+
 TEST(Judge, ARedirectThatIsNotFollowedIsNamed) {
   JudgeBench c;
   c.run("t");

@@ -30,7 +30,10 @@ class JudgeBench {
                    },
                .tasks_max = tasks_max,
                .shares_cluster = shared,
-               .elapsed = [this] { return now_ - Time{} + stalled; }}) {
+               .elapsed = [this] { return now_ - Time{} + stalled; },
+               .wants = 2,
+               .duration = seconds(100),
+               .simulated = [this] { return now_ - (Time{} + hours(1)); }}) {
     judge.command_started();
     subscribe();
   }

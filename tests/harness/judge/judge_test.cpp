@@ -77,6 +77,32 @@ TEST(Judge, AmongOtherFrameworksOnlyItsOwnGoalsFail) {
   }
 }
 
+TEST(Judge, AvailabilityIsThatOfTheScenariosDuration) {
+  for (const auto& [goal, rules] : {std::pair{"external.availability == 90%", ""},
+                                    {"external.availability > 90%", "misses-goal"},
+                                    {"external.availability == 100% from 20s", ""},
+                                    {"external.availability == 50% to 20s", ""},
+                                    {"external.outage.longest == 20s", ""}}) {
+    JudgeBench c(goal);
+    c.run("t");
+    c.wait(seconds(20));
+    c.run("u");
+    c.wait(seconds(90));
+    c.finish("t");
+    c.come_back();
+    EXPECT_EQ(c.rules(), rules) << goal;
+  }
+}
+
+TEST(Judge, AvailabilityNeedsTheWholeDuration) {
+  JudgeBench c("external.availability > 10%");
+  c.run("t");
+  c.wait(seconds(50));
+  c.call(Teardown{});
+  c.exit({});
+  c.expect("misses-goal", "whole duration");
+}
+
 TEST(Judge, AReusedIdCanRunOnTwoMachines) {
   JudgeBench c("external.tasks.running == 1");
   c.run("t");
@@ -170,8 +196,8 @@ TEST(JudgedGoals, AreRefusedWhereTheyCannotBeKnown) {
   scenario.goals = {{.expr = "external.tasks.running == 4"}};
   EXPECT_TRUE(judged_goals("s.yaml", scenario));
   EXPECT_FALSE(planning::goals_of("s.yaml", scenario));
-  for (const char* wrong :
-       {"external.tasks.runing == 4", "external.tasks.running == 4 from 1m", "wall < 5s"}) {
+  for (const char* wrong : {"external.tasks.runing == 4", "external.tasks.running == 4 from 1m",
+                            "wall < 5s", "external.availability > 99%"}) {
     scenario.goals = {{.expr = wrong}};
     EXPECT_FALSE(judged_goals("s.yaml", scenario)) << wrong;
   }

@@ -44,17 +44,40 @@ TEST(Review, AReplacementHasTheWholeSettlingTime) {
 TEST(Review, ALostCallPutsOffTheGoalsUntilTheStreamWasEnded) {
   JudgeBench c(kOneRuns);
   fail_task(c);
-  c.call(Revive{}, kLost);
+  c.call(Decline{}, kLost);
   c.review();
   EXPECT_EQ(c.rules(), "");
   c.come_back();
   EXPECT_EQ(c.rules(), "misses-goal");
 }
 
-TEST(Review, AnExitEndsTheExcuseOfALostCall) {
+TEST(Review, AStallAfterALostReviveIsAWarningThoughTheNextSubscriptionEndsIt) {
   JudgeBench c(kOneRuns);
   fail_task(c);
   c.call(Revive{}, kLost);
+  c.review();
+  EXPECT_EQ(c.rules(), "revives-once?");
+  c.come_back();
+  c.run("u");
+  EXPECT_EQ(c.rules(), "revives-once?");
+}
+
+TEST(Review, AKillAfterTheNextSubscriptionIsAWarningIfAllWasInOrder) {
+  JudgeBench c(kOneRuns);
+  c.run("t");
+  c.review();
+  EXPECT_EQ(c.rules(), "");
+  c.come_back();
+  c.call(Kill{.task = Text("t")});
+  c.finish("t");
+  c.run("u");
+  EXPECT_EQ(c.rules(), "kills-after-subscribing?");
+}
+
+TEST(Review, AnExitEndsTheExcuseOfALostCall) {
+  JudgeBench c(kOneRuns);
+  fail_task(c);
+  c.call(Decline{}, kLost);
   c.review();
   EXPECT_EQ(c.rules(), "");
   c.call(Teardown{});
@@ -65,7 +88,7 @@ TEST(Review, AnExitEndsTheExcuseOfALostCall) {
 TEST(Review, ANewSubscriptionMakesUpForALostCall) {
   JudgeBench c(kOneRuns);
   fail_task(c);
-  c.call(Revive{}, kLost);
+  c.call(Decline{}, kLost);
   c.cut_stream();
   c.subscribe();
   c.review();

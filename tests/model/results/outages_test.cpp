@@ -24,7 +24,9 @@ TEST(Outages, CountEachInstanceFromTheStartOfItsService) {
   EXPECT_EQ(outages.of(0, after_s(100)), (Outage{.instances = 2,
                                                  .seconds_milli = (1 + 3 + 30 + 35) * 1'000,
                                                  .longest = seconds(35),
-                                                 .recovery = seconds(40)}));
+                                                 .recovery = seconds(40),
+                                                 .missing_ns = seconds(69).ns,
+                                                 .wanted_ns = seconds(180).ns}));
 }
 
 TEST(Outages, WhatIsOutAtTheEndCountsUntilThen) {
@@ -96,6 +98,34 @@ RC_GTEST_PROP(OutagesProperty, AreThoseOfATableOfSeconds, ()) {
   RC_ASSERT(outage.seconds_milli == sum * 1'000);
   RC_ASSERT(outage.longest == seconds(longest));
   RC_ASSERT(outage.recovery == seconds(recovery));
+  const std::int64_t wanted = (kEnd - start) * instances;
+  RC_ASSERT(outage.availability().value == (wanted - sum) * 1'000'000 / wanted);
+}
+
+RC_GTEST_PROP(HeadcountProperty, IsThatOfATableOfSeconds, ()) {
+  constexpr std::int64_t kEnd = 40;
+  const auto wanted = *rc::gen::inRange<std::int64_t>(1, 5);
+  Headcount headcount;
+  headcount.want(after_s(0), static_cast<std::uint32_t>(wanted));
+  std::vector<std::int64_t> running(kEnd);
+  for (int tasks = *rc::gen::inRange(0, 12); tasks > 0; --tasks) {
+    const auto from = *rc::gen::inRange<std::int64_t>(0, kEnd);
+    const auto to = *rc::gen::inRange<std::int64_t>(from, 2 * kEnd);
+    headcount.up(after_s(from));
+    headcount.down(after_s(to));
+    for (std::int64_t s = from; s < std::min(to, kEnd); ++s) ++running[static_cast<std::size_t>(s)];
+  }
+  std::int64_t served = 0;
+  for (const std::int64_t tasks : running) served += std::min(tasks, wanted);
+  const Outage outage = headcount.until(after_s(kEnd)).outage;
+  RC_ASSERT(outage.seconds_milli == (kEnd * wanted - served) * 1'000);
+  RC_ASSERT(outage.availability().value == served * 1'000'000 / (kEnd * wanted));
+}
+
+TEST(Outages, AnAvailabilityIsNeverRoundedUp) {
+  EXPECT_EQ(to_text(Outage{.missing_ns = 1, .wanted_ns = 1'000'000'000}.availability()),
+            "99.999 %");
+  EXPECT_EQ(to_text(Outage{.missing_ns = 0, .wanted_ns = 1'000'000'000}.availability()), "100 %");
 }
 
 }  // namespace
