@@ -126,6 +126,14 @@ TEST(MesetaRun, AnUnknownBackendIsRefusedWithTheKnownOnes) {
   EXPECT_EQ(ran.err, "meseta: --backend: 'mars': expected sim or linux\n");
 }
 
+TEST(MesetaRun, AllChecksAreRefusedWithRealTasks) {
+  const Scratch scratch;
+  const std::string path = scratch.write(
+      "s.yaml", "{name: s, duration: 1s, cluster: [{name: r, count: 1, resources: 'cpus:1'}]}");
+  EXPECT_EQ(meseta("run " + path + " --all-checks").status, 0);
+  EXPECT_EQ(meseta("run " + path + " --all-checks --backend linux").status, 2);
+}
+
 TEST(MesetaRun, DashesAndUnderscoresAreTheSameInFlags) {
   EXPECT_NE(meseta("run x --hi_story").err.find("did you mean --history?"), std::string::npos);
   EXPECT_EQ(meseta("help run").out, meseta("run --help").out);
