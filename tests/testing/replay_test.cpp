@@ -93,6 +93,14 @@ TEST_F(TestReplay, CheckWorksInATestProgram) {
               ::testing::Pair(3, HasSubstr("the goal 'tasks.running == 3' is missed")));
 }
 
+TEST_F(TestReplay, CheckGivesNoVerdictOnAPolicyWithoutTasks) {
+  Scenario scenario = named_partition();
+  scenario.goals.clear();
+  mistake = Mistake::LaunchesNothing;
+  EXPECT_THAT(meseta("check", to_yaml(scenario), {"--seeds", "1..3", "--out", folder_}),
+              ::testing::Pair(2, HasSubstr("there is no verdict")));
+}
+
 // If GoogleTest caught the exception, the worker would go on to run the other tests.
 TEST_F(TestReplay, AnExceptionEndsTheWorkerOfCheck) {
   mistake = Mistake::ThrowsOnUnknownTask;

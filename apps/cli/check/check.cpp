@@ -22,7 +22,8 @@ int (*external_check)(const Flags& flags) = nullptr;
 
 int status_of_verdict(const planning::Verdict& verdict, const planning::CheckPlan& plan) {
   if (!verdict.failures.empty()) return Violated;
-  return plan.require_coverage && !verdict.covered() ? Uncovered : Met;
+  if (plan.require_coverage && !verdict.covered()) return Uncovered;
+  return verdict.untested.empty() ? Met : BadInput;
 }
 
 int check_simulation(const Flags& flags) {
@@ -47,6 +48,7 @@ int check_simulation(const Flags& flags) {
   }
   planning::Verdict verdict = planning::verdict_on(campaign, plan->campaign.request);
   verdict.failures = planning::explain_failures(*plan, campaign, complain);
+  if (verdict.failures.empty() && !verdict.untested.empty()) complain(verdict.untested);
   int status = status_of_verdict(verdict, *plan);
   const auto kept = plan->history ? planning::record_history(*plan) : Result<void>();
   if (!kept) complain(kept.error().message);

@@ -206,7 +206,10 @@ void Campaign::compare(Task task, const Trial& other) {
 }
 
 void Campaign::conclude(Trial trial) {
-  ++seeds_;
+  if (seeds_++ == 0) idle_policies_ = trial.idle_policies;
+  std::erase_if(idle_policies_, [&](const std::string& name) {
+    return std::ranges::count(trial.idle_policies, name) == 0;
+  });
   events_ += trial.events;
   simulated_ = simulated_ + trial.simulated;
   kinds_.insert(trial.kinds.begin(), trial.kinds.end());

@@ -61,6 +61,8 @@ class Campaign {
   [[nodiscard]] const std::map<std::string, Shortfalls>& shortfalls() const { return shortfalls_; }
   // Returns the number of seeds that have this goal in Trial::excused_goals.
   [[nodiscard]] std::uint64_t seeds_excused_from(const std::string& goal) const;
+  // Returns the frameworks that are in Trial::idle_policies of every seed.
+  [[nodiscard]] const std::vector<std::string>& idle_policies() const { return idle_policies_; }
 
  private:
   enum class Round : std::uint8_t { First, Second, Alone, Recorded, Compared };
@@ -108,6 +110,7 @@ class Campaign {
   std::set<std::string> probes_;
   std::map<std::string, Shortfalls> shortfalls_;
   std::map<std::string, std::uint64_t> excused_seeds_;  // By goal.
+  std::vector<std::string> idle_policies_;
 };
 
 }  // namespace meseta::planning

@@ -94,6 +94,7 @@ JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign, const
   }
   if (plan.require_coverage) suite.add_coverage(verdict);
   if (!ran) suite.add_error(ran.error().message);
+  if (ran && verdict.failures.empty()) suite.add_error(verdict.untested);
   return suite;
 }
 

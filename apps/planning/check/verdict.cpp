@@ -70,6 +70,16 @@ Verdict::GoalUse use_of_goal(const Goal& goal, const Campaign& campaign) {
           .why_not = excused == 0 ? "" : kExcusedByRemoval};
 }
 
+std::string why_untested(const Campaign& campaign, const TrialRequest& request) {
+  if (!campaign.idle_policies().empty()) {
+    return "the framework '" + campaign.idle_policies().front() +
+           "' had no task in any seed; give it work, and agents that fit its tasks";
+  }
+  if (request.kinds.empty() || !campaign.kinds().empty()) return "";
+  return "no fault struck in any seed; run more --seeds or name other --faults. For a check "
+         "without faults, use --faults none";
+}
+
 }  // namespace
 
 Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
@@ -92,6 +102,7 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
   for (const Goal& goal : parse_goals(request.scenario).value_or(std::vector<Goal>{})) {
     verdict.goals.push_back(use_of_goal(goal, campaign));
   }
+  verdict.untested = why_untested(campaign, request);
   return verdict;
 }
 
@@ -138,7 +149,8 @@ std::string verdict_text(const Verdict& verdict) {
   for (const Verdict::Failure& failure : verdict.failures) {
     text += "\n" + failure_text(failure);
   }
-  return text + (verdict.failures.empty() ? "no seed failed\n" : "");
+  if (!verdict.failures.empty()) return text;
+  return text + (verdict.untested.empty() ? "no seed failed\n" : "there is no verdict\n");
 }
 
 void write_counts(JsonWriter& json, const Verdict& verdict) {
@@ -164,6 +176,8 @@ std::string verdict_json(const Verdict& verdict) {
   JsonWriter json(text);
   json.open_object();
   write_counts(json, verdict);
+  if (verdict.failures.empty() && !verdict.untested.empty())
+    json.key("incomplete").text(verdict.untested);
   if (!verdict.shortfalls.empty()) {
     json.key("below_count").open_array();
     for (const auto& [service, one] : verdict.shortfalls) {

@@ -39,6 +39,8 @@ struct Verdict {
   std::map<std::string, Campaign::Shortfalls> shortfalls = {};  // By service.
   bool lists_probes = true;         // False: the text only counts the probes that were not reached.
   std::vector<GoalUse> goals = {};  // The goals of the scenario. Missed goals are in `failures`.
+  // Why the check is no pass even without a failure, and what to change. Empty if it would be one.
+  std::string untested = {};
 
   [[nodiscard]] bool covered() const { return kinds_missing.empty() && probes_missing.empty(); }
 };

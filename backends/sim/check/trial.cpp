@@ -81,6 +81,18 @@ Trial repeated(const Scenario& scenario, Duration lasted, const TrialBegan& bega
           .simulated = world.now() - world.start()};
 }
 
+std::vector<std::string> idle_policies(const Scenario& scenario, const Census& census) {
+  std::vector<std::string> idle;
+  std::uint32_t index = 0;
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    std::uint64_t tasks = 0;
+    for (std::uint32_t i = 0; i < framework.count; ++i) tasks += census.of(index++).submitted;
+    const bool is_custom = !framework.policy.empty() && !framework.runs_services();
+    if (is_custom && framework.count > 0 && tasks == 0) idle.push_back(framework.name);
+  }
+  return idle;
+}
+
 // Adds the disagreement at the end of the trial, if there is one, and the results of the goals.
 void add_recovery(const Recovery& recovery, const std::string& disagreement, Duration waited,
                   Trial& trial) {
@@ -143,7 +155,8 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
               .failures = world.violations(),
               .kinds = kinds_before(healed, scenario.faults),
               .probes = hit_probes(),
-              .shortfalls = world.shortfalls()};
+              .shortfalls = world.shortfalls(),
+              .idle_policies = idle_policies(scenario, census)};
   if (request.recorded) {
     recorder.end(world.dispatcher());
     trial.history = memory.take();

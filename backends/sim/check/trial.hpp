@@ -54,6 +54,8 @@ struct Trial {
   // The goals that were not judged because the master removed a framework after a fault.
   std::vector<std::string> excused_goals = {};
   bool only_misses_goals = false;  // True if there are failures, and each is a missed goal.
+  // The frameworks that have a custom policy, and have had no task.
+  std::vector<std::string> idle_policies = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -69,6 +71,7 @@ struct Trial {
     v("shortfalls", self.shortfalls);
     v("excused_goals", self.excused_goals);
     v("only_misses_goals", self.only_misses_goals);
+    v("idle_policies", self.idle_policies);
   }
 };
 

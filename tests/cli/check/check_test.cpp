@@ -162,6 +162,17 @@ TEST(Check, ListsFaultsAndProbesThatDidNotOccur) {
   EXPECT_NE(ran.out.find("probes that were never reached: "), std::string::npos) << ran.out;
 }
 
+// The scenario has no GPU that could fail.
+TEST(Check, GivesNoVerdictIfNoFaultStruck) {
+  const Scratch scratch;
+  const std::string check =
+      "check " + scratch.write("s.yaml", checked_scenario()) + " --seeds 1 --faults fail_card";
+  const Ran ran = meseta(check);
+  EXPECT_EQ(ran.status, 2) << ran.out;
+  EXPECT_NE(ran.err.find("no fault struck"), std::string::npos) << ran.err;
+  EXPECT_EQ(meseta(check + " --require-coverage").status, 4);
+}
+
 TEST(Check, RefusesInvalidFlags) {
   const Scratch scratch;
   const std::string path = scratch.write("s.yaml", checked_scenario());
