@@ -1,5 +1,6 @@
-// The earlier changes of a task that runs are the states that it has left. They reach a new leader
-// as the changes of an ended task do (state_changes.hpp), in another field.
+// The earlier changes of a task that runs are the states that it has reached before its agent
+// registers. They reach a new leader as the changes of an ended task do (state_changes.hpp), in
+// another field. Older agents leave out the present state.
 #pragma once
 
 #include <vector>

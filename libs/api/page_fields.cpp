@@ -177,6 +177,10 @@ std::string status_message(const Text& known) {
   return read_fields<wire::TaskStatus>(known, {wire::TaskStatus::kMessageFieldNumber}).message();
 }
 
+std::string reason_name(StatusReason reason) {
+  return wire::TaskStatus::Reason_Name(static_cast<wire::TaskStatus::Reason>(reason));
+}
+
 Text with_preemption(const Text& known, const PreemptionCause& cause) {
   wire::TaskStatus more;
   more.set_reason(wire::TaskStatus::REASON_CONTAINER_PREEMPTED);

@@ -40,6 +40,8 @@ struct TaskNames {
 // `labels` and `container_status`. `known`: see StatusDetails.
 [[nodiscard]] JsonFields status_fields(const Text& known);
 [[nodiscard]] std::string status_message(const Text& known);
+// Returns the name in the v1 API, also for a reason that only custom executors give.
+[[nodiscard]] std::string reason_name(StatusReason reason);
 // `known` with the reason and the message of a preemption.
 [[nodiscard]] Text with_preemption(const Text& known, const PreemptionCause& cause);
 // `known` with the beginning of this message.

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "api/earlier_changes.hpp"
+#include "api/page_fields.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -27,6 +28,9 @@ std::string write_change(const StateChange& change) {
   status.set_state(static_cast<wire::TaskState>(change.state));
   status.set_timestamp(static_cast<double>(change.at.ns) / 1e9);
   if (change.healthy) status.set_healthy(*change.healthy);
+  if (change.source) status.set_source(static_cast<wire::TaskStatus::Source>(*change.source));
+  if (change.reason != StatusReason::None)
+    status.set_reason(static_cast<wire::TaskStatus::Reason>(change.reason));
   return status.SerializePartialAsString();
 }
 
@@ -40,6 +44,8 @@ std::optional<StateChange> read(std::string_view text) {
                      .healthy = std::nullopt,
                      .known = Text(text)};
   if (status.has_healthy()) change.healthy = status.healthy();
+  if (status.has_source()) change.source = static_cast<StatusSource>(status.source());
+  if (status.has_reason()) change.reason = static_cast<StatusReason>(status.reason());
   return change;
 }
 
@@ -67,6 +73,18 @@ std::vector<StateChange> in_field(int number, const Text& payload) {
 }
 
 }  // namespace
+
+StateChange change_of(const StatusUpdate& status) {
+  StateChange change{.state = status.state,
+                     .at = status.timestamp,
+                     .healthy = status.details ? status.details->healthy : std::nullopt,
+                     .known = status.details ? status.details->known : Text(),
+                     .source = status.source,
+                     .reason = status.reason};
+  if (is_terminal(status.state) && status.state != TaskState::Finished && !status.message.empty())
+    change.known = with_message(change.known, status.message);
+  return change;
+}
 
 Text with_changes(const Text& payload, const std::vector<StateChange>& changes) {
   return with_field(kField, payload, changes);

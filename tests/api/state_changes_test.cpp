@@ -32,5 +32,20 @@ TEST(StateChanges, TravelWithThePayloadOfATask) {
   EXPECT_TRUE(changes_in(payload).empty());
 }
 
+TEST(StateChanges, KeepTheSourceTheReasonAndTheMessageOfAFailure) {
+  const StateChange end = change_of({.state = TaskState::Failed,
+                                     .source = StatusSource::Agent,
+                                     .reason = StatusReason::ContainerLimitationMemory,
+                                     .message = Text("Memory limit exceeded")});
+  const std::vector<StateChange> changes =
+      changes_in(with_changes({}, {{.state = TaskState::Running}, end}));
+  ASSERT_EQ(changes.size(), 2U);
+  EXPECT_EQ(changes[0].source, std::nullopt);
+  EXPECT_EQ(changes[0].reason, StatusReason::None);
+  EXPECT_EQ(changes[1].source, StatusSource::Agent);
+  EXPECT_EQ(changes[1].reason, StatusReason::ContainerLimitationMemory);
+  EXPECT_EQ(status_message(changes[1].known), "Memory limit exceeded");
+}
+
 }  // namespace
 }  // namespace meseta::api::state_changes_test

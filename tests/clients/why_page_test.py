@@ -3,13 +3,14 @@
 
 import os
 import signal
+import subprocess
 import sys
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 from busy_cluster import Constrained
-from cluster import Cluster, Daemon, started, wait_until
+from cluster import MESETA, Cluster, Daemon, started, wait_until
 from framework import scalar
 from master_client import STAGING, MasterClient, offer_to, quota, reserved, stage_tasks, subscribed, with_task
 
@@ -90,7 +91,7 @@ class Why(WhyCase):
         self.says("role=eng", "nothing_free", ".* 'eng/web' .* tasks and unanswered offers hold all resources of the only agent")
         self.says("task_id=next&framework_id=f", "nothing_free", "Task 'next' is not known to the master, and framework .*")
         framework.call("TEARDOWN")
-        self.says("task_id=web", "ended", "Task 'web' has ended in the state TASK_KILLED")
+        self.says("task_id=web", "ended", "Task 'web' has ended in the state TASK_KILLED( because .*)?")
 
     def test_a_framework_without_a_role(self) -> None:
         subscribed(self, self.cluster, id={"value": "f"}, roles=[], capabilities=[{"type": "MULTI_ROLE"}])
@@ -186,7 +187,37 @@ class OtherClusters(WhyCase):
         agent.stop(signal.SIGKILL)
         self.says("task_id=web", "agent_disconnected", "Task 'web' has its resources on agent 'localhost', which is disconnected")
         self.api.change("MARK_AGENT_GONE", agent_id=self.agent)
-        self.says("task_id=web", "ended", "Task 'web' has ended in the state TASK_GONE_BY_OPERATOR")
+        self.says("task_id=web", "ended", "Task 'web' has ended in the state TASK_GONE_BY_OPERATOR because an operator marked its agent "
+                                          r"as gone \(REASON_AGENT_REMOVED_BY_OPERATOR, SOURCE_MASTER\)")
+
+
+class SourceAndReason(WhyCase):
+    def assert_shown(self) -> None:
+        """Checks the running task `web`, and the task `late`, which has reached its max_completion_time."""
+        self.says("task_id=late", "ended", "Task 'late' has ended in the state TASK_FAILED because it reached its max_completion_time "
+                                           r"\(REASON_MAX_COMPLETION_TIME_REACHED, SOURCE_EXECUTOR\)")
+        end = {"state": "TASK_FAILED", "source": "SOURCE_EXECUTOR", "reason": "REASON_MAX_COMPLETION_TIME_REACHED"}
+        self.assertEqual(self.api.page("/why?task_id=late")["status"], end)
+        of_api = [task for tasks in self.api.get("GET_TASKS").values() for task in tasks]
+        for tasks in of_api, self.api.page("/tasks")["tasks"]:
+            latest = {task["state"]: task["statuses"][-1] for task in tasks}
+            self.assertEqual({key: latest["TASK_FAILED"].get(key) for key in end}, end)
+            self.assertEqual(latest["TASK_RUNNING"].get("source"), "SOURCE_EXECUTOR")
+        table = subprocess.check_output([MESETA, "tasks", "--all", "--master", f"127.0.0.1:{self.cluster.port}"], text=True)
+        self.assertRegex(table, r"(?s) SOURCE +REASON\n.*late [^\n]* SOURCE_EXECUTOR +REASON_MAX_COMPLETION_TIME_REACHED\n")
+
+    def test_they_are_shown_with_each_status_and_outlive_the_master(self) -> None:
+        self.start_apart(of_agent=("--registration-backoff-factor", "50ms"))
+        framework = subscribed(self, self.cluster, checkpoint=True)
+        framework.launch(offer_to(framework), "late", "sleep 1000", max_completion_time={"nanoseconds": 10**8})
+        framework.state_of("late", "TASK_FAILED")
+        framework.launch(offer_to(framework), "web", "sleep 1000")
+        framework.state_of("web", "TASK_RUNNING")
+        self.assert_shown()
+        self.cluster.stop(signal.SIGKILL)
+        self.cluster.start()
+        wait_until(lambda: self.api.page("/tasks")["tasks"])
+        self.assert_shown()
 
 
 if __name__ == "__main__":

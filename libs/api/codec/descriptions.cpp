@@ -36,6 +36,9 @@ void add_status(const StateChange& change, wire::Task& task) {
   status.set_state(static_cast<wire::TaskState>(change.state));
   if (change.at != Time{}) status.set_timestamp(seconds_of(change.at));
   if (change.healthy) status.set_healthy(*change.healthy);
+  if (change.source) status.set_source(static_cast<wire::TaskStatus::Source>(*change.source));
+  if (change.reason != StatusReason::None)
+    status.set_reason(static_cast<wire::TaskStatus::Reason>(change.reason));
 }
 
 void clear_secrets(wire::CommandInfo& command) {

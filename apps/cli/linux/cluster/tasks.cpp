@@ -21,16 +21,38 @@ double age_of_state(Json task) {
   return statuses.empty() ? -1 : age_in(statuses.back(), "timestamp");
 }
 
+// Returns a field of the task's latest status, or "-".
+std::string of_latest_status(Json task, const char* field) {
+  const std::vector<Json> statuses = list_in(task, "statuses");
+  const std::string text = statuses.empty() ? "" : text_in(statuses.back(), field);
+  return text.empty() ? "-" : text;
+}
+
+// The reason of a running task only says that the result of a check has changed.
+void add_sources_and_reasons(const std::vector<Json>& listed, TableRows& rows) {
+  const auto has_reason = [](Json task) {
+    return text_in(task, "state") != "TASK_RUNNING" && of_latest_status(task, "reason") != "-";
+  };
+  if (std::ranges::none_of(listed, has_reason)) return;
+  rows.front().insert(rows.front().end(), {"SOURCE", "REASON"});
+  for (std::size_t i = 0; i < listed.size(); ++i) {
+    for (const char* const field : {"source", "reason"})
+      rows[i + 1].push_back(of_latest_status(listed[i], field));
+  }
+}
+
 TableRows rows_of_tasks(Json page, bool with_ended, std::size_t most) {
   TableRows rows{{"TASK", "STATE", "FRAMEWORK", "AGENT", "CPUS", "MEM", "SINCE"}};
   const std::vector<Json> all = list_in(page, "tasks");
   const bool ranked =
       std::ranges::any_of(all, [](Json task) { return json_at(task, "priority").has_value(); });
   if (ranked) rows.front().insert(rows.front().end(), {"PRIORITY", "PREEMPTED-FOR"});
+  std::vector<Json> listed;
   for (const Json task : all) {
     const std::string state = text_in(task, "state");
     if (rows.size() > most) break;
     if (!with_ended && names_terminal_state(state)) continue;
+    listed.push_back(task);
     const Json resources = object_in(task, "resources");
     rows.push_back({text_in(task, "id"), state, text_in(task, "framework_id"),
                     text_in(task, "slave_id"), readable_number(number_in(resources, "cpus")),
@@ -40,6 +62,7 @@ TableRows rows_of_tasks(Json page, bool with_ended, std::size_t most) {
     rows.back().push_back(std::to_string(integer_in(task, "priority").value_or(0)));
     rows.back().push_back(role.empty() ? "-" : role);
   }
+  add_sources_and_reasons(listed, rows);
   return rows;
 }
 

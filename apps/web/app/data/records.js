@@ -9,13 +9,14 @@ export const isLive = task => LIVE_STATES.has(task.state);
 export const hasEnded = task => !isLive(task) && task.state !== 'unreachable';
 export const hasFailed = task => task.state === 'failed' || task.state === 'error' || (task.state === 'killed' && task.healthy === false);
 export const sinceOf = task => task.since;
-export const lastMessage = ({statuses}) => statuses.length > 0 ? statuses[statuses.length - 1].message : '';
+export const lastMessage = ({statuses}) => statuses.length > 0 ? statusText(statuses[statuses.length - 1]) : '';
 export const waits = task => (task.state !== 'running' || task.preempted) && !hasEnded(task);
 export const taskKey = (framework, id) => `${framework}/${id}`;
 export const seconds = time => time ? Number(time.nanoseconds) / 1e9 : 0;
 export const noResources = () => ({cpus: 0, mem: 0, disk: 0, gpus: 0});
 
-const stateName = state => state.replace('TASK_', '').replace(/_/g, ' ').toLowerCase();
+// Turns a name of the API, such as TASK_RUNNING or SOURCE_AGENT, into words.
+const inWords = name => name.replace(/^[A-Z]+_/, '').replace(/_/g, ' ').toLowerCase();
 const labelsOf = ({labels = []}) => labels.map(({key, value}) => value ? `${key}=${value}` : key);
 
 export const resourcesOf = amounts => Object.fromEntries(RESOURCES.map(name => [name, amounts[name] || 0]));
@@ -70,7 +71,14 @@ export function frameworkOf(framework) {
   };
 }
 
-export const statusOf = ({state, timestamp = 0, message = '', healthy}) => ({state: stateName(state), time: timestamp, message, healthy});
+export const statusOf = ({state, timestamp = 0, message = '', healthy, source = '', reason = ''}) =>
+  ({state: inWords(state), time: timestamp, message, healthy, source: inWords(source), reason: inWords(reason)});
+
+// Returns the message of a status, followed by its reason and source if it has a reason.
+export function statusText({message, source, reason}) {
+  if (!reason) return message;
+  return `${message} (reason: ${reason}${source && `; source: ${source}`})`.trim();
+}
 
 export function taskOf(task) {
   const statuses = task.statuses.map(statusOf);
@@ -89,7 +97,7 @@ export function taskOf(task) {
     labels: labelsOf(task),
     discovery: task.discovery,
     statuses,
-    state: stateName(task.state),
+    state: inWords(task.state),
     since: Math.max(...statuses.map(status => status.time)),
     healthy: last.healthy,
     preempted: Boolean(task.preemption),

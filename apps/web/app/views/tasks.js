@@ -1,7 +1,7 @@
 // All tasks, and one task with its sandbox.
 import {element, fill} from '../common/dom.js';
 import {time} from '../common/format.js';
-import {RESOURCES, waits} from '../data/records.js';
+import {RESOURCES, statusText, waits} from '../data/records.js';
 import {followTasks} from '../data/tasks.js';
 import {sandboxBrowser} from '../parts/sandbox_browser.js';
 import {taskState, taskTables} from '../parts/task_table.js';
@@ -53,7 +53,7 @@ export function task(app, framework, id) {
       showFacts(facts, factsOf(app, found));
       history.hidden = found.statuses.length === 0;
       fill(history, found.statuses.map(status =>
-        [element('dt', {}, time(status.time)), element('dd', {}, badge(status.state), ` ${status.message}`)]));
+        [element('dt', {}, time(status.time)), element('dd', {}, badge(status.state), ` ${statusText(status)}`)]));
       if (!sandbox) node.append(sandbox = sandboxBrowser(found, app.parameters, app.signal));
     },
   };

@@ -50,6 +50,7 @@ void write_discovered(const DiscoveredService& service, JsonWriter& json) {
   json.key("state").text(to_string(service.ended->state));
   write_time("timestamp", service.ended->at, json);
   if (service.ended->healthy) json.key("healthy").boolean(*service.ended->healthy);
+  write_source_and_reason(*service.ended, json);
   json.key("message").text(api::status_message(service.ended->known));
   json.close();
 }

@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "api/earlier_changes.hpp"
-#include "api/page_fields.hpp"
 #include "engine/event/unreachable_status.hpp"
 
 namespace meseta {
@@ -22,11 +21,6 @@ const MasterHistory::Registration* registration_of(
     const std::map<Id, MasterHistory::Registration>& all, Id id) {
   const auto found = all.find(id);
   return found == all.end() ? nullptr : &found->second;
-}
-
-MasterHistory::StateChange change_of(TaskState state, Time at, const Ref<StatusDetails>& details) {
-  if (!details) return {state, at, std::nullopt, {}};
-  return {state, at, details->healthy, details->known};
 }
 
 // The latest launch of a task with this name. 0: there is none now.
@@ -95,7 +89,7 @@ void MasterHistory::note_victim(const KillTask& kill, Time now) {
   if (slot == kNoSlot) return;
   const TaskRecord& task = master_.task_table()[slot];
   const TaskId id{kill.framework, kill.task};
-  if (tasks_.find(id) == nullptr) note_state(id, change_of(task.state, {}, {}));
+  if (tasks_.find(id) == nullptr) note_state(id, {.state = task.state});
   Known& known = tasks_[id];
   if (std::exchange(known.preemption, kill.preemption) || !keeps_news_) return;
   StatusDetails details;
@@ -174,13 +168,13 @@ void MasterHistory::note_sent(const Body& message, Time now) {
       return;
     case kind_of<RunTask>: {
       const auto& run = message.as<RunTask>();
-      note_state({run.framework, run.task->name}, change_of(TaskState::Staging, now, {}));
+      note_state({run.framework, run.task->name}, {.state = TaskState::Staging, .at = now});
       return;
     }
     case kind_of<RunTaskGroup>: {
       const auto& run = message.as<RunTaskGroup>();
       for (const Ref<TaskInfo>& task : run.tasks) {
-        note_state({run.framework, task->name}, change_of(TaskState::Staging, now, {}));
+        note_state({run.framework, task->name}, {.state = TaskState::Staging, .at = now});
       }
       return;
     }
@@ -209,14 +203,23 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
       const StateChange& last = changes(task.framework, task.task->name).back();
       if (last.state != task.state || !last.known.empty() || !task.details) continue;
     }
-    if (changes(task.framework, task.task->name).empty()) {
-      for (StateChange earlier : api::earlier_changes_in(task.task->payload)) {
+    StateChange present = reached == nullptr ? StateChange{.state = task.state, .at = task.since}
+                                             : changes(task.framework, task.task->name).back();
+    const bool is_new = changes(task.framework, task.task->name).empty();
+    for (StateChange earlier : api::earlier_changes_in(task.task->payload)) {
+      if (earlier.state == task.state) {
+        present.source = earlier.source;
+        present.reason = earlier.reason;
+      } else if (is_new && !is_terminal(earlier.state)) {
         if (task.details) earlier.known = task.details->known;  // Tools look for the container.
-        if (!is_terminal(earlier.state)) note_state({task.framework, task.task->name}, earlier);
+        note_state({task.framework, task.task->name}, earlier);
       }
     }
-    note_state({task.framework, task.task->name},
-               change_of(task.state, reached == nullptr ? task.since : *reached, task.details));
+    if (task.details) {
+      present.healthy = task.details->healthy;
+      present.known = task.details->known;
+    }
+    note_state({task.framework, task.task->name}, present);
   }
   for (const PreemptedTask& victim : message.preempted) {
     Known* const known = victim.ended ? nullptr : tasks_.find({victim.framework, victim.task});
@@ -236,9 +239,8 @@ void MasterHistory::note_update(const StatusUpdate& status, Time at) {
     gone.reason = StatusReason::ContainerPreempted;
     return note_update(gone, at);
   }
-  StateChange change = change_of(status.state, at, status.details);
-  if (is_terminal(status.state) && status.state != TaskState::Finished && !status.message.empty())
-    change.known = api::with_message(change.known, status.message);
+  StateChange change = api::change_of(status);
+  change.at = at;
   const bool ended = note_state({status.framework, status.task}, change);
   // A framework that asks for an unknown task can be told that it is lost.
   const bool answer =
@@ -328,6 +330,8 @@ void MasterHistory::note_completed(FrameworkId id, Time now) {
     const TaskRecord& task = master_.task_table()[task_slot];
     const TaskState state = is_terminal(task.state) ? task.state : TaskState::Killed;
     completed.framework.completed.add({id, task.info, state}, tasks_max);
+    // The update with which a task has ended says why, and must not be replaced.
+    if (is_terminal(task.state) && reached_at(id, task.name, state) != nullptr) return;
     note_update(
         {.framework = id,
          .task = task.name,

@@ -26,7 +26,8 @@ api::StateChange change_by_removal(TaskState state, StatusReason reason, Time at
   if (reason == StatusReason::AgentReregistered) message = "Agent reregistered without the task";
   if (reason == StatusReason::FrameworkRemoved) message = "Framework was removed";
   if (reason == StatusReason::None) return {state, at, std::nullopt, {}};
-  return {state, at, std::nullopt, api::with_message({}, Text(message))};
+  return {state, at, std::nullopt, api::with_message({}, Text(message)), StatusSource::Master,
+          reason};
 }
 
 // A task that has ended keeps its state.

@@ -66,9 +66,8 @@ void MasterReader::show(const FrameworkRecord& owner, const api::TaskDescription
                         const std::function<void(const api::TaskDescription&)>& write) const {
   if (!hides_details(owner)) return write(task);
   const TaskInfo info = api::task_for_other_teams(task.info);
-  std::vector<api::StateChange> changes;
-  for (const api::StateChange& one : task.changes)
-    changes.push_back({one.state, one.at, one.healthy, api::status_for_other_teams(one.known)});
+  std::vector<api::StateChange> changes(task.changes.begin(), task.changes.end());
+  for (api::StateChange& one : changes) one.known = api::status_for_other_teams(one.known);
   write({task.framework, info, task.state, task.role, task.user, changes, task.status_uuid,
          task.status_state});
 }

@@ -112,6 +112,8 @@ void write_task_fields(const std::string& framework, const TaskInfo& info, TaskS
                        JsonWriter& json);
 void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
                     JsonWriter& json, bool messages = false);
+// Writes the members `source` and `reason` of an open object, as far as the change has them.
+void write_source_and_reason(const api::StateChange& change, JsonWriter& json);
 
 // Known scalars are always written. Ranges and sets are texts, such as `[31000-32000]`.
 void write_resources(const Resources& resources, JsonWriter& json);

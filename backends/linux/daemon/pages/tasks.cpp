@@ -50,6 +50,11 @@ Past past_of(const Page& page, const ShownTask& task) {
 
 }  // namespace
 
+void write_source_and_reason(const api::StateChange& change, JsonWriter& json) {
+  if (change.source) json.key("source").text(to_string(*change.source));
+  if (change.reason != StatusReason::None) json.key("reason").text(api::reason_name(change.reason));
+}
+
 void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
                     JsonWriter& json, bool messages) {
   json.key("statuses").open_array();
@@ -63,6 +68,7 @@ void write_statuses(const std::vector<TaskState>& states, std::span<const api::S
     if (found != changes.end()) {
       if (found->at != Time{}) write_time("timestamp", found->at, json);
       if (found->healthy) json.key("healthy").boolean(*found->healthy);
+      write_source_and_reason(*found, json);
       if (messages) json.key("message").text(api::status_message(found->known));
       // Tools look for the container in the first status, which in Mesos is the next one.
       if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
@@ -104,6 +110,7 @@ void write_task(const Page& page, const ShownTask& task, bool details) {
   if (details && rank.preemption && !past.changes.empty()) {
     past.reported = std::vector(past.changes.begin(), past.changes.end());
     past.reported.back().known = api::with_preemption(past.reported.back().known, *rank.preemption);
+    past.reported.back().reason = StatusReason::ContainerPreempted;
     past.changes = past.reported;
   }
   const std::vector<TaskState> states = past.states.list();

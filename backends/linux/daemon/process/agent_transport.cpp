@@ -17,12 +17,12 @@ namespace meseta {
 
 namespace {
 
-// The registration has the present state itself.
+// The registration itself has the details of the present state, but not its source and reason.
 void add_earlier_changes(std::span<const api::StateChange> all, RegisterAgent::Running& running) {
-  if (all.size() < 2 || all.back().state != running.state || is_terminal(running.state)) return;
+  if (all.empty() || all.back().state != running.state || is_terminal(running.state)) return;
   std::vector<api::StateChange> earlier;
-  for (const api::StateChange& one : all.first(all.size() - 1))
-    earlier.push_back({one.state, one.at, {}, {}});
+  for (const api::StateChange& one : all)
+    earlier.push_back({one.state, one.at, {}, {}, one.source, one.reason});
   TaskInfo info = *running.task;
   info.payload = api::with_earlier_changes(info.payload, earlier);
   running.task = make_ref(std::move(info));

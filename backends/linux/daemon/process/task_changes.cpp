@@ -15,11 +15,7 @@ void TaskChanges::note(NodeId agent, const StatusUpdate& status) {
     }
   }
   std::vector<api::StateChange>& changes = tasks_[key];
-  api::StateChange change{status.state, status.timestamp, {}, {}};
-  if (status.details) {
-    change.healthy = status.details->healthy;
-    change.known = status.details->known;
-  }
+  api::StateChange change = api::change_of(status);
   // An earlier task had the same name. Updates are also repeated.
   if (!changes.empty() && is_terminal(changes.back().state) && changes.back().at != change.at) {
     changes.clear();

@@ -5,8 +5,10 @@
 #include <tuple>
 #include <utility>
 
+#include "backends/linux/daemon/pages/page.hpp"
 #include "backends/linux/daemon/why/obstacle_words.hpp"
 #include "backends/linux/daemon/why/preemption_answer.hpp"
+#include "backends/linux/daemon/why/reason_words.hpp"
 #include "engine/master/team_limits.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -99,8 +101,22 @@ class WhyPage {
     return all;
   }
 
-  static Explanation ended_as(TaskState state) {
-    return {"ended", "has ended in the state " + std::string(to_string(state))};
+  // Explains the end of the task that `rank_` describes. A preemption has a sentence of its own.
+  Explanation ended_as(const api::StateChange& end) {
+    end_ = end;
+    return {"ended", "has ended in the state " + std::string(to_string(end.state)) +
+                         (rank_->preemption ? "" : reason_in_words(end))};
+  }
+
+  // Returns the change with which a task has ended. If that was before the election, only the
+  // report of its agent has the change.
+  [[nodiscard]] api::StateChange end_of(const FrameworkRecord& owner, const TaskInfo& task,
+                                        TaskState state) const {
+    const auto seen = master_history_.changes(owner.id, task.name);
+    const auto found = std::ranges::find(seen, state, &api::StateChange::state);
+    if (found != seen.end()) return *found;
+    const std::vector<api::StateChange> reported = api::changes_in(task.payload);
+    return reported.empty() ? api::StateChange{.state = state} : reported.back();
   }
 
   [[nodiscard]] std::optional<Explanation> of_present_task(const FrameworkRecord& owner,
@@ -111,7 +127,7 @@ class WhyPage {
       return std::nullopt;
     const TaskRecord& task = master_.task_table()[slot];
     rank_.emplace(master_, master_history_, owner, *task.info, task.state);
-    if (is_terminal(task.state)) return ended_as(task.state);
+    if (is_terminal(task.state)) return ended_as(end_of(owner, *task.info, task.state));
     const AgentRecord& agent = master_.agents()[task.agent];
     const std::string place = "has its resources on agent '" + agent.info->hostname.str() + "'";
     if (!agent.session.valid()) return {{"agent_disconnected", place + ", which is disconnected"}};
@@ -126,7 +142,7 @@ class WhyPage {
     const SharedRemovedTask task = master_history_.removed().unreachable(owner.id, name);
     if (!task || !view_.sees(owner, *task->info)) return std::nullopt;
     rank_.emplace(master_, master_history_, owner, *task->info, task->state());
-    if (is_terminal(task->state())) return ended_as(task->state());
+    if (is_terminal(task->state())) return ended_as(task->changes.back());
     const Slot agent = master_.agents().find(task->agent);
     const std::string host =
         agent == kNoSlot ? to_string(task->agent) : master_.agents()[agent].info->hostname.str();
@@ -140,7 +156,8 @@ class WhyPage {
       const CompletedTasks::Entry one = completed.nth(completed.added() - back);
       if (one.info->name != name || !view_.sees(owner, *one.info)) continue;
       rank_.emplace(master_, master_history_, owner, *one.info, one.state);
-      return ended_as(one.state);
+      return ended_as(one.removed ? one.removed->changes.back()
+                                  : end_of(owner, *one.info, one.state));
     }
     return std::nullopt;
   }
@@ -313,6 +330,12 @@ class WhyPage {
       }
       json.close();
     }
+    if (end_) {
+      json.key("status").open_object(JsonWriter::Shape::Flat);
+      json.key("state").text(to_string(end_->state));
+      write_source_and_reason(*end_, json);
+      json.close();
+    }
     if (rank_) rank_->write(json);
     if (preemption_) preemption_->write(json);
     json.close();
@@ -332,6 +355,7 @@ class WhyPage {
   bool waits_ = false;      // It has a demand that preemption could help.
   Text shape_;              // The one that the question names, if any.
   std::optional<TaskRank> rank_;
+  std::optional<api::StateChange> end_;  // Set if the answer is about a task that has ended.
   std::optional<PreemptionAnswer> preemption_;
 };
 

@@ -149,6 +149,7 @@ void StateSnapshot::write_task(const Task& task) {
   if (cause && !shown.changes.empty()) {
     reported = std::vector(shown.changes.begin(), shown.changes.end());
     reported.back().known = api::with_preemption(reported.back().known, *cause);
+    reported.back().reason = StatusReason::ContainerPreempted;
     shown.changes = reported;
   }
   reader_.show(*task.owner, shown, write);
