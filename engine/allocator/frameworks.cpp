@@ -79,11 +79,17 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
   frameworks[slot].priority = subscription.priority;
   FrameworkEntry::Clients woken;
   bool any_sizes = false;
+  bool any_revived = false;
   for (const ClientSlot client : frameworks[slot].clients) {
     Client& record = clients[client];
+    const bool was_suppressed = record.subscribed && record.suppressed;
     record.subscribed = contains(subscription.roles, record.role);
     record.suppressed = contains(subscription.suppressed, record.role);
-    if (!record.subscribed || !subscription.active) filters.drop_client(client);
+    // The end of a suppression has the effects of revive(), as in Mesos.
+    const bool revived = was_suppressed && record.subscribed && !record.suppressed;
+    any_revived = any_revived || revived;
+    if (revived || !record.subscribed || !subscription.active) filters.drop_client(client);
+    if (revived) turns.drop_client(client);
     order->rename(client, subscription.name);
     const bool renamed = exclusions.admissions().set_client(client, record.role, subscription.name);
     const bool sizes = set_smallest(client, subscription.smallest_offers);
@@ -95,6 +101,7 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
   }
   if (any_sizes) refresh_all_idle();
   for (const ClientSlot client : woken) wake(client);
+  if (any_revived && subscription.active) ask_framework(slot);
 }
 
 void Allocator::add_framework(const Subscription& subscription) {

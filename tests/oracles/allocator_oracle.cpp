@@ -126,7 +126,10 @@ void AllocatorOracle::set_framework(FrameworkId framework, const std::string& na
   const OracleSizes sizes = std::exchange(record.smallest, smallest);
   for (const std::string& role : roles) record.roles[role];
   for (auto& [role, membership] : record.roles) {
+    const bool was_suppressed = membership.subscribed && membership.suppressed;
     membership = {roles.count(role) > 0, suppressed.count(role) > 0};
+    if (was_suppressed && membership.subscribed && !membership.suppressed)
+      revive(framework, {role});
     const bool was_active = were_active.count(role) > 0;
     const bool gained = !was_active || gains(role, before, terms) ||
                         sizes.count(role) != smallest.count(role) ||

@@ -145,6 +145,7 @@ class Cluster {
     const bool fresh = frameworks_.insert(id).second;
     fresh ? allocator_.add_framework(terms) : allocator_.update_framework(terms);
     oracle_.set_framework(id, true);
+    if (!fresh && !suppressed && !wanting_.contains(id)) oracle_.revive(id);
     suppressed ? wanting_.erase(id) : wanting_.insert(id).second;
   }
   void remove_framework(FrameworkId id) {
