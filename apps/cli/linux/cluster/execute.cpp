@@ -153,7 +153,9 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   if (!task.docker) TRY(check_default_container(options));
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
   umask(022);  // As in `meseta local`.
-  const auto work = TemporaryFolder::make();
+  // If a volume replaces the task's temporary folder, it contains the path to the sandbox. The dot
+  // keeps that path out of patterns such as `rm -r *`.
+  const auto work = TemporaryFolder::make(".meseta-");
   TRY(work);
   options.work = (*work)->path();
   options.resources =

@@ -41,6 +41,15 @@ ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
                                       : ContainerPlan::Mount::Kind::Sandbox;
 }
 
+bool has_own_root(const ContainerPlan& plan) { return !plan.layers.empty() || !plan.pull.empty(); }
+
+// Returns true if the sandbox can be mounted again below a volume that covers it. The mount point
+// is made in the volume, so the volume must be a writable folder of the sandbox itself.
+bool can_show_sandbox(const Volume& volume, const ContainerConfig& container) {
+  return volume.from == Volume::From::Sandbox && !volume.read_only &&
+         volume.target != tidy_path(container.sandbox);
+}
+
 Result<void> check_volume(const Volume& volume, const ContainerConfig& container,
                           const ContainerPlan& plan) {
   const std::string name = "volume " + volume.target + ": ";
@@ -60,8 +69,8 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
     return refuse(name + "'" + volume.path + "': expected " +
                   (host ? "an absolute path" : "a path in the sandbox") + " without ..");
   }
-  const bool own_root = !plan.layers.empty() || !plan.pull.empty();
-  if (!own_root && path_holds(volume.target, container.sandbox)) {
+  if (!has_own_root(plan) && path_holds(volume.target, container.sandbox) &&
+      !can_show_sandbox(volume, container)) {
     return refuse(name + "it would hide the sandbox, " + container.sandbox);
   }
   return {};
@@ -151,15 +160,15 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
       return refuse("tmpfs " + path + ": expected an image, and a few absolute paths without ..");
     mounts.push_back({.kind = ContainerPlan::Mount::Kind::Memory, .target = path, .size = bytes});
   }
-  // In an image the sandbox stays visible below a volume such as /mnt, if it can get a folder
-  // there.
+  // The sandbox stays visible below a volume that covers it, such as /mnt in an image, if it can
+  // get a folder there.
+  const std::string sandbox = has_own_root(plan) ? plan.folder : tidy_path(container.sandbox);
   const auto hides = [&](const auto& mount) {
-    return !mount.read_only && mount.target != plan.folder && path_holds(mount.target, plan.folder);
+    return !mount.read_only && mount.target != sandbox && path_holds(mount.target, sandbox);
   };
   if (std::any_of(mounts.begin(), mounts.end(), hides)) {
-    mounts.insert(
-        mounts.begin(),
-        {.kind = ContainerPlan::Mount::Kind::Sandbox, .source = ".", .target = plan.folder});
+    mounts.insert(mounts.begin(),
+                  {.kind = ContainerPlan::Mount::Kind::Sandbox, .source = ".", .target = sandbox});
   }
   std::stable_sort(mounts.begin(), mounts.end(),
                    [](const auto& a, const auto& b) { return order_of(a) < order_of(b); });

@@ -183,7 +183,9 @@ int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner,
   if (found >= 0 || errno != ENOENT) return found;
   for (const Mount& outer : plan.mounts) {
     if (!mount.target.starts_with(outer.target + "/")) continue;
-    return make(Descriptor(find(outer.target)), mount.target.substr(outer.target.size() + 1));
+    const Descriptor folder(find(outer.target));
+    // A later mount can have covered this outer one.
+    if (folder.get() >= 0) return make(folder, mount.target.substr(outer.target.size() + 1));
   }
   return -1;
 }
@@ -205,6 +207,8 @@ void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& roo
 // If the sandbox is mounted again at its own path, the working folder must move to the new mount.
 // The old one leads to what the new one hides, and lacks the mounts that follow.
 void follow_sandbox(const Mount& mount, const ErrorPipe& errors) {
+  if (mount.kind == Mount::Kind::Sandbox && mount.source == ".")
+    return errors.check(chdir(mount.target.c_str()) == 0, "sandbox");
   if (mount.kind != Mount::Kind::Provided || mount.source != mount.target) return;
   std::array<char, PATH_MAX> here{};
   errors.check(getcwd(here.data(), here.size()) != nullptr && chdir(here.data()) == 0, "sandbox");

@@ -12,9 +12,9 @@ namespace meseta {
 
 namespace fs = std::filesystem;
 
-Result<std::unique_ptr<TemporaryFolder>> TemporaryFolder::make() {
+Result<std::unique_ptr<TemporaryFolder>> TemporaryFolder::make(const std::string& prefix) {
   std::error_code error;
-  std::string path = (fs::temp_directory_path(error) / "meseta-XXXXXX").string();
+  std::string path = (fs::temp_directory_path(error) / (prefix + "XXXXXX")).string();
   if (error || mkdtemp(path.data()) == nullptr) {
     return refuse("cannot create a temporary folder: " +
                   (error ? error.message() : strerror(errno)));

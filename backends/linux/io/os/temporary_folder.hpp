@@ -14,7 +14,8 @@ class TemporaryFolder {
  public:
   // In TMPDIR. Only this user can list it, but tasks of other users can reach their sandboxes in
   // it.
-  [[nodiscard]] static Result<std::unique_ptr<TemporaryFolder>> make();
+  [[nodiscard]] static Result<std::unique_ptr<TemporaryFolder>> make(
+      const std::string& prefix = "meseta-");
   ~TemporaryFolder();
   TemporaryFolder(const TemporaryFolder&) = delete;
   TemporaryFolder& operator=(const TemporaryFolder&) = delete;

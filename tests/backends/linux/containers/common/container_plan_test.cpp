@@ -87,10 +87,11 @@ TEST(Volumes, AreInPlainPlacesOnly) {
                 HasSubstr("reserved for the sandboxes"));
   }
   EXPECT_TRUE(at("a", "containers2", Volume::From::Parent).has_value());
-  for (const char* const target : {"/srv", "/srv/box"}) {
-    EXPECT_THAT(at(target, "tmp", Volume::From::Sandbox).error().message,
-                HasSubstr("hide the sandbox"));
-  }
+  EXPECT_TRUE(at("/srv", "tmp", Volume::From::Sandbox).has_value());
+  EXPECT_THAT(at("/srv/box", "tmp", Volume::From::Sandbox).error().message,
+              HasSubstr("hide the sandbox"));
+  EXPECT_THAT(at("/srv", "/data", Volume::From::Host).error().message,
+              HasSubstr("hide the sandbox"));
 }
 
 TEST(Volumes, CanBeInOneAnotherButNotInOnePlace) {

@@ -89,6 +89,20 @@ TEST(Containers, HaveFoldersOfTheirOwnInPlaceOfTheHosts) {
   EXPECT_TRUE(std::filesystem::exists(ran.sandbox + "/own/meseta-mine"));
 }
 
+TEST(Containers, KeepTheirSandboxBelowAFolderOfTheirOwn) {
+  NEEDS_ROOT();
+  const std::string above = std::filesystem::path(testing::TempDir() + "/").parent_path();
+  for (const char* const user : {"", "nobody"}) {
+    ContainerHost host("filesystem/shared");
+    const auto ran = host.run(
+        "touch " + above + "/meseta-mine $MESOS_SANDBOX/by-path; ls by-path own/meseta-mine",
+        R"("volumes": [{"host_path": "own", "mode": "RW", "container_path": ")" + above + R"("}])",
+        user);
+    EXPECT_EQ(ran.out, "by-path\nown/meseta-mine\n") << ran.end.message.view();
+    EXPECT_FALSE(std::filesystem::exists(above + "/meseta-mine"));
+  }
+}
+
 TEST(Containers, CannotWriteWhereTheyMayOnlyRead) {
   NEEDS_ROOT();
   ContainerHost host("filesystem/shared");
