@@ -138,6 +138,7 @@ class Containers(unittest.TestCase):
         self.assertTrue(os.path.exists(f"/proc/{shown['status']['executor_pid']}"))
         alone, = cluster.page("/slave(1)/monitor/statistics.json")
         self.assertEqual({*shown} - {*alone}, {"status"})
+        self.assertEqual([one["executor_id"] for one in cluster.page("/monitor/statistics.json")], ["long"])
         used = alone["statistics"]
         self.assertAlmostEqual(used["timestamp"], time.time(), delta=60)
         self.assertEqual((used["cpus_limit"], used["mem_limit_bytes"]), (0.1, 32 << 20))

@@ -187,6 +187,9 @@ const Route& find_route(Server server, std::string_view request_path) {
   const Route* row = names_agent ? find_for_server(kAgent, path) : nullptr;
   if (row == nullptr && server == kMaster) row = find_for_server(kMaster, path);
   if (row != nullptr) return *row;
+  // The first agent of the process answers for the pages that masters lack.
+  row = request_path.starts_with("/master/") ? nullptr : find_for_server(kAgent, path);
+  if (row != nullptr && row->handler == Handler::Pages) return *row;
   return names_agent ? kUnknownOfAgent : kUnknownOfMaster;
 }
 

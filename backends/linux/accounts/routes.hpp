@@ -68,7 +68,8 @@ struct Route {
 [[nodiscard]] std::span<const Route> all_routes();
 
 // Returns the row for the path of a request to a process whose first server is `server`. A process
-// with a master also serves the paths of its agents, which begin with `/slave(N)`.
+// with a master also serves the paths of its agents, which begin with `/slave(N)`. The pages that
+// only agents have need no such prefix.
 [[nodiscard]] const Route& find_route(Server server, std::string_view request_path);
 
 // Returns the path in the one spelling that handlers know. `/master/X` and `/slave(N)/X` mean `/X`,

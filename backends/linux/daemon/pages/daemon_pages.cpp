@@ -161,7 +161,10 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
                ? flags()
                : refused(403, "Not authorized to view the flags");
   }
-  if (master_ && !agent) return master_->get(path, request, reader);
+  if (master_ && !agent) {
+    // The first agent of this process answers for the pages that only agents have.
+    if (auto page = master_->get(path, request, reader)) return *std::move(page);
+  }
   if (!agents_) return std::nullopt;
   DaemonInfo info = info_;
   if (!authorizer.permits(reader, Action::ViewFlags, {})) info.flags.clear();
