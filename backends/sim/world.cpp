@@ -28,6 +28,13 @@ namespace meseta {
 
 namespace {
 
+// The direct simulation passes most messages by the inboxes, so it cannot limit a session.
+CostSpec costs_of_network(const Scenario& scenario) {
+  CostSpec costs = scenario.costs;
+  if (scenario.detail == Scenario::Detail::Placement) costs.inbox_per_session_max = costs.inbox_max;
+  return costs;
+}
+
 constexpr Site kOffset{"clock.offset"};
 constexpr Site kDrift{"clock.drift"};
 
@@ -72,7 +79,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
       choices_(options_.seed),
       cast_(scenario, options_.seed, census),
       clock_(options_.start),
-      network_(loop_, clock_, agenda_, choices_, scenario.network, scenario.costs),
+      network_(loop_, clock_, agenda_, choices_, scenario.network, costs_of_network(scenario)),
       store_(loop_, clock_, agenda_, choices_, network_.links(), store_options(options_)),
       checkers_(cast_, Place{cast_.count(Boot::Role::Master)}, options_.start),
       launcher_(loop_, clock_, agenda_, choices_, {.total = Usage::amounts_of(cast_.total())}),

@@ -145,10 +145,17 @@ class Refusals(SimulationCase):
                 ({"network": {"session_breaks_per_hour": 1}}, "network.session_breaks_per_hour"),
                 ({"costs": {"receive": "1us"}}, "costs.receive"),
                 ({"costs": {"inbox_max": 10}}, "costs.inbox_max"),
-                ({"costs": {"inbox_per_session_max": 10}}, "costs.inbox_per_session_max"),
                 ({"policy": {"rate_limits": {"aggregate_default_qps": 10}}}, "policy.rate_limits")]:
             with self.subTest(words):
                 self.assertIn("detail is 'placement', but " + words, self.refusal("run", batch(**more)))
+
+    def test_a_limit_for_each_session_changes_nothing_and_warns_if_it_may_be_reached(self) -> None:
+        path = self.write("s.yaml", json.dumps({"name": "s", "detail": "placement", **batch()}))
+        free, high, low = (attempt("run", path, "--json", "--set", f"costs.inbox_per_session_max={limit}") for limit in (10**8, 10**5, 10))
+        self.assertEqual([run.returncode for run in (free, high, low)], [0, 0, 0], low.stderr)
+        self.assertEqual(len({json.loads(run.stdout)["digest"] for run in (free, high, low)}), 1)
+        self.assertNotIn("inbox_per_session_max", high.stdout)
+        self.assertIn("may have reached costs.inbox_per_session_max", low.stdout)
 
     def test_check_needs_the_full_detail(self) -> None:
         self.assertIn("--set detail=full", self.refusal("check", batch(duration="1m")))

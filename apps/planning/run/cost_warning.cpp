@@ -5,6 +5,7 @@
 
 #include "engine/base/int128.hpp"
 #include "model/reader/cost_profile.hpp"
+#include "model/reader/full_detail.hpp"
 #include "model/results/measure.hpp"
 
 namespace meseta::planning {
@@ -51,6 +52,25 @@ std::string saturation_warning(const MasterLoad& load) {
          "; set costs.profile=none for a master without this limit";
 }
 
+// The direct simulation does not count the messages in an inbox. But a session can only have
+// reached its limit if a message has waited as long as so many of the cheapest messages take.
+std::string session_limit_warning(const Scenario& scenario, const MasterLoad& load) {
+  const CostSpec& costs = scenario.costs;
+  if (scenario.detail != Scenario::Detail::Placement || !limits_sessions(costs)) return {};
+  Duration cheapest;
+  for (const CostSpec::OfMaster& cost : costs.master) {
+    if (cheapest == Duration{} || (cost.base > Duration{} && cost.base < cheapest))
+      cheapest = cost.base;
+  }
+  const Duration wait = std::max(load.wait_max, load.left_out_wait_max);
+  if (wait.ns <= Int128{cheapest.ns} * (costs.inbox_per_session_max - 1)) return {};
+  return "a session may have reached costs.inbox_per_session_max: messages waited up to " +
+         to_text(wait) +
+         " for the master, but with detail: placement no session breaks; set detail=full to see "
+         "the "
+         "effect";
+}
+
 std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
   MasterWork work;
   for (const CostSpec::OfMaster& cost : default_cost_profile()) {
@@ -71,8 +91,9 @@ std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
 }  // namespace
 
 std::string cost_warning(const Scenario& scenario, const Summary& summary, const MasterLoad& load) {
-  return scenario.costs.master.empty() ? estimate_warning(scenario, summary)
-                                       : saturation_warning(load);
+  if (scenario.costs.master.empty()) return estimate_warning(scenario, summary);
+  const std::string of_limit = session_limit_warning(scenario, load);
+  return of_limit.empty() ? saturation_warning(load) : of_limit;
 }
 
 }  // namespace meseta::planning

@@ -80,7 +80,8 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
   // Less detail saves no offers, unless the only framework keeps them.
   const bool keeps = framework_count(scenario) == 1 && starts_jobs_whole(scenario.frameworks[0]);
   const bool helps = !mostly_offers || !hints.empty() || keeps;
-  if (helps && scenario.detail == Scenario::Detail::Full && !needs_full_detail(scenario)) {
+  if (helps && scenario.detail == Scenario::Detail::Full && !needs_full_detail(scenario) &&
+      !limits_sessions(scenario.costs)) {
     hints.emplace_back(
         "hint: this scenario can run faster with --set detail=placement. That leaves out messages; "
         "waits and use stay nearly the same");

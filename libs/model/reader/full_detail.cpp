@@ -39,6 +39,10 @@ bool makes_own_calls(const FrameworkSpec& framework) {
 
 }  // namespace
 
+bool limits_sessions(const CostSpec& costs) {
+  return !costs.master.empty() && costs.inbox_per_session_max < costs.inbox_max;
+}
+
 std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   if (auto fault = fault_in_full(scenario.faults)) return fault;
   if (scenario.network.session_breaks_per_hour_milli > 0) {
@@ -50,9 +54,6 @@ std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   }
   if (!costs.master.empty() && costs.inbox_max < kLongestInbox) {
     return "costs.inbox_max loses updates, which are not repeated";
-  }
-  if (!costs.master.empty() && costs.inbox_per_session_max < costs.inbox_max) {
-    return "costs.inbox_per_session_max loses updates, which are not repeated";
   }
   if (scenario.policy.rate_limits != RateLimits{}) {
     return "policy.rate_limits count acknowledgements, which are left out";
