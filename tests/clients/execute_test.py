@@ -203,6 +203,11 @@ class Execute(unittest.TestCase):
         self.assertEqual((ran.returncode, ran.stderr), (0, ""))
         self.assertIn("SUBSCRIBED\nLAUNCH\n", ran.stdout)
 
+    def test_a_task_has_failed_if_its_executor_exits_with_0_before_it(self) -> None:
+        ran = execute("--task", json.dumps({"executor": {**executor(), "command": {"value": "true"}}}))
+        self.assertIn("TASK_FAILED", ran.stderr)
+        self.assertEqual(ran.returncode, 1)
+
     def test_output_of_an_executor_can_arrive_after_the_end_of_its_task(self) -> None:
         late = executor()
         late["command"]["value"] = f"all=$({late['command']['value']}); sleep 0.3; echo \"$all\""

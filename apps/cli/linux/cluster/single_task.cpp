@@ -235,7 +235,10 @@ int SingleTask::finish() {
   if (interrupted_ != 0) return kSignaled + interrupted_;
   const bool preempted =
       end_->reason == StatusReason::ContainerPreempted && framework_.preemption().enabled;
-  return preempted ? kTryAgain : exit_status(end_->message.view());
+  if (preempted) return kTryAgain;
+  // A custom executor can exit with 0 although its task has failed. A killed task keeps its status.
+  const int status = exit_status(end_->message.view());
+  return status == 0 && end_->state != TaskState::Killed ? kFailed : status;
 }
 
 // If the connection breaks now, it subscribes again. Else the master would keep the framework, and
