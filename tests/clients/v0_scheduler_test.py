@@ -130,13 +130,14 @@ class Registration(SchedulerCase):
         self.assert_owns_the_task(driver)
         self.assertFalse(driver.has("FrameworkError"))
 
-    def test_force_from_the_same_pid_gets_a_new_link_as_the_old_one_may_be_dead(self) -> None:
+    def test_the_same_pid_gets_a_new_link_as_the_old_one_may_be_dead(self) -> None:
         driver = self.running()
-        old, = driver.incoming
-        time.sleep(0.6)  # An earlier one counts as a repetition.
-        driver.force = True
-        self.register(driver)
-        wait_until(lambda: old not in driver.incoming)
+        for force, pause in (True, 0), (False, 0.6):  # Without the pause the second one would count as a repetition.
+            old, = driver.incoming
+            time.sleep(pause)
+            driver.force = force
+            driver.registration()
+            wait_until(lambda: old not in driver.incoming)
         self.assert_owns_the_task(driver)
 
     def test_the_same_pid_without_force_loses_its_offers_and_is_reregistered(self) -> None:

@@ -27,15 +27,16 @@ DriverSession::DriverSession(Options options, const Messenger::Incoming& message
             .again = options_.again},
       asked_(std::get<Subscribe>(call.content).framework),
       heard_(call.framework.valid()) {
-  open_link();
+  open_link(call.framework.valid());
   if (tap() != nullptr) tap()->opened(*this, true);
   subscribe(std::move(call));
 }
 
-void DriverSession::open_link() {
+void DriverSession::open_link(bool for_id) {
   link_ = options_.messenger.link(origin_.to, origin_.from,
                                   [this](const std::string& /*why*/) { broken(); });
   linked_at_ = options_.gate.options().reactor.clock().now();
+  linked_for_id_ = for_id;
 }
 
 void DriverSession::send_error(const std::string& text) {
@@ -119,11 +120,12 @@ void DriverSession::subscribe_again(const DriverCall& call) {
     return;
   }
   if (!read->is_update) {
-    // This may be a new process after a silent end of the machine, which leaves a dead link open.
-    // Registrations that come at once are repetitions, whose answers must stay in order.
+    // The link may be dead without having broken, after a silent end of the driver's machine or in
+    // a firewall that has forgotten it. So a registration gets a new link, unless it repeats the
+    // one that has just opened the link: the answers to repetitions must stay in order.
     constexpr Duration kRepetitionsEnd = milliseconds(500);
-    if (call.force && options_.gate.options().reactor.clock().now() - linked_at_ > kRepetitionsEnd)
-      open_link();
+    const Duration age = options_.gate.options().reactor.clock().now() - linked_at_;
+    if (!linked_for_id_ || age > kRepetitionsEnd) open_link(true);
     // The driver has dropped the offers that came while it was not registered.
     deliver(DeactivateFramework{});
     deactivated_ = false;

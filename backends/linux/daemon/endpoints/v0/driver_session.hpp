@@ -87,7 +87,8 @@ class DriverSession final : public SchedulerGate::Session,
   [[nodiscard]] bool parses_killing() const override { return false; }
 
   [[nodiscard]] Result<void> serve(const api::v0::DriverCall& call);
-  void open_link();
+  // `for_id`: the registration that the link answers names a framework.
+  void open_link(bool for_id);
   void subscribe(api::SchedulerCall call);
   void subscribe_again(const api::v0::DriverCall& call);
   void answered(const Body& message);
@@ -99,6 +100,7 @@ class DriverSession final : public SchedulerGate::Session,
   Messenger::Incoming origin_;
   std::unique_ptr<Messenger::Link> link_;
   Time linked_at_;
+  bool linked_for_id_ = false;
   api::v0::DriverForm form_;
   FrameworkId asked_;
   std::optional<Awaited> awaited_;
