@@ -142,6 +142,40 @@ class Restart(unittest.TestCase):
         self.assertEqual(framework.end("shell")[0], "TASK_FAILED")
         self.assertIn("30 90", agent.output("shell"))
 
+    def test_nested_containers_outlive_the_agent_but_not_their_parent(self) -> None:
+        master = started(self, Daemon("master"))
+        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", "--container-admins", "*", *RESOURCES))
+        framework, api = Tasks(self, master), AgentApi(self, agent.port)
+        framework.start("web", "exec sleep 600")
+        task = framework.running("web")["container_status"]["container_id"]
+        shell, ended = api.launch(task, "exec sh", container=TERMINAL), api.launch(task, "exit 3")
+        inner, last = api.launch(shell, "exec sleep 600"), api.launch(task, "exec sleep 600")
+        alone = api.launch(None, "exec sleep 600")
+        in_alone = api.launch(alone, "exec sleep 600")
+        self.assertEqual(api.wait(ended), 3 << 8)
+
+        def pids() -> dict[str, int]:
+            listed = api.call("GET_CONTAINERS", show_nested=True, show_standalone=True).get("containers", [])
+            return {one["container_id"]["value"]: one["container_status"]["executor_pid"] for one in listed}
+        before = pids()
+        agent.stop(signal.SIGKILL)
+        agent.start()
+        wait_until(lambda: pids() == before)
+        self.assertEqual(api.wait(ended), 3 << 8)
+        api.call("KILL_CONTAINER", container_id=in_alone, signal=signal.SIGUSR1)
+        self.assertEqual(api.wait(in_alone), signal.SIGUSR1)
+        api.call("KILL_CONTAINER", container_id=alone)
+        api.input(shell).send(stdin(b"exit 5\r"))
+        self.assertEqual((api.wait(shell), api.wait(inner)), (5 << 8, signal.SIGKILL))
+        api.call("REMOVE_CONTAINER", container_id=ended)
+        agent.stop()
+        agent.start()
+        wait_until(lambda: last["value"] in pids())
+        self.assertEqual(api.status("WAIT_CONTAINER", container_id=ended), 404)
+        agent.stop(signal.SIGKILL)
+        os.kill(before[task["value"]], signal.SIGQUIT)
+        wait_until(lambda: not os.path.exists(f"/proc/{before[last['value']]}/fd/1"))
+
 
 if __name__ == "__main__":
     unittest.main()

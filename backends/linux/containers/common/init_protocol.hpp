@@ -40,6 +40,7 @@
 //     meseta-init exec INIT TIMEOUT PROGRAM ARGUMENT...     see init/exec_in_container.hpp
 //     meseta-init exec-file INIT TIMEOUT FILE NAME ARGUMENT...     runs FILE, which is told NAME
 //     meseta-init nested INIT OWNER TERMINAL FILE NAME ARGUMENT...     a nested container
+//     meseta-init nested-kept FOLDER INIT OWNER ...     a nested container that outlives the agent
 //
 // An agent takes over containers whose init is older, so what is here can only grow.
 //
@@ -99,5 +100,6 @@ inline constexpr const char* kExec = "exec";
 inline constexpr const char* kExecOlder = "beside";
 inline constexpr const char* kExecFile = "exec-file";
 inline constexpr const char* kNested = "nested";
+inline constexpr const char* kNestedKept = "nested-kept";  // See init/nested_keeper.hpp.
 
 }  // namespace meseta::init_protocol

@@ -41,6 +41,7 @@
 #include "backends/linux/containers/init/image.hpp"
 #include "backends/linux/containers/init/membership.hpp"
 #include "backends/linux/containers/init/named_volumes.hpp"
+#include "backends/linux/containers/init/nested_keeper.hpp"
 #include "backends/linux/containers/init/network.hpp"
 #include "backends/linux/containers/init/output.hpp"
 #include "backends/linux/containers/init/persistent_volumes.hpp"
@@ -332,6 +333,10 @@ int main(int argc, char** argv) {
   }
   if (first == protocol::kExecFile && argc > 5) {
     return meseta::init::exec_in_container(argv + 2, argv[4], argv + 5);
+  }
+  if (first == protocol::kNestedKept && argc > 7) {
+    meseta::init::keep_nested(argv + 2);
+    return meseta::init::run_nested(argv + 3);
   }
   if (first == protocol::kNested && argc > 6) return meseta::init::run_nested(argv + 2);
   if (argc < 6) {

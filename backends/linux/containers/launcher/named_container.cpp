@@ -55,8 +55,12 @@ struct FollowedFile {
 void NamedContainer::connect(Reactor& reactor, const HostLauncher::StartedContainer& started) {
   host = started;
   init = started.init;
+  open_terminal(reactor, host.folder);
+}
+
+void NamedContainer::open_terminal(Reactor& reactor, const std::string& folder) {
   const auto open_pipe = [&](const char* name) {
-    return Descriptor(open((host.folder + name).c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC));
+    return Descriptor(open((folder + name).c_str(), O_WRONLY | O_NONBLOCK | O_CLOEXEC));
   };
   window = open_pipe(init_protocol::kWindowFile);
   if (has_terminal()) input = std::make_unique<Pipe>(reactor, open_pipe(init_protocol::kInputFile));
@@ -75,7 +79,7 @@ Result<void> NamedContainer::send_signal(int signal) const {
     if (!plan.docker.socket.empty())
       return refuse("A Docker container can only get SIGTERM and SIGKILL");
     receiver = oldest_child(init);
-    if (kind != Kind::Nested && (plan.namespaces & CLONE_NEWPID) != 0)
+    if (kept || (kind != Kind::Nested && (plan.namespaces & CLONE_NEWPID) != 0))
       receiver = oldest_child(receiver);
   }
   if (receiver > 0) ::kill(receiver, signal);

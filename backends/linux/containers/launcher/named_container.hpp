@@ -32,6 +32,7 @@ struct NamedContainer {
   std::string user;
   bool other_user = false;  // It has a user of its own, instead of that of its host.
   bool session = false;
+  bool kept = false;  // True for a nested container that outlives the agent. `init` is its keeper.
   bool killed = false;
   int init = 0;                  // Process id. 0: it has not started, or has ended.
   std::optional<TaskEnded> end;  // None: it has not ended.
@@ -53,6 +54,8 @@ struct NamedContainer {
   [[nodiscard]] bool has_terminal() const { return window.get() >= 0; }
   // For a container with an init of its own: opens the pipes of its terminal, if it has one.
   void connect(Reactor& reactor, const HostLauncher::StartedContainer& started);
+  // Opens the named pipes of its terminal in `folder`, if it has a terminal.
+  void open_terminal(Reactor& reactor, const std::string& folder);
   void resize(api::WindowSize size) const;
   // Sends a signal other than SIGKILL to its program. Refused: that is not possible with Docker.
   [[nodiscard]] Result<void> send_signal(int signal) const;

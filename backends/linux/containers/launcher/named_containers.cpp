@@ -7,6 +7,7 @@
 #include <csignal>
 #include <filesystem>
 
+#include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/containers/launcher/nested_start.hpp"
 #include "backends/linux/containers/launcher/task_report.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
@@ -42,6 +43,14 @@ std::string role_of_nested(const NamedContainer& parent) {
   return parent.run.task->command ? parent.run.task->role.str() : parent.host.executor_role;
 }
 
+bool outlives_agent(const NamedContainer& container) {
+  return container.kind == NamedContainer::Kind::Nested ? container.kept : container.run.checkpoint;
+}
+
+NestedFolder nested_folder_of(const NamedContainer& container) {
+  return {container.host.folder, container.path};
+}
+
 void tell_launched(NamedContainer& container) {
   if (container.launched) std::exchange(container.launched, nullptr)();
 }
@@ -71,6 +80,7 @@ NamedContainers::NamedContainers(Reactor& reactor, HostLauncher& launcher)
 void NamedContainers::add_agent(NodeId node, const Agent& agent, const std::string& work) {
   agents_.emplace(node, &agent);
   for (const TaskFolder& folder : TaskFolder::leftovers(work, true)) {
+    if (NestedFolder::is_used(folder.path())) unrecovered_.insert(folder.path());
     const Text name(std::filesystem::path(folder.path()).filename().string());
     if (TaskFolder(work, {}, name).path() != folder.path()) continue;
     add_standalone(node, make_ref(TaskInfo{.name = name}))->host.sandbox = folder.sandbox();
@@ -131,12 +141,59 @@ NamedContainers::Container NamedContainers::launch_standalone(NodeId agent,
 
 bool NamedContainers::started(NodeId agent, const TaskId& task) {
   const auto found = hosts_.find({agent, task});
-  if (found == hosts_.end() || found->second->kind != NamedContainer::Kind::Standalone)
-    return false;
-  if (const auto host = launcher_.find_started(agent, task))
-    found->second->connect(reactor_, *host);
-  tell_launched(*found->second);
-  return true;
+  const bool standalone =
+      found != hosts_.end() && found->second->kind == NamedContainer::Kind::Standalone;
+  if (!standalone && unrecovered_.empty()) return false;
+  const auto host = launcher_.find_started(agent, task);
+  Container container = standalone ? found->second : nullptr;
+  if (host && standalone) container->connect(reactor_, *host);
+  if (host && unrecovered_.erase(host->folder) > 0) {
+    const auto facts = standalone ? std::nullopt : launcher_.find_container(agent, task, {});
+    if (facts) container = find(container_path_of(*facts));
+    if (container) recover_nested(*container);
+  }
+  if (standalone) tell_launched(*container);
+  return standalone;
+}
+
+void NamedContainers::recover_nested(const NamedContainer& parent) {
+  for (const std::string& id : nested_folder_of(parent).children()) {
+    api::ContainerPath path = parent.path;
+    path.push_back(id);
+    const NestedFolder folder(parent.host.folder, path);
+    const std::string user = folder.user();
+    const Container container = add({.kind = NamedContainer::Kind::Nested,
+                                     .path = std::move(path),
+                                     .agent = parent.agent,
+                                     .run = parent.run,
+                                     .host = parent.host,
+                                     .user = user.empty() ? parent.user : user,
+                                     .other_user = !user.empty(),
+                                     .kept = true});
+    recover_nested(*container);
+    const InitFolder files(folder.path());
+    container->init = files.attended() ? files.pid().value_or(0) : 0;
+    if (container->init == 0) {
+      finish_recovered(container);
+      continue;
+    }
+    container->open_terminal(reactor_, folder.path());
+    reactor_.when_exited(container->init, [this, container] { finish_recovered(container); });
+  }
+}
+
+// The keeper is no child of this process, so only its file says how the container has ended. A
+// keeper that has left no status was killed, and the container with it.
+void NamedContainers::finish_recovered(const Container& container) {
+  const InitStatus status =
+      InitFolder(nested_folder_of(*container).path())
+          .status()
+          .value_or(InitStatus{.how = InitStatus::How::Signaled, .code = SIGKILL});
+  const bool exited = status.how == InitStatus::How::Exited;
+  const ContainerEnd end{.how = exited ? ContainerEnd::How::Exited : ContainerEnd::How::Signaled,
+                         .code = status.code,
+                         .killed = (status.killed || container->killed) && !exited};
+  finish(container, task_report({}, {}, end));
 }
 
 NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& parent,
@@ -150,13 +207,16 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
                              .user = wanted.user.empty() ? parent.user : wanted.user.str(),
                              .other_user = parent.other_user || !wanted.user.empty(),
                              .session = call.type == api::AgentCall::Type::LaunchSession});
-  const NestedStart start{.parent = parent.host,
-                          .ids = nested_ids(*container),
-                          .command = api::command_of(wanted).value_or(api::Command()),
-                          .user = container->other_user ? container->user : "",
-                          .terminal = api::container_of(wanted).terminal,
-                          .session = container->session,
-                          .role = role_of_nested(parent)};
+  container->kept = !container->session && outlives_agent(parent);
+  const NestedStart start{
+      .parent = parent.host,
+      .ids = nested_ids(*container),
+      .command = api::command_of(wanted).value_or(api::Command()),
+      .user = container->other_user ? container->user : "",
+      .terminal = api::container_of(wanted).terminal,
+      .session = container->session,
+      .role = role_of_nested(parent),
+      .folder = container->kept ? std::optional(nested_folder_of(*container)) : std::nullopt};
   const auto process = std::make_shared<Result<NestedStart::Process>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [start, process] { start.run().swap(*process); },
@@ -226,7 +286,9 @@ void NamedContainers::remove(const Container& container, std::function<void()> r
   std::erase(ended_, container);
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
-      [sandbox = container->host.sandbox, ids = nested_ids(*container)] {
+      [sandbox = container->host.sandbox, ids = nested_ids(*container),
+       folder = nested_folder_of(*container), kept = container->kept] {
+        if (kept) folder.remove();
         if (!ids.empty()) return remove_nested_output(sandbox, ids);
         if (!sandbox.empty()) remove_tree(sandbox);
       },

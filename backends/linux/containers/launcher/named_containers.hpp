@@ -1,6 +1,7 @@
 // NamedContainers are the containers of a process by their ids, for the operator API.
 //
-//   1. A nested container ends with its parent, and with the agent's process.
+//   1. A nested container ends with its parent. It also ends with the agent's process if it is a
+//      session, or if its parent ends with that process.
 //   2. A standalone container is to the launcher a checkpointed task without a framework. The
 //   engine
 //      does not know it.
@@ -10,6 +11,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -54,6 +56,9 @@ class NamedContainers {
   Container add(NamedContainer container);
   Container add_standalone(NodeId agent, const Ref<TaskInfo>& task);
   void watch_nested(const Container& container);
+  // Takes over the containers that an earlier process has nested in `parent`.
+  void recover_nested(const NamedContainer& parent);
+  void finish_recovered(const Container& container);
   bool started(NodeId agent, const TaskId& task);
   void finish(const Container& container, const TaskEnded& end);
 
@@ -63,7 +68,9 @@ class NamedContainers {
   std::map<NodeId, const Agent*> agents_;
   std::map<api::ContainerPath, Container> all_;
   std::map<std::pair<NodeId, TaskId>, Container> hosts_;  // Those that the launcher runs.
-  std::deque<Container> ended_;                           // The oldest first.
+  std::set<std::string>
+      unrecovered_;              // Folders of hosts whose nested containers are not known yet.
+  std::deque<Container> ended_;  // The oldest first.
 };
 
 // Of the container of a task.

@@ -56,6 +56,13 @@ Result<void> make_nested_pipe(Descriptor& reader, Descriptor& writer) {
   return {};
 }
 
+// The reader is also open for writing, so that the pipe does not end when an agent closes it.
+Result<void> make_named_pipe(const std::string& path, Descriptor& reader, Descriptor& writer) {
+  if (mkfifo(path.c_str(), 0600) == 0) reader = Descriptor(open(path.c_str(), O_RDWR | O_CLOEXEC));
+  if (reader.get() >= 0) writer = Descriptor(open(path.c_str(), O_WRONLY | O_CLOEXEC));
+  return writer.get() >= 0 ? Result<void>() : refuse(path + ": " + strerror(errno));
+}
+
 }  // namespace
 
 Result<NestedStart::Process> NestedStart::run() const {
@@ -72,8 +79,13 @@ Result<NestedStart::Process> NestedStart::run() const {
     remove_nested_output(parent.sandbox, ids);  // Of an earlier container with this id.
     TRY(make_nested_output(parent.sandbox, ids, its));
   }
-  if (session || terminal) TRY(make_nested_pipe(its.input, ours.input));
-  if (terminal) TRY(make_nested_pipe(its.window, ours.window));
+  if (folder) TRY(folder->make(user));
+  const auto make_input = [&](const char* name, Descriptor& reader, Descriptor& writer) {
+    return folder ? make_named_pipe(folder->path() + name, reader, writer)
+                  : make_nested_pipe(reader, writer);
+  };
+  if (session || terminal) TRY(make_input(init_protocol::kInputFile, its.input, ours.input));
+  if (terminal) TRY(make_input(init_protocol::kWindowFile, its.window, ours.window));
   Spawn spawn;
   int number = STDIN_FILENO;  // Up to kWindowPipe.
   for (const Descriptor* const file : {&its.input, &its.output, &its.errors, &its.window}) {
@@ -85,11 +97,12 @@ Result<NestedStart::Process> NestedStart::run() const {
   }
   std::vector<std::string> arguments{
       parent.program,
-      init_protocol::kNested,
+      folder ? init_protocol::kNestedKept : init_protocol::kNested,
       std::to_string(parent.init),
       user.empty() ? "" : to_string(*owner),
       terminal ? window_size_text(terminal->rows, terminal->columns) : "",
       command.program.empty() ? command.argv.front() : command.program};
+  if (folder) arguments.insert(arguments.begin() + 2, folder->path());
   arguments.insert(arguments.end(), command.argv.begin(), command.argv.end());
   const Result<int> pid = spawn.run(std::move(arguments), wrapped_variables(variables));
   TRY(pid);

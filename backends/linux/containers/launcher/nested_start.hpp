@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "backends/linux/containers/launcher/host_launcher.hpp"
+#include "backends/linux/containers/launcher/nested_folder.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
@@ -29,7 +30,8 @@ struct NestedStart {
   std::string user;  // Empty: as the parent.
   std::optional<api::WindowSize> terminal;
   bool session = false;
-  std::string role;  // Whose secrets it can name. Empty: none.
+  std::string role;                    // Whose secrets it can name. Empty: none.
+  std::optional<NestedFolder> folder;  // Empty if the container ends with the agent.
 
   [[nodiscard]] Result<Process> run() const;
 };

@@ -27,6 +27,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/watch.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/init/duty.hpp"
+#include "backends/linux/containers/init/nested_keeper.hpp"
 #include "backends/linux/containers/init/program.hpp"
 #include "engine/base/try.hpp"
 
@@ -154,10 +155,13 @@ int main(int argc, char** argv) {
     command.front() = argv[4];
     return meseta::docker::check(argv[2], argv[3], command);
   }
-  if (first == protocol::kNested && argc > 6) {
-    std::vector<std::string> command(argv + 6, argv + argc);
-    command.front() = argv[5];
-    return meseta::docker::run_nested(argv + 2, command);
+  const bool kept = first == protocol::kNestedKept && argc > 7;
+  if (kept || (first == protocol::kNested && argc > 6)) {
+    if (kept) meseta::init::keep_nested(argv + 2);
+    char** const nested = argv + (kept ? 3 : 2);  // From INIT on.
+    std::vector<std::string> command(nested + 4, argv + argc);
+    command.front() = nested[3];
+    return meseta::docker::run_nested(nested, command);
   }
   if (argc < 6) {
     std::fprintf(stderr, "meseta-docker: started by agents only; run `meseta agent`\n");
