@@ -99,6 +99,9 @@ struct MasterOptions {
 
   // Whether frameworks can take room without tasks. Only for simulations without a failover.
   bool allotments = false;
+
+  // If true, an agent without a domain cannot register. It keeps its tasks, and keeps trying.
+  bool require_agent_domain = false;
 };
 
 }  // namespace meseta

@@ -26,15 +26,28 @@ void refuse_agent(State& m, SessionId session, std::string_view reason, const Tu
   turn.out.send(session, ShutdownAgent{Text(reason)});
 }
 
-// Only for a new agent, so that a change of the ACLs ends no tasks. A refused one keeps trying.
+// Ends the session of the agent, which keeps its tasks and tries again.
+void turn_away(State& m, std::string_view reason, const Turn& turn) {
+  ++m.stats.refusals;
+  turn.out.send(turn.event.session, AgentRefused{Text(reason)});
+  turn.out.close(turn.event.session);
+}
+
+bool admits_domain(State& m, const AgentInfo& info, const Turn& turn) {
+  if (!m.options.require_agent_domain || !info.domain.empty()) return true;
+  const std::string reason =
+      "The agent '" + info.hostname.str() +
+      "' has no domain, and the master has --require-agent-domain; start the agent with --domain";
+  turn_away(m, reason, turn);
+  return false;
+}
+
+// Only for a new agent, so that a change of the ACLs ends no tasks.
 bool admits_reservations(State& m, const RegisterAgent& message, const Turn& turn) {
   const auto allowed = authorize_static_reservations(m.authorizer, subject_of(message.principal),
                                                      message.info->resources);
-  if (allowed) return true;
-  ++m.stats.refusals;
-  turn.out.send(turn.event.session, AgentRefused{Text(allowed.error().message)});
-  turn.out.close(turn.event.session);
-  return false;
+  if (!allowed) turn_away(m, allowed.error().message, turn);
+  return allowed.has_value();
 }
 
 // The id of the agent. If a known process sends none, it missed the answer on an earlier session.
@@ -172,6 +185,7 @@ void on(State& m, const RegisterAgent& message, const Turn& turn) {
   const Registry::Agent* const known = m.registry.agent(id);
   if (known != nullptr && known->shut_down)
     return refuse_agent(m, session, kAgentWasShutDown, turn);
+  if (peer == nullptr && !admits_domain(m, *message.info, turn)) return;
   const bool fresh = slot == kNoSlot;
   if (fresh) {
     // The registry may have forgotten an agent of this epoch or of an earlier one.

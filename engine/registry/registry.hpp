@@ -62,6 +62,7 @@ class Registry {
   }
   // Whether an operator has marked the agent gone.
   [[nodiscard]] bool gone(AgentId id) const { return gone_.contains(id); }
+  [[nodiscard]] const std::set<AgentId>& gone_agents() const { return gone_; }
 
   // The weights that operators have set, in thousandths.
   [[nodiscard]] const std::map<Text, std::int64_t>& weights() const { return weights_; }

@@ -227,6 +227,12 @@ std::string resources_json(const std::map<Text, Resources>& by_role) {
   return json_array(all, to_standard_json);
 }
 
+std::string agent_info_json(AgentId agent, const AgentInfo& info, const Resources& visible) {
+  wire::AgentInfo message;
+  describe(agent, info, visible, message);
+  return to_standard_json(message);
+}
+
 std::string constraints_json(const OfferConstraints& constraints) {
   wire::scheduler::OfferConstraints message;
   write(constraints, message);

@@ -57,6 +57,10 @@ struct TaskNames {
 // The same with the role that each is allocated to.
 [[nodiscard]] std::string resources_json(const std::map<Text, Resources>& by_role);
 
+// Returns an object in the format of `AgentInfo`, with the resources that the reader may see.
+[[nodiscard]] std::string agent_info_json(AgentId agent, const AgentInfo& info,
+                                          const Resources& visible);
+
 [[nodiscard]] std::string constraints_json(const OfferConstraints& constraints);
 
 }  // namespace meseta::api

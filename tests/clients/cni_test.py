@@ -130,6 +130,14 @@ class Networks(CniTest):
         self.assertEqual(self.agent.output("names"),
                          "db\n10.88.0.2 db\nnameserver 10.88.0.1\nsearch a.test b.test\nNoNewPrivs:\t1\n")
 
+    def test_the_default_name_servers_are_for_networks_that_report_none(self) -> None:
+        self.network("red", bridge(1, dns={"nameservers": ["10.88.1.1"]}))
+        dns = {"nameservers": ["10.0.0.53"], "domain": "a.test", "options": ["ndots:2"]}
+        self.start(*self.flags, "--default-container-dns", json.dumps({"mesos": [{"network_mode": "CNI", "dns": dns}]}))
+        self.assertEqual(self.output("blue", "cat /etc/resolv.conf", joining("blue")),
+                         "nameserver 10.0.0.53\ndomain a.test\noptions ndots:2\n")
+        self.assertEqual(self.output("red", "cat /etc/resolv.conf", joining("red")), "nameserver 10.88.1.1\n")
+
     def test_name_servers_on_the_loopback_link_of_the_host_are_left_out(self) -> None:
         own, upstream = self.folder / "resolver", Path("/run/NetworkManager/no-stub-resolv.conf")
         local = "nameserver 127.0.0.1\nnameserver\t127.0.1.1 # cache\nnameserver ::1\nsearch a.test\n"

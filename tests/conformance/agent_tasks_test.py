@@ -1,6 +1,7 @@
 """How an agent launches and kills tasks, drains, and passes on their updates."""
 
 import contextlib
+import json
 import os
 import pwd
 import time
@@ -13,6 +14,7 @@ from case import Agent, Master, until
 from marks import Cause, Difference, also_v0, differs, mesos
 from messages import Json, amounts, default_executor, encoded, launch, launch_group, resources, span, task, value
 from peers import Executor, Scheduler
+from task_case import with_variables
 
 IDLE_EXECUTOR = Difference("an executor whose tasks were all killed before it subscribed", "gets `SHUTDOWN` when it subscribes",
                            "is killed at once", Cause.BETTER, "its resources are free at once, and it has no work to save")
@@ -25,7 +27,6 @@ V0_AGAIN = Difference("a v0 executor reregisters although its agent has not rest
                       "the agent repeats its request, and a second answer costs no task")
 SECOND_END = Difference("an executor reports a second end of a task, after the first was acknowledged", "the scheduler gets both",
                         "only the executor gets an acknowledgement", Cause.BETTER, "a task has one end, the same as in all pages")
-VARIABLES = Difference("`--executor_environment_variables`", "sets the environment of all executors", "is refused", Cause.MISSING)
 
 STARTS = ["TASK_STARTING", "TASK_RUNNING"]
 
@@ -69,10 +70,12 @@ class Commands(AgentCase):
         self.assertIn("no-such-user", status["message"])
 
     @mesos("SlaveTest.ExecutorEnvironmentVariables")
-    @differs(VARIABLES)
-    def test_the_flag_for_variables_of_all_tasks_is_refused(self) -> None:
-        self.assert_refuses_flag(VARIABLES, "agent", "--executor-environment-variables", '{"PATH": "/bin:/usr/bin"}',
-                                 why="tasks would lack these variables")
+    def test_the_agent_gives_default_variables_to_all_tasks(self) -> None:
+        defaults = {"PATH": "/bin:/usr/bin", "A": "agent", "B": "agent", "MESOS_TASK_ID": "other"}
+        master = self.master()
+        self.agent(master, "--executor_environment_variables", json.dumps(defaults))
+        check = 'test "$PATH $A $B $MESOS_TASK_ID" = "/bin:/usr/bin agent task t"'
+        self.assert_finishes(self.scheduler(master), with_variables(check, B="task"))
 
     @mesos("SlaveTest.CommandTaskWithKillPolicy")
     def test_a_command_that_ends_at_once_does_not_use_its_grace_period(self) -> None:

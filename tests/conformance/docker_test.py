@@ -22,10 +22,6 @@ from streams import Patience
 from task_case import FLAPPING, KILLING, ROLE
 from task_case import TaskCase, certificate, creation, health, port_health, volume
 
-NO_DEFAULT_DNS = Difference("`--default_container_dns`", "sets the name servers of containers", "is refused", Cause.MISSING)
-NO_AGENT_IPV6 = Difference("`--ip6` of an agent", "the status of a task has this address, too", "daemons have only an IPv4 address",
-                           Cause.MISSING)
-NO_CONTAINER_IPV6 = Difference("the IPv6 address of a Docker container", "is in `container_status`", "is absent", Cause.MISSING)
 ENGINE_TIMEOUT = Difference("the Docker engine hangs during a launch", "the task fails after `--executor_registration_timeout`",
                             "it fails after `--docker-timeout`", Cause.BETTER, "a long pull is not taken for a hang")
 STRANGERS_STAY = Difference("a Docker container `mesos-UUID` that the agent does not know", "is removed when the agent starts",
@@ -366,32 +362,36 @@ class Networks(DockerCase):
         self.assertIn("greeting", self.lines("t", "stdout"))
 
     @mesos(*suite("DefaultDNS"))
-    @differs(NO_DEFAULT_DNS)
-    def test_the_flag_for_the_name_servers_of_containers_is_refused(self) -> None:
+    def test_the_agent_gives_name_servers_to_containers_that_name_none(self) -> None:
         dns = {"nameservers": ["127.0.0.2", "127.0.0.3"], "search": ["one.test", "two.test"], "options": ["timeout:1", "ndots:2"]}
-        setting = json.dumps({"docker": [{"network_mode": "BRIDGE", "dns": dns}]})
-        self.assert_refuses_flag(NO_DEFAULT_DNS, "agent", "--default_container_dns", setting, why="containers would use other name servers")
+        modes = [{"network_mode": "BRIDGE", "dns": dns}, {"network_mode": "USER", "dns": {"search": ["any.test"]}},
+                 {"network_mode": "USER", "network_name": "dual", "dns": {"search": ["dual.test"]}}]
+        self.begin("--default_container_dns", json.dumps({"docker": modes}))
+        own = {"network": "BRIDGE", "parameters": [{"key": "dns-search", "value": "own.test"}]}
+        for name, fields, expected in (("bridge", {"network": "BRIDGE"}, list(dns.values())), ("user", DUAL, [[], ["dual.test"], []]),
+                                       ("own", own, [[], ["own.test"], []]), ("host", {}, [[], [], []])):
+            running = self.start(name=name, container=docker(**fields), kill_policy=NO_GRACE)
+            settings = self.engine.inspect(container_of(running))["HostConfig"]
+            self.assertEqual([settings[key] or [] for key in ("Dns", "DnsSearch", "DnsOptions")], expected, name)
 
     @mesos("DockerContainerizerIPv6Test.ROOT_DOCKER_LaunchIPv6HostNetwork")
-    @differs(NO_AGENT_IPV6)
-    def test_a_task_in_the_network_of_the_machine_has_only_the_ipv4_address_of_the_agent(self) -> None:
-        self.assert_refuses_flag(NO_AGENT_IPV6, "agent", "--ip6", "::1", why="daemons have only an IPv4 address")
-        self.begin()
+    def test_a_task_in_the_network_of_the_machine_has_both_addresses_of_the_agent(self) -> None:
+        self.begin("--ip6", "::1")
         running = self.start(container=BUSYBOX, kill_policy=NO_GRACE)
         shown = self.shown_tasks()
         self.assert_ends_with_its_framework(running)
-        self.assertEqual(addresses(running), {"IPv4": "127.0.0.1"})
+        self.assertEqual(addresses(running), {"IPv4": "127.0.0.1", "IPv6": "::1"})
         self.assertEqual([one["container"]["docker"].get("privileged") for one in shown], [False, False])
         self.assertIsInstance(json.loads(base64.b64decode(running["data"])), list)
 
     @mesos("DockerContainerizerIPv6UserNetworkTest.ROOT_DOCKER_USERNETWORK_LaunchIPv6Container")
-    @differs(NO_CONTAINER_IPV6)
-    def test_a_task_has_only_the_ipv4_address_of_its_network(self) -> None:
+    def test_a_task_has_both_addresses_of_its_network(self) -> None:
         self.begin()
         running = self.start(container=docker(**DUAL), kill_policy=NO_GRACE)
         statuses = self.shown_tasks()[1]["statuses"]
         self.assert_ends_with_its_framework(running)
-        self.assert_differs(NO_CONTAINER_IPV6, set(addresses(running)), mesos={"IPv4", "IPv6"}, meseta={"IPv4"})
+        self.assertEqual(list(addresses(running)), ["IPv4", "IPv6"])
+        self.assertTrue(addresses(running)["IPv6"].startswith("fd77::"))
         self.assertEqual(addresses(statuses[1]), addresses(running))
         self.assertIn("data", running)
 

@@ -24,16 +24,16 @@ PORTS = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 31000
 ZEROS = Difference("amounts in `/roles`", "have only the resources that are not 0", "always have `cpus`, `mem`, `disk` and `gpus`",
                    Cause.RELEASED, "scripts read these keys without a check")
 CONSUMED_OFFERS = Difference("what a role consumes, in `/roles`", "leaves out what is only offered",
-                             "includes it", Cause.MISSING)
+                             "includes it", Cause.RELEASED)
 AGENT_STAYS = Difference("an agent that is marked gone", "its process exits", "its process stays, unregistered",
-                         Cause.MISSING)
+                         Cause.RELEASED)
 SHRUNK_AGENT = Difference("an agent restarts with too little for its reservations or volumes", "it does not start",
                           "it starts, and offers those that still fit. The data of volumes stay", Cause.RELEASED,
                           "an agent can restart with any `--resources`")
 NOT_DESTROYED = Difference("an operator destroys a volume that is unknown or in use", "status 400", "status 409", Cause.RELEASED)
 ROLE_RESOURCES = Difference("`resources` of a role in `/roles` and `GET_ROLES`", "include what is offered", "leave it out", Cause.RELEASED)
 LOWER_CASE = Difference("hostnames in the schedule and the status of maintenance", "are as the operator wrote them", "are in lower case",
-                        Cause.MISSING)
+                        Cause.RELEASED)
 
 
 def assert_agent_stays(case: Case, agent: Agent) -> None:

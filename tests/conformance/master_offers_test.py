@@ -12,7 +12,6 @@ from peers import Scheduler
 
 NO_LIMIT_OF_EXECUTORS = Difference("`--max_executors_per_agent`", "an agent with so many executors is not offered",
                                    "the flag is refused", Cause.MISSING)
-NO_REQUIRED_DOMAIN = Difference("`--require_agent_domain`", "agents without a domain cannot register", "the flag is refused", Cause.MISSING)
 DOMAIN_OF_AGENT_ONLY = Difference("an agent with `--domain` whose master has none", "cannot register", "registers, and counts as local",
                                   Cause.RELEASED, "such clusters run today, and their frameworks choose agents by the domain")
 
@@ -331,10 +330,21 @@ class Domains(OfferCase):
         self.assertEqual([scheduler.offer()["domain"] for _ in range(2)], [domain("north", "b")] * 2)
 
     @mesos("MasterTest.RegistrationWithoutRequiredAgentDomain", "MasterTest.ReregistrationWithoutRequiredAgentDomain")
-    @differs(NO_REQUIRED_DOMAIN)
-    def test_the_flag_that_requires_a_domain_is_refused(self) -> None:
-        self.assert_refuses_flag(NO_REQUIRED_DOMAIN, "master", "--require-agent-domain", "--domain", "north/a",
-                                 why="agents without a domain would be admitted")
+    def test_a_master_can_require_a_domain_of_new_and_of_known_agents(self) -> None:
+        master = self.master("--require_agent_domain", "--domain", "north/a")
+        agent = self.agent(master, registers=False)
+        until(lambda: master.metric("master/messages_register_slave") > 1)
+        self.assertEqual(master.agents(), [])
+        agent.restart("--domain", "north/b")
+        known = agent.registered()
+        agent.crash()
+        master.restart()
+        agent.command = [word for word in agent.command if word not in ("--domain", "north/b")]
+        agent.start()
+        until(lambda: master.metric("master/messages_reregister_slave") > 1)
+        self.assertEqual(master.agents(), [])
+        agent.restart("--domain", "north/b")
+        self.assertEqual(agent.registered(), known)
 
 
 if __name__ == "__main__":

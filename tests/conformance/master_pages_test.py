@@ -18,7 +18,7 @@ AGENT_CAPABILITIES = Difference("`capabilities` of an agent", "include `RESOURCE
 SEMICOLON = Difference("`;` in the query of a URL", "separates parameters, as `&` does", "is part of the value", Cause.RELEASED,
                        "clients ask for files and tasks with a `;` in their names")
 LOGIN_FOR_QUOTAS = Difference("the flag that guards `GET /quota`", "`--authenticate_http_readwrite`", "`--authenticate-http-readonly`",
-                              Cause.MISSING)
+                              Cause.RELEASED)
 
 LABELS = [{"key": "a", "value": "1"}, {"key": "b", "value": "2"}, {"key": "a", "value": "3"}]
 METRICS = {

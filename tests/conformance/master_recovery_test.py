@@ -10,13 +10,12 @@ from master_case import AWARE, STAGING_STATUS, MasterCase, in_roles, metrics, si
 from messages import Json, encoded, launch, resources, span, task, value
 from peers import Scheduler
 
-NO_PAGE_OF_THE_REGISTRY = Difference("`/registrar(1)/registry`", "shows the registry", "no such page", Cause.MISSING)
 
 LASTING: Json = {"failover_timeout": 3600}
 ONE_REMOVAL = {"slave_removals": 1, "slave_removals/reason_unhealthy": 1, "slave_removals/reason_unregistered": 0,
                "slave_unreachable_scheduled": 1, "slave_unreachable_completed": 1}
 GONE_AGENTS_MAX = Difference("`--registry_max_agent_count`", "also limits the agents that are marked gone", "limits only unreachable ones",
-                             Cause.MISSING)
+                             Cause.RELEASED)
 
 
 def timeouts() -> Iterator[float]:
@@ -182,7 +181,6 @@ class RecoveredAgents(MasterCase):
         self.assertEqual((old.registered(), counts()), (known, {(2, 0)}))
 
     @mesos("MasterTest.RegistryUpdateAfterReconfiguration", "MasterTest.RegistryUpdateAfterMasterFailover")
-    @differs(NO_PAGE_OF_THE_REGISTRY)
     def test_an_agent_that_comes_back_with_more_resources_keeps_its_id(self) -> None:
         master = self.master()
         agent = self.agent(master, "--resources", "cpus:100;mem:1024;disk:1024")
@@ -193,7 +191,22 @@ class RecoveredAgents(MasterCase):
                 master.restart()
             agent.restart("--resources", f"cpus:{cpus};mem:1024;disk:1024")
             until(lambda: [one["resources"]["cpus"] for one in master.page(f"/slaves?slave_id={known['value']}")["slaves"]] == [cpus])
-            self.assert_differs(NO_PAGE_OF_THE_REGISTRY, master.request("/registrar(1)/registry").status, mesos=200, meseta=404)
+            [stored] = master.page("/registrar(1)/registry")["slaves"]["slaves"]
+            self.assertEqual(stored["info"]["id"], known)
+            self.assertEqual([one["scalar"]["value"] for one in stored["info"]["resources"] if one["name"] == "cpus"], [cpus])
+
+    def test_the_page_of_the_registry_has_gone_agents_maintenance_weights_and_quotas(self) -> None:
+        master = self.master("--weights", "a=2")
+        gone = self.agent(master).registered()
+        master.call("MARK_AGENT_GONE", agent_id=gone)
+        master.call("UPDATE_QUOTA", quota_configs=[{"role": "a", "limits": {"cpus": {"value": 3}}}])
+        schedule = {"windows": [{"machine_ids": [{"hostname": "m"}], "unavailability": {"start": {"nanoseconds": 5}}}]}
+        master.call("UPDATE_MAINTENANCE_SCHEDULE", schedule=schedule)
+        self.assert_has(master.page("/registrar%281%29/registry"), slaves={"slaves": []}, unreachable={"slaves": []},
+                        gone={"slaves": [{"id": gone}]}, schedules=[master.page("/maintenance/schedule")],
+                        machines={"machines": [{"info": {"id": {"hostname": "m"}, "mode": "DRAINING"}}]},
+                        weights=[{"info": {"role": "a", "weight": 2}}],
+                        quota_configs=[{"role": "a", "guarantees": {}, "limits": {"cpus": {"value": 3}}}])
 
     def restart_and_subscribe(self, master: Master, agents: list[Agent], scheduler: Scheduler, timeout: float, *flags: str) -> bool:
         """Whether the scheduler was there before the master gave up any agent."""

@@ -15,8 +15,8 @@ VALID = ("eng", "42", "eng_42", "*", "a-b", "a.b", "a..b", "...", "a/b", "a/.b",
 INVALID = ("", ".", "..", "-a", "/", "/a", "a/", "a//b", "a/b/", "a b", "a\tb", "a\nb", "./.", "../..", "./a", "../a", "a/.", "a/..",
            "a/./b", "a/../b", "a/-b", "a/*", "a/*/b", "*/a")
 
-ANCESTORS = Difference("`/roles` with the role `a/b`", "also lists `a`", "does not", Cause.MISSING)
-ROLE_PORTS = Difference("amounts in `/roles`, for `ports`", "have their number", "leave them out", Cause.MISSING)
+CHILD_ROLES = Difference("`allocated`, `offered` and `reserved` of a role in `/roles`", "include its child roles", "leave them out",
+                         Cause.RELEASED)
 
 
 def entry(name: str, *frameworks: Scheduler, consumed: Json | None = None, **more: Any) -> Json:
@@ -94,7 +94,7 @@ class Roles(RoleCase):
         self.assert_roles(master)
 
     @mesos("RoleTest.RolesEndpointContainsConsumedQuota")
-    @differs(ROLE_RESOURCES, CONSUMED_OFFERS, ROLE_PORTS, ZEROS)
+    @differs(ROLE_RESOURCES, CONSUMED_OFFERS, ZEROS)
     def test_a_role_consumes_its_reservations_and_what_its_tasks_use(self) -> None:
         master = self.master()
         scheduler = self.member(master)
@@ -105,11 +105,19 @@ class Roles(RoleCase):
         scheduler.offer()
         [shown] = without_zeros(master.page("/roles")["roles"])
         consumed = shown["quota"]["consumed"]
-        self.assert_differs(ROLE_PORTS, [amounts.get("ports") for amounts in (shown["offered"], shown["reserved"], consumed)],
-                            mesos=[1100, 100, 100], meseta=[None] * 3)
-        self.assert_differs(CONSUMED_OFFERS, consumed, mesos={"cpus": 111, "mem": 1140}, meseta={"cpus": 1111, "mem": 11140})
-        self.assert_roles(master, entry(ROLE, scheduler, allocated={"cpus": 11, "mem": 140}, offered={"cpus": 1100, "mem": 11000},
-                                        resources={"cpus": 11, "mem": 140}, reserved={"cpus": 101, "mem": 1040}, consumed=consumed))
+        self.assert_differs(CONSUMED_OFFERS, consumed, mesos={"cpus": 111, "mem": 1140, "ports": 100},
+                            meseta={"cpus": 1111, "mem": 11140, "ports": 100})
+        self.assert_roles(master, entry(ROLE, scheduler, allocated={"cpus": 11, "mem": 140}, resources={"cpus": 11, "mem": 140},
+                                        offered={"cpus": 1100, "mem": 11000, "ports": 1100},
+                                        reserved={"cpus": 101, "mem": 1040, "ports": 100}, consumed=consumed))
+
+    def test_a_reserved_port_that_a_task_uses_is_consumed_once(self) -> None:
+        master = self.master()
+        self.agent(master, "--resources", "cpus:1;mem:64;disk:0;ports(eng):[100-109]")
+        ports = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 100, "end": 102}]}}
+        self.member(master).run("t", resources=resources(1, 64) + static([ports]))
+        [shown] = master.page("/roles")["roles"]
+        self.assertEqual([amounts["ports"] for amounts in (shown["allocated"], shown["reserved"], shown["quota"]["consumed"])], [3, 10, 10])
 
     @mesos("RoleTest.EndpointImplicitRolesWeights")
     @differs(ZEROS)
@@ -126,12 +134,13 @@ class Roles(RoleCase):
         self.assert_roles(master, entry("a", reserved=amounts, consumed=amounts))
 
     @mesos("RoleTest.EndpointImplicitRolesAncestors")
-    @differs(ANCESTORS, ZEROS)
-    def test_a_nested_role_with_a_reservation_is_listed_without_the_roles_above_it(self) -> None:
+    @differs(CHILD_ROLES, ZEROS)
+    def test_a_nested_role_with_a_reservation_is_listed_with_the_roles_above_it(self) -> None:
         master, amounts = self.master(), {"cpus": 1, "mem": 10}
         self.agent(master, "--resources", "cpus(a/b):1;mem(a/b):10")
-        self.assert_differs(ANCESTORS, [role["name"] for role in master.page("/roles")["roles"]], mesos=["a", "a/b"], meseta=["a/b"])
-        self.assert_roles(master, entry("a/b", reserved=amounts, consumed=amounts))
+        self.assert_roles(master, entry("a", consumed=amounts), entry("a/b", reserved=amounts, consumed=amounts))
+        self.member(master, "x/y/z")
+        self.assertEqual([role["name"] for role in master.call("GET_ROLES")["roles"]], ["x", "x/y", "x/y/z"])
 
     @mesos("RoleTest.AddAndRemoveFrameworkWithMultipleRoles")
     @differs(ZEROS)

@@ -39,7 +39,6 @@ constexpr Words kCapabilityIsolator = "needs the isolator linux/capabilities";
 constexpr Words kNoSystemd = "tasks stay in the agent's service; use KillMode=process and Delegate=yes, as meseta-agent.service does";
 constexpr Words kOwnTokenKey = "each agent makes its own key in --work-dir";
 constexpr Words kNoXfs = "there is no isolator disk/xfs; use disk/du with --enforce-container-disk-quota";
-constexpr Words kNoIpv6 = "daemons have only an IPv4 address; use --ip";
 constexpr Words kNoFlows = "containers share one queue; use --egress-rate-limit-per-container";
 constexpr Words kFoundCgroups = "cgroups are found where they are mounted; use --isolation and --cgroups-root";
 
@@ -114,7 +113,7 @@ constexpr MesosFlag kOfMaster[]{
     applied("registry_max_agent_count"),
     ignored("registry_store_timeout", "a leader that cannot write is replaced; see --session-timeout and --leader-timeout"),
     ignored("registry_strict", "agents with another cluster id are refused; see --cluster-id"),
-    not_taken("require_agent_domain", "agents without a domain would be admitted; start all agents with --domain, and leave this out", "false"),
+    applied("require_agent_domain"),
     renamed("role_sorter", "allocation-policy", kOnePolicy),
     applied("roles"),
     not_taken("root_submissions", "tasks could run as root; use run_tasks in --acls", "true"),
@@ -160,7 +159,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("containerizers"),
     applied("credential", "only in JSON"),
     not_taken("csi_plugin_config_dir", kNoProviders),
-    not_taken("default_container_dns", "containers would use other name servers; use dns in a CNI network, or the parameter dns of a Docker task"),
+    applied("default_container_dns"),
     not_taken("default_container_image", "there is no external containerizer; use --default-container-info"),
     applied("default_container_info"),
     ignored("default_container_shm_size", "use linux_info.shm_size in --default-container-info"),
@@ -197,7 +196,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("enforce_container_ports"),
     applied("ephemeral_ports_per_container"),
     applied("eth0_name"),
-    not_taken("executor_environment_variables", "tasks would lack these variables; set them in the task, or with a module in --hooks"),
+    applied("executor_environment_variables"),
     applied("executor_registration_timeout"),
     ignored("executor_reregistration_retry_interval", "v0 executors are asked every 2 s, and others reconnect by themselves; use --executor-reregistration-timeout"),
     applied("executor_reregistration_timeout"),
@@ -219,8 +218,8 @@ constexpr MesosFlag kOfAgent[]{
     ignored("image_gc_config", "unused layers are removed when the disk fills; use --gc-disk-headroom"),
     ignored("image_providers", "an agent of root runs images without a flag"),
     ignored("image_provisioner_backend", "the containerizer mesos uses overlayfs; --docker-store-dir has pulled layers", "overlay"),
-    ignored("ip6", kNoIpv6),
-    ignored("ip6_discovery_command", kNoIpv6),
+    applied("ip6"),
+    renamed("ip6_discovery_command", "ip6", "the shell runs the command at the start"),
     applied("isolation", "names such as posix/cpu are dropped, because all containers have that; an isolator that Meseta lacks is refused"),
     ignored("jwt_secret_key", kOwnTokenKey),
     ignored("launcher", "the containerizer mesos always uses meseta-init; use --isolation"),

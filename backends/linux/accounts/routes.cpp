@@ -80,6 +80,7 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"/roles",                kMaster, Handler::Pages,      Read,      Read,      kReaders,  kLeader},
     {"/timeline",             kMaster, Handler::Pages,      Read,      Read,      kReaders,  kLeader},
     {"/redirect",             kMaster, Handler::Pages,      Read,      Read,      kReaders,  kLeader},
+    {"/registrar(1)/registry", kMaster, Handler::Pages,     Read,      Read,      kAdmins,   kLeader},
     {"/flags",                kMaster, Handler::Pages,      Read,      Read,      kAdmins,   kEachMaster},
     {"/files/*",              kMaster, Handler::Pages,      Read,      Read,      kAdmins,   kEachMaster},
     {"/log",                  kMaster, Handler::Pages,      Read,      Read,      kAdmins,   kLeader},

@@ -61,7 +61,7 @@ Result<MesosSetting> converted(const MesosFlag& flag, MesosSetting setting) {
     value = flag_text("isolation", setting.value).map(isolation_of);
   } else if (flag.name == "master") {
     value = masters_of(setting.value);
-  } else if (flag.name == "ip_discovery_command") {
+  } else if (flag.name == "ip_discovery_command" || flag.name == "ip6_discovery_command") {
     value =
         output_of_script(setting.value).map([](const auto& ip) { return boost::trim_copy(ip); });
     if (value && value->empty()) value = refuse("it has printed no address");

@@ -1,7 +1,11 @@
 // The options of agents. They have the names of Mesos where they mean the same.
+#include <arpa/inet.h>
+
 #include "cli/flags/flag_text.hpp"
+#include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/json_value.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -26,6 +30,39 @@ Result<void> read_default_role(const std::string& text, Options& to) {
   }
   to.default_role = text;
   return {};
+}
+
+Result<void> read_ip6(const std::string& text, Options& to) {
+  in6_addr address{};
+  if (inet_pton(AF_INET6, text.c_str(), &address) != 1)
+    return invalid_value("--ip6", text, "an IPv6 address such as fd00::1");
+  to.ip6 = text;
+  return {};
+}
+
+Result<std::vector<std::string>> parse_executor_variables(const std::string& text) {
+  const auto object = parse_json(text);
+  TRY(object);
+  if (object->kind != JsonValue::Kind::Object)
+    return refuse(R"(expected an object such as {"PATH": "/bin"})");
+  std::vector<std::string> variables;
+  for (std::size_t i = 0; i < object->keys.size(); ++i) {
+    const std::string& name = object->keys[i];
+    const JsonValue& value = object->items[i];
+    const std::string place = "column " + std::to_string(value.column) + ": ";
+    if (name.empty() || name.find('=') != std::string::npos)
+      return refuse(place + "expected the name of a variable, without '='");
+    variables.push_back(name + "=" + value.text);
+    if (value.kind != JsonValue::Kind::String || variables.back().find('\0') != std::string::npos)
+      return refuse(place + "expected a string without null characters");
+  }
+  return variables;
+}
+
+Result<void> read_executor_variables(const std::string& value, Options& to) {
+  const auto json = json_of_flag("executor-environment-variables", value);
+  TRY(json);
+  return store(*json, parse_executor_variables(json->text), to.sandboxes.variables);
 }
 
 // Refuses names that are in truth the beginning of JSON, or of a text in quotes.
@@ -87,6 +124,12 @@ OptionFlags general_options_of_agent() {
                     "Time after which checkpointed tasks are killed if the agent has not "
                     "recovered.",
                     recovery_time, {seconds(1), days(365)}),
+      parsed_flag({.name = "ip6",
+                   .value = "ADDRESS",
+                   .help = "IPv6 address to report for tasks in the machine's network. The agent "
+                           "does not listen on it.",
+                   .standard = "none"},
+                  read_ip6, [](const Options& o) { return o.ip6; }),
       bool_flag("strict", "Refuse to start if the agent's records cannot be read.", strictness),
   };
 }
@@ -106,6 +149,12 @@ OptionFlags executor_options() {
       duration_flag("executor-shutdown-grace-period",
                     "Time for executors to shut down when asked to. Then they are killed.",
                     executor_grace, {Duration{}, days(1)}),
+      parsed_flag({.name = "executor-environment-variables",
+                   .value = std::string(kJson),
+                   .help = "Default environment variables of tasks and executors, as an object. "
+                           "Docker tasks do not get them.",
+                   .standard = "none"},
+                  read_executor_variables, show_nothing),
       java_library_option(),
   };
 }

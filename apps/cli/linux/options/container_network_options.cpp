@@ -1,5 +1,7 @@
 // The options of the isolators `network/cni` and `network/ports`, with the names of Mesos.
+#include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -19,6 +21,14 @@ Result<void> read_isolated_ports(const std::string& value, Daemon::Options& to) 
                          "ports from 0 to 65535, as in '[1-32000]'");
   }
   to.containers.port_watch.isolated = ports->list();
+  return {};
+}
+
+Result<void> read_default_dns(const std::string& value, Daemon::Options& to) {
+  const auto json = json_of_flag("default-container-dns", value);
+  TRY(json);
+  TRY(store(*json, DefaultDns::parse(json->text), to.containers.cni.dns));
+  to.docker.dns = to.containers.cni.dns;
   return {};
 }
 
@@ -42,6 +52,12 @@ OptionFlags container_network_options() {
                 cni_plugins),
       duration_flag("network-cni-plugin-timeout", "Time after which a CNI plugin is killed.",
                     cni_timeout, {milliseconds(1), minutes(10)}),
+      parsed_flag({.name = "default-container-dns",
+                   .value = std::string(kJson),
+                   .help = "ContainerDNSInfo of Mesos, for containers in CNI and Docker networks "
+                           "that get no other name servers.",
+                   .standard = "none"},
+                  read_default_dns, show_nothing),
       duration_flag("container-ports-watch-interval",
                     "Interval between checks of the isolator network/ports.", ports_interval,
                     {milliseconds(1), days(1)}),

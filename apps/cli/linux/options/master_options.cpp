@@ -84,6 +84,7 @@ bool& registry_upgrade(Options& o) { return o.upgrade_registry; }
 std::string& cluster_name(Options& o) { return o.cluster; }
 std::uint32_t& frameworks_kept(Options& o) { return o.policy.completed_frameworks_max; }
 std::uint32_t& tasks_kept(Options& o) { return o.policy.completed_tasks_per_framework_max; }
+bool& domain_required(Options& o) { return o.policy.require_agent_domain; }
 std::uint32_t& agents_kept(Options& o) { return o.policy.unreachable_agents_max; }
 Duration& ping_interval(Options& o) { return o.policy.agent_ping_interval; }
 std::uint32_t& pings_max(Options& o) { return o.policy.agent_pings_missed_max; }
@@ -166,6 +167,7 @@ OptionFlags agent_health_options() {
                   read_removal_rate, show_nothing),
       count_flag("registry-max-agent-count", "Number of unreachable agents to remember.",
                  agents_kept, {1, kRememberedMax}),
+      bool_flag("require-agent-domain", "Refuse agents that have no --domain.", domain_required),
   };
 }
 

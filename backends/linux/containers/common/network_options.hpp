@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/containers/common/default_dns.hpp"
 #include "engine/base/time.hpp"
 #include "engine/resources/ranges.hpp"
 
@@ -13,6 +14,7 @@ struct CniOptions {
   std::string config_folder;
   std::string plugin_folders = "/opt/cni/bin:/usr/lib/cni";
   Duration plugin_timeout = seconds(30);
+  DefaultDns dns = {};
 };
 
 struct PortWatchOptions {

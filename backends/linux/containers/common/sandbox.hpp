@@ -22,6 +22,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "backends/linux/io/os/owner.hpp"
 #include "engine/base/result.hpp"
@@ -57,6 +58,8 @@ struct SandboxOptions {
   std::string secrets_tmpfs = "/dev/shm";                 // See SecretFiles.
   std::string secrets_folder;  // That of `secret_resolver`; empty: it has none.
   std::string hadoop_home;     // Empty: HADOOP_HOME, or else the PATH finds `hadoop`.
+  // Environment variables for all tasks and executors, each as `NAME=VALUE`.
+  std::vector<std::string> variables = {};
 };
 
 // `work`: folder of the agent that runs the task.

@@ -4,11 +4,15 @@
 
 #include <fstream>
 
+#include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/common/network_members.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/isolators/network/cni/cni_config.hpp"
 #include "backends/linux/containers/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/port_mapping.hpp"
 #include "backends/linux/containers/private_network/membership.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 
@@ -45,6 +49,21 @@ Result<void> disconnect_network(const ContainerPlan& plan, const NetworkMembers&
 std::vector<api::NetworkStatus> joined_networks(const ContainerPlan& plan) {
   if (plan.network.private_address.empty()) return CniNetworks(plan).status();
   return {{R"({"name": "private"})", {plan.network.private_address}}};
+}
+
+std::string docker_ip6(const std::string& folder, const std::string& ip) {
+  if (ip.empty()) return {};
+  const auto inspection =
+      parse_json(read_file(folder + init_protocol::kDockerFile + keeper_protocol::kInspectionFile)
+                     .value_or(""));
+  if (!inspection || inspection->items.empty()) return {};
+  const JsonValue* const settings = inspection->items.front().find("NetworkSettings");
+  const JsonValue* const networks = settings == nullptr ? nullptr : settings->find("Networks");
+  if (networks == nullptr) return {};
+  for (const JsonValue& network : networks->items) {
+    if (string_field(network, "IPAddress") == ip) return string_field(network, "GlobalIPv6Address");
+  }
+  return {};
 }
 
 std::vector<std::string> stuck_networks(const std::string& work) {

@@ -21,6 +21,10 @@ class NetworkMembers;
 // Those that have a name.
 [[nodiscard]] std::vector<api::NetworkStatus> joined_networks(const ContainerPlan& plan);
 
+// Returns the IPv6 address of a running Docker container in the network in which it has the address
+// `ip`. Empty if it has none. `folder` is the folder of its task.
+[[nodiscard]] std::string docker_ip6(const std::string& folder, const std::string& ip);
+
 // Removes the networks that the agent in `work` has made and has no record of.
 void disconnect_orphans(const std::string& work);
 // The folders of the networks that disconnect_network() has failed to remove.

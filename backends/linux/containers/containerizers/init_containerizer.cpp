@@ -94,6 +94,7 @@ void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
   // The agent may tell the master about the task before the init is found.
   container.recovered = true;
   container.ip = its.address();
+  container.ip6 = docker_ip6(its.path(), container.ip);
   container.cni = joined_networks(its.plan());
   begin(folder.container(), std::move(container),
         [its]() -> Found { return InitStart::Process{.pid = await_pid(its).value_or(0)}; });
@@ -177,6 +178,7 @@ void InitContainerizer::started(const std::string& id, Container& its) {
   watch_limits(id, its);
   watch_ports(id, its);
   its.ip = its.folder.address();
+  its.ip6 = docker_ip6(its.folder.path(), its.ip);
   its.private_address = plan.network.private_address;
   if (!its.network.empty()) its.cni = joined_networks(plan);
   its.callbacks.started();
@@ -365,8 +367,11 @@ std::optional<ContainerStatus> InitContainerizer::known_status(const std::string
   const Container& its = found->second;
   const int pid = its.visible_pid();
   if (pid == 0 && its.ip.empty() && its.cni.empty()) return std::nullopt;
-  if (pid == 0) return ContainerStatus{.ip = its.ip, .cni = its.cni};
-  return ContainerStatus{pid, its.ip, its.network, its.cni};
+  std::vector<api::NetworkStatus> networks = its.cni;
+  if (networks.empty() && !its.ip6.empty())
+    networks.push_back({.info = "{}", .addresses = {its.ip, its.ip6}});
+  if (pid == 0) return ContainerStatus{.ip = its.ip, .cni = std::move(networks)};
+  return ContainerStatus{pid, its.ip, its.network, std::move(networks)};
 }
 
 void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,

@@ -70,6 +70,7 @@ class InitContainerizer : public Containerizer {
     std::future<Found> init;                // Valid until the reactor's thread has its result.
     int pid = 0;                            // Of the init; 0: not known yet, or ended.
     std::string ip;                         // Empty: that of the agent.
+    std::string ip6;                        // Set for a Docker container that has one beside `ip`.
     std::string network;                    // See ContainerStatus.
     std::vector<api::NetworkStatus> cni;    // The networks that it has joined.
     bool reporting = false;                 // The report pipe has not been read yet.

@@ -6,11 +6,14 @@ namespace meseta {
 
 namespace {
 
-bool command_sets(const api::Command& command, const std::string& name) {
+bool has_variable(const std::vector<std::string>& variables, const std::string& name) {
   const std::string start = name + "=";
-  return command.secrets.contains(name) ||
-         std::any_of(command.environment.begin(), command.environment.end(),
-                     [&](const std::string& one) { return one.starts_with(start); });
+  return std::ranges::any_of(variables,
+                             [&](const std::string& one) { return one.starts_with(start); });
+}
+
+bool command_sets(const api::Command& command, const std::string& name) {
+  return command.secrets.contains(name) || has_variable(command.environment, name);
 }
 
 bool has_agent_address(const api::Container& container) {
@@ -24,9 +27,20 @@ bool has_agent_address(const api::Container& container) {
 
 }  // namespace
 
+void add_operator_variables(ContainerLaunch& launch) {
+  const ContainerConfig& container = launch.container;
+  if (container.wants.type == api::Container::Type::Docker && !container.is_executor) return;
+  for (const std::string& variable : launch.sandboxes.variables) {
+    const std::string name = variable.substr(0, variable.find('='));
+    const bool is_taken = name != "PATH" && has_variable(launch.variables, name);
+    if (!is_taken && !command_sets(launch.command, name)) launch.variables.push_back(variable);
+  }
+}
+
 void DriverVariables::add_to(ContainerLaunch& launch) const {
   const auto add = [&](const std::string& name, const std::string& value) {
-    if (!command_sets(launch.command, name)) launch.variables.push_back(name + "=" + value);
+    if (!command_sets(launch.command, name) && !has_variable(launch.variables, name))
+      launch.variables.push_back(name + "=" + value);
   };
   const api::Container& wants = launch.container.wants;
   // An image lacks the file, and may have a library of its own.

@@ -16,4 +16,9 @@ struct DriverVariables {
   void add_to(ContainerLaunch& launch) const;
 };
 
+// Adds the defaults of --executor-environment-variables. They replace the agent's PATH and the
+// DriverVariables that are added later, but no variable that says which task this is. As in Mesos,
+// a Docker container gets them only if it runs an executor.
+void add_operator_variables(ContainerLaunch& launch);
+
 }  // namespace meseta

@@ -93,6 +93,7 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
                          .sandboxes = with_cache(sandboxes_, host.work)};
   launch.container.work = host.work;
   launch.container.variables = launch.command.environment;
+  if (run.framework.valid()) add_operator_variables(launch);
   drivers_.add_to(launch);
   if (run.checkpoint) {
     launch.survival = {.agent_lock = lock_of(host.work), .timeout = recovery_timeout_};

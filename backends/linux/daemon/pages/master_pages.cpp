@@ -16,8 +16,10 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 7> kPages{"/state", "/slaves", "/frameworks",   "/summary",
-                                                 "/tasks", "/roles",  "/state-summary"};
+constexpr std::string_view kRegistryPage = "/registrar(1)/registry";
+constexpr std::array<std::string_view, 8> kPages{"/state",         "/slaves",    "/frameworks",
+                                                 "/summary",       "/tasks",     "/roles",
+                                                 "/state-summary", kRegistryPage};
 
 // All that these pages depend on. Browsers add others, which differ in each request.
 constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",    "limit", "offset",
@@ -38,6 +40,10 @@ Result<void> check_parameters(std::string_view path, const HttpRequest& request)
   if (parts->totals && !(request.parameter("slave_id") + request.parameter("agent")).empty())
     return refuse("The totals are those of all agents; with slave_id or agent use show=slaves");
   return {};
+}
+
+std::string master_pid(const DaemonInfo& info) {
+  return info.process + "@" + info.ip + ":" + std::to_string(info.port);
 }
 
 // As in the event SUBSCRIBED.
@@ -193,6 +199,12 @@ void MasterPages::add_steps(std::string_view path, const Page& page) const {
   if (all) write_empty_list("orphan_tasks", page);
   if (path == "/tasks") write_tasks(page);
   if (path == "/roles") write_roles(page);
+  if (path == kRegistryPage) {
+    page.json.key("master").open_object();
+    write_master_info("info", page.json);
+    page.json.close();
+    write_registry(page);
+  }
   if (path == "/state-summary") {
     page.json.key("hostname").text(info_.hostname);
     if (!info_.cluster.empty()) page.json.key("cluster").text(info_.cluster);
@@ -227,12 +239,16 @@ void MasterPages::write_flags(const Page& page) const {
 }
 
 void MasterPages::write_leader(JsonWriter& json) const {
-  const std::string pid = info_.process + "@" + info_.ip + ":" + std::to_string(info_.port);
+  const std::string pid = master_pid(info_);
   json.key("pid").text(pid);
   json.key("leader").text(pid);
-  json.key("leader_info").open_object(JsonWriter::Shape::Flat);
+  write_master_info("leader_info", json);
+}
+
+void MasterPages::write_master_info(std::string_view key, JsonWriter& json) const {
+  json.key(key).open_object(JsonWriter::Shape::Flat);
   json.key("id").text(info_.id);
-  json.key("pid").text(pid);
+  json.key("pid").text(master_pid(info_));
   json.key("hostname").text(info_.hostname);
   json.key("port").number(info_.port);
   json.key("version").text(api::kMesosVersion);

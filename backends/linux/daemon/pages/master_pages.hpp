@@ -89,6 +89,7 @@ class MasterPages {
   void write_master(const Page& page) const;
   void write_flags(const Page& page) const;
   void write_leader(JsonWriter& json) const;
+  void write_master_info(std::string_view key, JsonWriter& json) const;
 
   const Master& master_;
   const Clock& clock_;

@@ -6,6 +6,7 @@
 #include "backends/linux/accounts/account_policy.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/team_limits.hpp"
+#include "engine/resources/role.hpp"
 
 namespace meseta {
 
@@ -215,7 +216,16 @@ MasterReader::Roles MasterReader::roles() const {
   std::erase_if(all, [&](const auto& one) {
     return !view_.sees_role(one.first) || (!one.second.listed && one.second.allocated.empty());
   });
+  add_ancestors(all);
+  std::erase_if(all, [&](const auto& one) { return !view_.sees_role(one.first); });
   return all;
+}
+
+void MasterReader::add_ancestors(Roles& roles) {
+  for (const auto& [name, role] : roles) {
+    for (auto above = parent(name.view()); !above.empty(); above = parent(above))
+      roles[Text(above)].listed = true;
+  }
 }
 
 std::vector<api::DrainingMachine> MasterReader::draining_machines() const {

@@ -61,6 +61,8 @@ class MasterReader {
   [[nodiscard]] Roles configured_roles() const;
   void add_to_roles(const FrameworkRecord& framework, Roles& roles) const;
   void add_to_roles(const AgentRecord& agent, Roles& roles) const;  // Only pages show reservations.
+  // Lists the roles above each of these roles, without any amounts of their own.
+  static void add_ancestors(Roles& roles);
 
  private:
   [[nodiscard]] Ref<FrameworkInfo> info_of(const FrameworkRecord& framework) const;

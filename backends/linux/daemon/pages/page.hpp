@@ -74,7 +74,8 @@ void write_completed_frameworks(const Page& page, std::uint64_t task_limit);
 void write_tasks(const Page& page);  // Its parameters must make a TaskFilter.
 void write_state_part(const Page& page);
 void write_roles(const Page& page);
-void write_summary(const Page& page);  // Of /state-summary.
+void write_registry(const Page& page);  // Writes all members but `master`.
+void write_summary(const Page& page);   // Of /state-summary.
 void write_sums(const Page& page, SummaryParts parts);
 void write_discovered_services(const Page& page);
 

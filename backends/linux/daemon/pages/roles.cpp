@@ -1,6 +1,7 @@
 #include <memory>
 #include <span>
 
+#include "backends/linux/daemon/pages/role_ports.hpp"
 #include "backends/linux/daemon/pages/walks.hpp"
 #include "engine/master/loans.hpp"
 
@@ -9,6 +10,12 @@ namespace meseta {
 namespace {
 
 constexpr unsigned kThousandths = 3;  // Decimals.
+
+// Writes the scalar resources and, unless it is 0, the number of ports.
+void write_amounts(std::string_view key, Quantities scalars, std::int64_t ports, JsonWriter& json) {
+  if (ports > 0) scalars.set(ResourceName("ports"), Quantity{ports * 1'000});
+  write_resources(scalars, json.key(key));
+}
 
 void write_loans(const Page& page, const Quota& quota, const RoleLoans& loans) {
   JsonWriter& json = page.json;
@@ -29,7 +36,8 @@ void write_loans(const Page& page, const Quota& quota, const RoleLoans& loans) {
   json.close();
 }
 
-void write_quota(const Page& page, const Text& role, const Quota& quota, const Loans& loans) {
+void write_quota(const Page& page, const Text& role, const Quota& quota, const Loans& loans,
+                 std::int64_t ports) {
   JsonWriter& json = page.json;
   json.key("quota").open_object(JsonWriter::Shape::Flat);
   json.key("role").text(role.view());
@@ -41,8 +49,7 @@ void write_quota(const Page& page, const Text& role, const Quota& quota, const L
     json.key(name.view()).fixed(most.milli, kThousandths);
   });
   json.close();
-  json.key("consumed");
-  write_resources(page.master.allocator()->quotas().consumed(role), json);
+  write_amounts("consumed", page.master.allocator()->quotas().consumed(role), ports, json);
   if (quota.lend) json.key("lend").boolean(true);
   if (quota.priority) json.key("priority").fixed(*quota.priority, 0);
   if (quota.priority_max) json.key("priority_max").fixed(*quota.priority_max, 0);
@@ -51,7 +58,7 @@ void write_quota(const Page& page, const Text& role, const Quota& quota, const L
 }
 
 void write_role(const Page& page, const Text& name, const api::RoleDescription& role,
-                const Loans& loans) {
+                const Loans& loans, const RolePorts::Counts& ports) {
   JsonWriter& json = page.json;
   json.open_object();
   json.key("name").text(name.view());
@@ -59,17 +66,13 @@ void write_role(const Page& page, const Text& name, const api::RoleDescription& 
   json.key("frameworks").open_array(JsonWriter::Shape::Flat);
   for (const std::string& framework : role.frameworks) json.text(framework);
   json.close();
-  json.key("resources");
-  write_resources(role.allocated, json);
-  json.key("offered");
-  write_resources(role.offered, json);
-  json.key("allocated");
-  write_resources(role.allocated, json);
-  json.key("reserved");
-  write_resources(role.reserved, json);
+  write_amounts("resources", role.allocated, ports.allocated, json);
+  write_amounts("offered", role.offered, ports.offered, json);
+  write_amounts("allocated", role.allocated, ports.allocated, json);
+  write_amounts("reserved", role.reserved, ports.reserved, json);
   if (page.master.authorizer().permits(page.reader, Action::GetQuotas, {.value = name})) {
     const Quota* const quota = page.view.quota(name);
-    write_quota(page, name, quota == nullptr ? Quota() : *quota, loans);
+    write_quota(page, name, quota == nullptr ? Quota() : *quota, loans, ports.consumed);
   }
   json.close();
 }
@@ -88,15 +91,26 @@ void write_roles(const Page& page) {
            page.state.add_to_roles(page.master.frameworks()[slot], *roles);
          });
   });
-  walk_agents(page,
-              [&page, roles](const AgentRecord& agent) { page.state.add_to_roles(agent, *roles); });
+  const auto ports = std::make_shared<RolePorts>();
+  walk_agents(page, [&page, roles, ports](const AgentRecord& agent) {
+    page.state.add_to_roles(agent, *roles);
+    ports->add(page.master, agent);
+  });
+  page.steps.once([&page, roles, loans, ports] {
+    std::erase_if(*roles, [&](const auto& one) {
+      const auto& [name, role] = one;
+      const bool known = role.listed || !role.reserved.empty() || ports->of(name).reserved > 0 ||
+                         loans->contains(name);
+      return !known || !page.view.sees_role(name);
+    });
+    MasterReader::add_ancestors(*roles);
+  });
   begin_list(page, "roles");
-  page.steps.add([&page, roles, loans] {
+  page.steps.add([&page, roles, loans, ports] {
     if (roles->empty()) return false;
     const auto next = roles->extract(roles->begin());
-    const api::RoleDescription& role = next.mapped();
-    const bool known = role.listed || !role.reserved.empty() || loans->contains(next.key());
-    if (known && page.view.sees_role(next.key())) write_role(page, next.key(), role, *loans);
+    if (page.view.sees_role(next.key()))
+      write_role(page, next.key(), next.mapped(), *loans, ports->of(next.key()));
     return true;
   });
   end(page);

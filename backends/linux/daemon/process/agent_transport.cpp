@@ -67,6 +67,8 @@ Ref<StatusDetails> AgentTransport::completed(const Key& task, TaskState state,
   if (auto facts = launcher_.find_container(task.first, task.second, executor)) {
     Known& its = tasks_[task];
     if (facts->executor.empty()) facts->executor = executor.empty() ? its.facts.executor : executor;
+    if (facts->ip.empty() && facts->networks.empty() && !ip6_.empty())
+      facts->networks.push_back({.info = "{}", .addresses = {ip_, ip6_}});
     if (facts->ip.empty()) facts->ip = ip_;
     its = {.facts = *std::move(facts)};
   }

@@ -36,6 +36,7 @@ class AgentTransport final : public Transport {
 
   // The address of the containers, which use the network of this computer.
   void set_ip(std::string ip) { ip_ = std::move(ip); }
+  void set_ip6(std::string ip6) { ip6_ = std::move(ip6); }
   // Ends the message of tasks whose executor has not registered in time.
   void set_registration_hint(std::string hint) { registration_hint_ = std::move(hint); }
   // Returns null for a task that the agent does not have.
@@ -77,6 +78,7 @@ class AgentTransport final : public Transport {
   Bodies& bodies_;
   const HostLauncher& launcher_;
   std::string ip_;
+  std::string ip6_;  // Empty if the agent has no --ip6.
   std::string registration_hint_;
   std::map<Key, Known> tasks_;
   std::deque<Key> ended_;  // In the order in which they are forgotten.

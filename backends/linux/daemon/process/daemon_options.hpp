@@ -95,6 +95,7 @@ struct DaemonOptions {
   std::uint32_t subscribers_max = 256;            // Of the events of the operator API.
   std::uint32_t completed_executors_max = 1'000;  // Of each framework, in /state of an agent.
   ListedRoles roles;
+  std::string ip6;  // Agents report this address for tasks in their network. Empty: there is none.
 
   services::NetworkTerms private_network;  // Of the master here.
 };

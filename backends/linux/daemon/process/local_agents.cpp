@@ -224,6 +224,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   volumes_->join(node, agent, folder, *records);
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);
+  transport_.set_ip6(options_.ip6);
   executors_.add(node, *tokens);
   TRY(receive_v0(access.pid, folder));
   const KeptFiles kept = ContainerLauncher::kept_files(options_.sandboxes, folder);

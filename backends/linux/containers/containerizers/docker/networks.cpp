@@ -268,6 +268,22 @@ Result<void> set_private_network(const ContainerConfig& container, DockerBody& b
   return {};
 }
 
+// As in Mesos, any parameter about DNS takes the place of all default settings.
+void set_default_dns(const ContainerConfig& container, const NetworkEndpoint& endpoint,
+                     const DefaultDns& dns, DockerBody& body) {
+  const auto is_about_dns = [](const auto& parameter) {
+    return parameter.first.starts_with("dns");
+  };
+  if (std::ranges::any_of(container.wants.docker.parameters, is_about_dns)) return;
+  const DefaultDns::Settings* settings = nullptr;
+  if (endpoint.network == "bridge") settings = dns.find(DefaultDns::Mode::DockerBridge, "");
+  if (endpoint.is_of_user()) settings = dns.find(DefaultDns::Mode::DockerUser, endpoint.network);
+  if (settings == nullptr) return;
+  for (const std::string& server : settings->nameservers) body.host.add_text("Dns", server);
+  for (const std::string& domain : settings->search) body.host.add_text("DnsSearch", domain);
+  for (const std::string& option : settings->options) body.host.add_text("DnsOptions", option);
+}
+
 }  // namespace
 
 bool is_about_networks(const std::string& parameter) {
@@ -275,7 +291,8 @@ bool is_about_networks(const std::string& parameter) {
          parameter == "expose";
 }
 
-Result<void> set_networks(const ContainerConfig& container, DockerBody& body) {
+Result<void> set_networks(const ContainerConfig& container, const DefaultDns& dns,
+                          DockerBody& body) {
   const api::Container& wants = container.wants;
   if (!wants.private_address.empty()) TRY(set_private_network(container, body));
   std::vector<NetworkEndpoint> all;
@@ -289,6 +306,7 @@ Result<void> set_networks(const ContainerConfig& container, DockerBody& body) {
     return refuse("hostname: a container in the host's network cannot have its own");
   }
   body.host.set_text("NetworkMode", first.network);
+  set_default_dns(container, first, dns, body);
   if (!wants.hostname.empty()) body.top.set_text("Hostname", wants.hostname);
   for (const auto& [name, value] : wants.docker.parameters) {
     if (is_about_endpoint(name)) TRY(of_parameter(name, first.set(name, value, body)));

@@ -71,7 +71,7 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   set_resources(container, options, body.host);
   TRY(docker::set_rights(container, options, body));
   TRY(docker::set_namespaces(container, body));
-  TRY(docker::set_networks(container, body));
+  TRY(docker::set_networks(container, options.dns, body));
   TRY(docker::set_volumes(container, options.sandbox_folder, body));
   for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
     for (const auto& [name, value] : wants.docker.parameters) {

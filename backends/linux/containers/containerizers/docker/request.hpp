@@ -16,6 +16,7 @@
 
 #include "api/command.hpp"
 #include "backends/linux/containers/common/config.hpp"
+#include "backends/linux/containers/common/default_dns.hpp"
 #include "backends/linux/containers/common/isolator.hpp"
 #include "engine/base/time.hpp"
 
@@ -42,6 +43,7 @@ struct DockerOptions {
   std::string registry = {};  // The value of --docker-registry. Empty if it is Docker's own.
   // Pulled images are removed while fewer thousandths of the engine's disk are free.
   std::int64_t free_milli = 150;
+  DefaultDns dns = {};
 };
 
 // What a container's labels say, so that its agent finds it again.

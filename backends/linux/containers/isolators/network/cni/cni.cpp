@@ -59,6 +59,16 @@ Result<void> check_port_mapping(const api::Container::Docker::Port& port, const 
                 ": expected tcp, udp or sctp");
 }
 
+// Returns the resolv.conf of the first network that has default settings, or an empty text.
+std::string default_resolver(const ContainerPlan& plan, const DefaultDns& dns) {
+  for (const ContainerPlan::Cni::Joined& network : plan.cni.networks) {
+    const auto config = CniConfig::parse(network.config);
+    const auto* const settings = config ? dns.find(DefaultDns::Mode::Cni, config->name) : nullptr;
+    if (settings != nullptr) return settings->text();
+  }
+  return {};
+}
+
 Result<void> set_loopback_up() {
   auto socket = netlink::Socket::open();
   TRY(socket);
@@ -127,7 +137,7 @@ Result<void> Cni::connect(const ContainerPlan& plan) const {
   const auto results = CniNetworks(plan).add();
   TRY(results);
   static_cast<void>(write_durably(plan.network.folder + kCheckedByFile, process_));
-  return write_names(plan, *results);
+  return write_names(plan, *results, default_resolver(plan, options_.dns));
 }
 
 Result<void> Cni::reconnect(const ContainerPlan& plan) const {

@@ -53,7 +53,8 @@ Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan) {
   return {};
 }
 
-Result<void> write_names(const ContainerPlan& plan, const std::vector<CniResult>& results) {
+Result<void> write_names(const ContainerPlan& plan, const std::vector<CniResult>& results,
+                         const std::string& default_resolver) {
   std::string hosts = "127.0.0.1 localhost\n::1 localhost\n";
   std::string resolver;
   for (const CniResult& result : results) {
@@ -61,6 +62,7 @@ Result<void> write_names(const ContainerPlan& plan, const std::vector<CniResult>
       hosts += address + " " + plan.hostname + "\n";
     if (resolver.empty()) resolver = result.resolver;
   }
+  if (resolver.empty()) resolver = default_resolver;
   const std::string& folder = plan.network.folder;
   TRY(write_for_all_users(folder + "/hostname", plan.hostname + "\n"));
   TRY(write_for_all_users(folder + "/hosts", hosts));

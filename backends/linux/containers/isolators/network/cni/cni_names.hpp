@@ -16,7 +16,10 @@ namespace meseta {
 // The plan must have its file system and its network's folder. Refused: invalid hostname.
 [[nodiscard]] Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan);
 
+// `default_resolver` is the resolv.conf for results without a name server. If it is empty, too, the
+// container gets the name servers of the host.
 [[nodiscard]] Result<void> write_names(const ContainerPlan& plan,
-                                       const std::vector<CniResult>& results);
+                                       const std::vector<CniResult>& results,
+                                       const std::string& default_resolver = {});
 
 }  // namespace meseta
