@@ -24,7 +24,7 @@ class Preemption(browser.BrowserCase):
         self.shows("main dl", "0, the highest of its role (asked for 7)")
         self.go("tasks")
         cluster.let_job_end()
-        ended = [["preempted", "Preempted to return a loan to the role 'urgent'"]]
+        ended = [["preempted", "Preempted to return a loan to the role 'urgent' (reason: container preempted; source: agent)"]]
         self.until(lambda: self.rows("Ended tasks", "State", "Why"), ended)
         self.driver.refresh()
         self.until(lambda: self.rows("Ended tasks", "State", "Why"), ended)
