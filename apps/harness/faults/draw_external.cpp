@@ -188,8 +188,9 @@ class EpisodeDrawer {
   }
   Drawn redirect() { return {{What::Redirect, at_any_moment()}}; }
   Drawn failure() { return {of_agent(Of::KillTasks, while_it_runs())}; }
+  // The task fails late, when the framework has probably suppressed its offers.
   Drawn lost_revive() {
-    const FaultTrigger trigger = while_it_runs();
+    const FaultTrigger trigger = later(at({On::Update}), rounded(duration_ / 4 * 3));
     return {of_agent(Of::KillTasks, trigger), {What::LoseCall, {.on = On::Revive}}};
   }
   Drawn failed_launch() { return {of_agent(Of::FailLaunches, at({On::Accept}), a_while())}; }

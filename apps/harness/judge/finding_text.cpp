@@ -74,7 +74,8 @@ std::string how_to_survive(const Observations& observations, bool repeated) {
 
   if (repeated)
     return look +
-           "An update has just come twice: expect that, also for a task that you have forgotten.";
+           "Its last update was a repetition. If it has failed there, expect updates to come "
+           "twice, also for a task that you have forgotten.";
   return look + kSubscribeAgain +
          " Expect repeated updates, and those of tasks that you do not know. To end with a failure "
          "on purpose, call "
