@@ -70,7 +70,10 @@ Result<void> check_goals(const std::string& path, const Scenario& scenario) {
   const auto goals = parse_goals(scenario);
   if (!goals) return refuse(path + ": " + goals.error().message);
   for (const Goal& goal : *goals) {
-    if (is_external(goal)) return refuse(path + ": " + planning::why_unmeasured(goal, scenario));
+    // A goal that is not judged is only named, so it need not be measurable.
+    if (!is_external(goal) && !why_not_judged(goal).empty()) continue;
+    const std::string why = planning::why_unmeasured(goal, scenario);
+    if (!why.empty()) return refuse((path + ": ") += why);
   }
   return {};
 }

@@ -44,6 +44,7 @@ bool FaultyConnections::reachable() const {
 
 void FaultyConnections::opened(Session& session, bool v0) {
   Line& line = lines_[session.session()];
+  has_v0_driver_ = has_v0_driver_ || v0;
   line.session = &session;
   line.term = with_.world.leader().term;
   line.shown = {.number = ++opened_, .framework = {}, .v0 = v0};
@@ -259,10 +260,6 @@ void FaultyConnections::end_streams() {
 
 void FaultyConnections::lose_no_more_answers() {
   for (auto& [session, line] : lines_) line.to_lose = Answer::None;
-}
-
-bool FaultyConnections::has_v0_driver() const {
-  return std::ranges::any_of(lines_, [](const auto& entry) { return entry.second.shown.v0; });
 }
 
 std::uint32_t FaultyConnections::unnoticed() const {

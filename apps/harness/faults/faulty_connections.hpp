@@ -50,8 +50,8 @@ class FaultyConnections final : public SchedulerTap {
   void end_streams();
   void lose_no_more_answers();
 
-  // Returns true if a driver of v0 is connected.
-  [[nodiscard]] bool has_v0_driver() const;
+  // Returns true if a driver of v0 has ever connected. It may be looking for a leader now.
+  [[nodiscard]] bool has_v0_driver() const { return has_v0_driver_; }
   // The silent streams that a framework may be about to leave.
   [[nodiscard]] std::uint32_t unnoticed() const;
   // Of the task that was last launched or has last sent an update. Empty: there was none.
@@ -81,6 +81,7 @@ class FaultyConnections final : public SchedulerTap {
   std::uint64_t opened_ = 0;
   std::uint64_t ended_term_ = 0;  // The latest leadership that was ended for a driver.
   std::string latest_agent_;
+  bool has_v0_driver_ = false;
 };
 
 }  // namespace meseta::harness

@@ -250,7 +250,7 @@ bool Judge::meets_goals() const {
 bool Judge::excuses_goals() const {
   return observations_->in_review() &&
          std::ranges::any_of(observations_->frameworks, [](const auto& entry) {
-           return entry.second.connection != 0 && entry.second.lost_call;
+           return entry.second.connection != 0 && entry.second.lost_message;
          });
 }
 

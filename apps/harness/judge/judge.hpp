@@ -95,7 +95,7 @@ class Judge final : public FrameworkObserver {
   [[nodiscard]] Outage outage() const;
   // Whether all goals are known to hold now. Those of the cluster are known only at the deadline.
   [[nodiscard]] bool meets_goals() const;
-  // Returns true if a review cannot hold the framework to its goals. That is so after a call was
+  // Returns true if a review cannot hold the framework to its goals. That is so after a message was
   // lost without a sign, because the framework need not make up for it until it subscribes again.
   [[nodiscard]] bool excuses_goals() const;
 

@@ -55,8 +55,8 @@ struct FrameworkRecord {
   bool cut = false;         // It has not ended its latest connection itself.
   bool spared = false;      // Its stream was not ended, so `back` is an earlier subscription.
   bool suppressed = false;
-  // A call other than REVIVE was lost without a sign since its latest subscription.
-  bool lost_call = false;
+  // An offer, or a call other than REVIVE, was lost without a sign since its latest subscription.
+  bool lost_message = false;
   bool lost_revive = false;  // Its latest REVIVE of this subscription was lost without a sign.
   bool v0 = false;
   std::map<Text, TaskRecord> tasks;

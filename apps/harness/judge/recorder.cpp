@@ -128,7 +128,7 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
   FrameworkRecord* const framework = find(from.framework);
   if (framework == nullptr) return;
   observations_.call_taken = now_;
-  framework->lost_call = framework->lost_call || (lost && !call.is<Revive>());
+  framework->lost_message = framework->lost_message || (lost && !call.is<Revive>());
   if (call.is<Accept>()) {
     note_launches(*framework, from, call.as<Accept>(), lost);
   } else if (call.is<Decline>()) {
@@ -255,6 +255,9 @@ void Recorder::note_event(const Connection& to, const Body& event, bool lost) {
     return note_error(to, event.as<FrameworkError>().message.view());
   FrameworkRecord* const framework = find(to.framework);
   if (framework == nullptr) return;
+  // The master keeps a lost offer open until the next subscription.
+  if (lost && event.is<Offers>() && to.number == framework->connection)
+    framework->lost_message = true;
   // A framework does not read a stream that it has replaced, or whose SUBSCRIBED it has not got.
   lost = lost || to.number != framework->connection;
   if (!lost && !event.is<UpdateForward>())
@@ -305,7 +308,7 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
   framework.v0 = to.v0;
   framework.subscribed = now_;
   framework.torn_down = framework.removed = framework.suppressed = observations_.quit = false;
-  framework.lost_call = framework.lost_revive = false;
+  framework.lost_message = framework.lost_revive = false;
   const bool is_awaited = observations_.stream_ended != Time{} || observations_.in_review();
   if (is_awaited && framework.back == Time{}) framework.back = now_;
 }

@@ -94,7 +94,8 @@ Summary GoalParts::summary_of(Part& part) {
       .instances = last.instances,
       .seconds_milli = static_cast<std::int64_t>((last.missing - first.missing) / 1'000'000),
       .missing_ns = last.missing - first.missing,
-      .wanted_ns = last.wanted - first.wanted};
+      .wanted_ns = last.wanted - first.wanted,
+      .wanted_unknown = last.wanted_unknown};
   Summary summary;
   summary.preemptions = between(first.preemptions, last.preemptions);
   if (part.framework) {

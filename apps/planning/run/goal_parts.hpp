@@ -36,7 +36,8 @@ class GoalParts {
     Int128 missing = 0;  // Of the instances of services, in nanoseconds.
     std::uint64_t instances = 0;
     Preemptions preemptions = {};
-    Int128 wanted = 0;  // The time in which instances should have run, like `missing`.
+    Int128 wanted = 0;            // The time in which instances should have run, like `missing`.
+    bool wanted_unknown = false;  // As in Outage.
   };
   using Count = std::function<Totals(std::optional<std::uint32_t> framework)>;
 

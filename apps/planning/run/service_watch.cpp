@@ -14,6 +14,7 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
     for (const services::ServiceSpec& spec : change.stack.services) {
       // An instance that goes with its agent is no outage of `instances: all`.
       const std::uint32_t wanted = spec.terms.everywhere ? 0 : spec.terms.instances;
+      if (spec.terms.everywhere) everywhere_.insert(spec.name);
       if (!spec.terms.job) (headcounts_[spec.name] = {}).want(start, wanted);
     }
     for (const services::Change::Subject& subject : change.subjects) {
@@ -49,7 +50,9 @@ Headcount::Course ServiceWatch::course_of(const std::string& name, const service
   const services::Service* const service = state == nullptr ? nullptr : state->find(name);
   if (service != nullptr && service->terms.everywhere)
     headcount.want(start_, service->terms.instances);
-  return headcount.until(end);
+  Headcount::Course course = headcount.until(end);
+  course.outage.wanted_unknown = everywhere_.contains(name);
+  return course;
 }
 
 std::vector<ServiceSummary> ServiceWatch::summaries(const services::State* state, Time end) const {
@@ -73,9 +76,13 @@ std::vector<ServiceSummary> ServiceWatch::summaries(const services::State* state
   return all;
 }
 
+Outage ServiceWatch::outage_of(const std::string& name, Time end) const {
+  return course_of(name, nullptr, end).outage;
+}
+
 Outage ServiceWatch::outage(Time end) const {
   Outage sum;
-  for (const auto& [name, headcount] : headcounts_) sum = sum + headcount.until(end).outage;
+  for (const auto& [name, headcount] : headcounts_) sum = sum + outage_of(name, end);
   return sum;
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,11 +30,8 @@ class ServiceWatch final : public Checker {
   [[nodiscard]] std::uint32_t framework() const { return framework_; }
   // In the order of their names. `state` is that at `end`; null if the framework has never run.
   [[nodiscard]] std::vector<ServiceSummary> summaries(const services::State* state, Time end) const;
-  // Returns the outage of one service. `state` is as for summaries().
-  [[nodiscard]] Outage outage_of(const std::string& name, const services::State* state,
-                                 Time end) const {
-    return course_of(name, state, end).outage;
-  }
+  // Returns the outage of one service. A service with `instances: all` has none here.
+  [[nodiscard]] Outage outage_of(const std::string& name, Time end) const;
   // Of all services together, until `end`.
   [[nodiscard]] Outage outage(Time end) const;
   [[nodiscard]] Int128 missing(Time end) const { return outage(end).missing_ns; }
@@ -46,6 +44,7 @@ class ServiceWatch final : public Checker {
   const Census& census_;
   std::uint32_t framework_;
   Time start_;
+  std::set<std::string> everywhere_;             // The services with `instances: all`.
   std::map<std::string, Headcount> headcounts_;  // By service.
 };
 

@@ -112,10 +112,11 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
   const auto add = [&totals](const Outage& outage) {
     totals.missing += outage.missing_ns;
     totals.wanted += outage.wanted_ns;
+    totals.wanted_unknown = totals.wanted_unknown || outage.wanted_unknown;
     totals.instances += outage.instances;
   };
   if (framework >= world_.cast().count(Boot::Role::Scheduler)) {
-    add(services_->outage_of(goal_subjects(scenario_)[*framework], world_.cast().services(), now));
+    add(services_->outage_of(goal_subjects(scenario_)[*framework], now));
     return totals;
   }
   if (victims_) totals.preemptions = victims_->counted(framework);

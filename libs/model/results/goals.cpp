@@ -176,8 +176,12 @@ bool known_of_parts(std::string_view path) {
 }
 
 // Returns why a run has no value for the figure of the goal.
-std::string why_absent(const Goal& goal) {
+std::string why_absent(const Goal& goal, const Outage& outage) {
   if (is_external(goal)) return "no external framework runs here";
+  if (is_about_outages(goal) && outage.wanted_unknown) {
+    return "a service has `instances: all`, so its wanted number changes; name another service "
+           "after 'for'";
+  }
   if (is_about_outages(goal)) {
     return "no number of tasks was wanted in that time; a service says that number in `instances`, "
            "and a C++ policy with meseta::WantsTasks";
@@ -279,19 +283,23 @@ GoalResult evaluate(const Goal& goal, const ExternalFigures& figures) {
 GoalResult evaluate(const Goal& goal, const Summary& summary) {
   std::optional<Measure> measure;
   std::uint64_t too_large = summary.jobs.too_large;
+  Outage outage = summary.outage;
   if (goal.framework.empty()) {
     measure = find(measures(summary), goal.path);
   } else {
     measure = find(measures(FrameworkSummary{}), goal.path);
     if (measure) measure->present = false;
+    outage = {};
     for (const ServiceSummary& service : summary.services) {
       if (service.name != goal.framework || !is_about_outages(goal)) continue;
-      measure = find(measures(FrameworkSummary{.outage = service.outage}), goal.path);
+      outage = service.outage;
+      measure = find(measures(FrameworkSummary{.outage = outage}), goal.path);
     }
     for (const FrameworkSummary& framework : summary.frameworks_detail) {
       if (framework.name != goal.framework) continue;
       measure = find(measures(framework), goal.path);
       too_large = framework.jobs.too_large;
+      outage = framework.outage;
     }
   }
   if (!measure && goal.path.starts_with("money.")) measure = Measure::absent(Measure::Unit::Money);
@@ -303,7 +311,7 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
   if (too_large > 0 && goal.path.starts_with("job_"))
     return {goal.expr, *measure, false, "some jobs are too large for the cluster"};
   GoalResult result = compare(goal, *measure);
-  if (!measure->present) result.why_unmeasured = why_absent(goal);
+  if (!measure->present) result.why_unmeasured = why_absent(goal, outage);
   return result;
 }
 

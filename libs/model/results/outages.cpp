@@ -18,7 +18,7 @@ std::int64_t rounded_millis(Int128 ns) {
 }  // namespace
 
 Measure Outage::availability() const {
-  if (wanted_ns <= 0) return Measure::absent(Measure::Unit::Fraction);
+  if (wanted_ns <= 0 || wanted_unknown) return Measure::absent(Measure::Unit::Fraction);
   const Int128 ran = std::max<Int128>(wanted_ns - missing_ns, 0);
   return Measure::fraction({static_cast<std::int64_t>(ran * 1'000'000 / wanted_ns)});
 }
@@ -117,7 +117,8 @@ Outage operator+(const Outage& one, const Outage& other) {
           .longest = std::max(one.longest, other.longest),
           .recovery = std::max(one.recovery, other.recovery),
           .missing_ns = one.missing_ns + other.missing_ns,
-          .wanted_ns = one.wanted_ns + other.wanted_ns};
+          .wanted_ns = one.wanted_ns + other.wanted_ns,
+          .wanted_unknown = one.wanted_unknown || other.wanted_unknown};
 }
 
 }  // namespace meseta

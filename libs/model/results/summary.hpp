@@ -62,6 +62,8 @@ struct Outage {
   Duration recovery;               // The longest time until all instances of a service ran again.
   Int128 missing_ns = 0;           // The exact form of `seconds_milli`.
   Int128 wanted_ns = 0;  // The time in which each instance should have run, summed over all.
+  // True if a service has `instances: all`. Its wanted number over time is not recorded.
+  bool wanted_unknown = false;
 
   // Returns the part of the wanted time in which instances ran. It is rounded down, so that a run
   // never meets a goal by rounding.

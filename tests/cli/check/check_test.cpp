@@ -122,6 +122,17 @@ TEST(Check, RefusesAMisspelledGoal) {
   EXPECT_NE(ran.err.find("did you mean 'tasks.running'?"), std::string::npos) << ran.err;
 }
 
+TEST(Check, RefusesAGoalOnTheTasksOfASingleService) {
+  const Scratch scratch;
+  const Ran ran = meseta("check " + scratch.write("s.yaml", R"(duration: 1m
+cluster: [{name: rack, count: 2, resources: "cpus:4;mem:4096"}]
+services: [{name: web, command: run}]
+goals: [tasks.running == 1 for web]
+)"));
+  EXPECT_EQ(ran.status, 2) << ran.out;
+  EXPECT_NE(ran.err.find("'web' is a service"), std::string::npos) << ran.err;
+}
+
 TEST(Check, WritesTheHistoryOfOneSeed) {
   const Scratch scratch;
   const std::string check = "check " + scratch.write("s.yaml", checked_scenario()) + " --out " +

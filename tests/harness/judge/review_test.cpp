@@ -51,6 +51,14 @@ TEST(Review, ALostCallPutsOffTheGoalsUntilTheStreamWasEnded) {
   EXPECT_EQ(c.rules(), "misses-goal");
 }
 
+TEST(Review, ALostOfferPutsOffTheGoalsToo) {
+  JudgeBench c(kOneRuns);
+  fail_task(c);
+  c.event(Offers{{Offer{.id = {1, 1, {}}}}}, kLost);
+  c.review();
+  EXPECT_EQ(c.rules(), "");
+}
+
 TEST(Review, AStallAfterALostReviveIsAWarningThoughTheNextSubscriptionEndsIt) {
   JudgeBench c(kOneRuns);
   fail_task(c);

@@ -94,6 +94,17 @@ TEST(Availability, SaysWhyItCannotBeMeasured) {
   }
 }
 
+TEST(Availability, IsNotClaimedForAServiceOnAllAgents) {
+  for (const char* goal : {"availability >= 0%", "availability >= 0% for all",
+                           "availability >= 0% from 1m", "availability >= 0% for all from 1m"}) {
+    const auto result = result_of(
+        "services: [{name: app, command: run}, {name: all, command: run, instances: all}]", goal);
+    ASSERT_TRUE(result) << result.error().message;
+    EXPECT_FALSE(result->met) << goal;
+    EXPECT_NE(result->why_unmeasured.find("instances: all"), std::string::npos) << goal;
+  }
+}
+
 TEST(Availability, IsTheOnlyKindOfFigureOfASingleService) {
   const auto result = result_of(kServicesFile, "tasks.lost == 0 for app");
   ASSERT_FALSE(result);
