@@ -104,8 +104,10 @@ Result<FetchArguments> read_arguments(int argc, char** argv) {
     if (flag == '?') {
       return refuse("unexpected " + std::string(argv[optind - 1]));
     } else if (flag == 'u') {
-      read.uris.push_back({.value = optarg});
-      std::strncpy(optarg, masked_uri(optarg).c_str(), read.uris.back().value.size());
+      // Mesos also ignores white space before a URI.
+      char* const uri = optarg + std::strspn(optarg, " \t\r\n");
+      read.uris.push_back({.value = uri});
+      std::strncpy(uri, masked_uri(uri).c_str(), read.uris.back().value.size());
     } else if (flag == 'd') {
       read.cache = optarg;
     } else if (flag == 'H') {
