@@ -104,8 +104,11 @@ Result<Cgroups::Controller> Cgroups::enable(const std::string& controller) const
   // systemd does not manage all hierarchies.
   if (access(home.c_str(), F_OK) != 0) home = mount->second.folder;
   const std::string folder = home + "/" + root_;
-  if (make_folder(folder)) return Controller{folder, 1, mount->second.folder};
-  return refuse(folder + ": " + strerror(errno));
+  if (!make_folder(folder)) return refuse(folder + ": " + strerror(errno));
+  Controller made{folder, 1, mount->second.folder};
+  // Another program can remove the folder while it has no container.
+  made.renew = [folder] { make_folder(folder); };
+  return made;
 }
 
 Result<Cgroups::Controller> Cgroups::enable_second(const std::string& controller) const {
@@ -115,11 +118,11 @@ Result<Cgroups::Controller> Cgroups::enable_second(const std::string& controller
   Controller made{home_.start_scope ? home : home + "/" + root_, 2, second_.folder};
   if (home_.start_scope) {
     TRY(home_.start_scope());
-    // If this fails, so does the init, which names the folder.
-    made.renew = [*this, controller] { static_cast<void>(enable(controller)); };
   } else if (!make_folder(made.folder)) {
     return refuse(made.folder + ": " + strerror(errno));
   }
+  // If this fails, so does the init, which names the folder.
+  made.renew = [*this, controller] { static_cast<void>(enable(controller)); };
   // Version 2 does this without a controller, for every cgroup.
   if (controller == "freezer" || controller == "devices") return made;
   if (!lists_controller(home + "/cgroup.controllers", controller)) {
