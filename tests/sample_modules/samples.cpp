@@ -66,6 +66,13 @@ MESETA_MODULE(without_create, AllocationPolicy, nullptr, .author = "Tests", .des
 #define SAMPLE_SYMBOL(Type, name) extern "C" __attribute__((visibility("default"))) const Type name
 SAMPLE_SYMBOL(ModuleHead, from_the_future){
     .program_version = "99.0.0", .kind = "allocator", .author = "Tests", .description = "Later."};
+SAMPLE_SYMBOL(ModuleHead, from_the_past){
+    .program_version = "0.0.1", .kind = "allocator", .author = "Tests", .description = "Earlier."};
+SAMPLE_SYMBOL(ModuleHead, of_unknown_kind){
+    .kind = "sorter", .author = "Tests", .description = "Sorts."};
+SAMPLE_SYMBOL(ModuleHead, with_older_api){.api_version = "0"};
+SAMPLE_SYMBOL(ModuleHead, with_newer_api){.api_version = "99"};
+SAMPLE_SYMBOL(ModuleHead, with_invalid_api){.api_version = "latest"};
 SAMPLE_SYMBOL(ModuleHead, no_module){.magic = 0};
 
 }  // namespace meseta

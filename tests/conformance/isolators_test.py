@@ -1,0 +1,318 @@
+"""The shared filesystem, PID namespaces and cgroups of containers."""
+
+import contextlib
+import glob
+import os
+import pathlib
+import pwd
+import sys
+import unittest
+import uuid
+from typing import Any
+
+from agent_pages_test import NO_EXECUTOR
+from case import until
+from marks import Cause, Difference, also_v0, differs, mesos
+from messages import SLEEP, Json, capabilities, resources, scalar
+from module_case import loading
+from rights import needs_containers
+from task_case import TaskCase
+
+ALWAYS_SHARED = Difference("`--disallow_sharing_agent_pid_namespace`", "a task that asks to share it fails", "is refused", Cause.MISSING)
+NO_PERF = Difference("the isolators `cgroups/perf_event` and `cgroups/net_cls`", "sample counters and mark packets", "are refused",
+                     Cause.MISSING)
+NO_KERNEL_MEMORY = Difference("`mem_kmem_usage_bytes` in the statistics", "is reported with `cgroups/mem`", "is absent", Cause.MISSING)
+NO_OOM_SCORE = Difference("`oom_score_adj` of a task whose memory limit exceeds its request", "is lower for a larger request",
+                          "is that of the agent", Cause.MISSING)
+NO_OWN_CGROUPS = Difference("the cgroups of a task that does not run as root", "its user can make cgroups below them",
+                            "belong to root", Cause.MISSING)
+PIDS_ISOLATOR = Difference("`processes` and `threads` in the statistics", "need `--cgroups_cpu_enable_pids_and_tids_count`",
+                           "the flag is ignored; `cgroups/pids` counts them", Cause.RELEASED)
+
+CGROUPS = pathlib.Path("/sys/fs/cgroup")
+IS_V2 = (CGROUPS / "cgroup.controllers").exists()
+MEGABYTE = 1 << 20
+SHOWS_PID = f"echo $$; {SLEEP}"
+
+
+def suite(*tests: str) -> tuple[str, ...]:
+    return tuple(f"CgroupsIsolatorTest.ROOT_CGROUPS_{test}" for test in tests)
+
+
+def with_volume(target: pathlib.Path, source: pathlib.Path | str) -> Json:
+    return {"type": "MESOS", "volumes": [{"container_path": str(target), "host_path": str(source), "mode": "RW"}]}
+
+
+def mode_and_owner(path: pathlib.Path) -> tuple[str, int, int]:
+    about = path.stat()
+    return oct(about.st_mode), about.st_uid, about.st_gid
+
+
+@needs_containers
+class SharedFilesystem(TaskCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.target = self.folder / "target"
+        self.target.mkdir()
+        self.begin("--isolation", "filesystem/shared")
+
+    @also_v0
+    @mesos("SharedFilesystemIsolatorTest.ROOT_RelativeVolume")
+    def test_a_folder_of_the_sandbox_replaces_one_of_the_host_and_has_its_mode_and_owner(self) -> None:
+        os.chown(self.target, 1234, 5678)
+        self.target.chmod(0o1777)
+        source = self.target.relative_to("/")
+        self.framework.launch("t", f"touch {self.target}/new", container=with_volume(self.target, source))
+        self.framework.until("t", "TASK_FINISHED")
+        self.assertEqual((os.listdir(self.sandbox("t") / source), os.listdir(self.target)), (["new"], []))
+        self.assertEqual(mode_and_owner(self.sandbox("t") / source), mode_and_owner(self.target))
+
+    @also_v0
+    @mesos("SharedFilesystemIsolatorTest.ROOT_AbsoluteVolume")
+    def test_one_folder_of_the_host_replaces_another(self) -> None:
+        source = self.folder / "source"
+        source.mkdir()
+        self.framework.launch("t", f"touch {self.target}/new", container=with_volume(self.target, source))
+        self.framework.until("t", "TASK_FINISHED")
+        self.assertEqual((os.listdir(source), os.listdir(self.target)), (["new"], []))
+
+
+@needs_containers
+class PidNamespaces(TaskCase):
+    def seen_by_task(self, **fields: Any) -> list[str]:
+        """Returns the PID namespace of a task, and the name of its process 1."""
+        self.begin("--isolation", "filesystem/linux,namespaces/pid")
+        self.framework.launch("t", "readlink /proc/self/ns/pid; cat /proc/1/comm", **fields)
+        self.framework.until("t", "TASK_FINISHED")
+        return self.worker.output("t").splitlines()
+
+    @also_v0
+    @mesos("NamespacesIsolatorTest.ROOT_PidNamespace")
+    def test_a_task_has_its_own_namespace_and_init(self) -> None:
+        namespace, init = self.seen_by_task()
+        self.assertNotEqual(namespace, os.readlink("/proc/self/ns/pid"))
+        self.assertEqual(init, "meseta-init")
+
+    @mesos("NamespacesIsolatorTest.ROOT_SharePidNamespace")
+    def test_a_task_can_share_the_namespace_of_the_agent(self) -> None:
+        namespace, _ = self.seen_by_task(container={"type": "MESOS", "linux_info": {"share_pid_namespace": True}})
+        self.assertEqual(namespace, os.readlink("/proc/self/ns/pid"))
+
+    @mesos("NamespacesIsolatorTest.ROOT_SharePidNamespaceWhenDisallow")
+    @differs(ALWAYS_SHARED)
+    def test_an_agent_cannot_forbid_tasks_to_share_its_namespace(self) -> None:
+        self.assert_refuses_flag(ALWAYS_SHARED, "agent", "--disallow_sharing_agent_pid_namespace=true",
+                                 why="tasks could still ask to share it")
+
+
+class UsageCase(TaskCase):
+    def statistics(self, name: str = "t") -> Json:
+        return until(lambda: next((one["statistics"] for one in self.worker.page("/monitor/statistics") if one["executor_id"] == name), {}))
+
+    def assert_counts_cpu_time(self) -> None:
+        for kind, command in (("user", "while :; do :; done"), ("system", "cat /dev/urandom > /dev/null")):
+            self.framework.run(kind, f"{command} & wait", resources=resources(cpus=0.5))
+            until(lambda: self.statistics(kind).get(f"cpus_{kind}_time_secs", 0) >= 0.125)
+            self.framework.kill(kind)
+            self.framework.until(kind, "TASK_KILLED")
+
+    def assert_counts_memory(self) -> None:
+        self.framework.run("t", f"exec {sys.executable} -c 'import time; held = b\"x\" * {32 * MEGABYTE}; time.sleep(600)'",
+                           resources=resources(mem=128))
+        until(lambda: self.statistics().get("mem_rss_bytes", 0) >= 32 * MEGABYTE)
+
+
+class WithoutCgroups(UsageCase):
+    @mesos("CpuIsolatorTest.ROOT_UserCpuUsage", "CpuIsolatorTest.ROOT_SystemCpuUsage", "MemoryIsolatorTest.ROOT_MemUsage")
+    def test_cpu_time_and_memory_are_counted(self) -> None:
+        self.begin()  # Mesos needs the isolators posix/cpu and posix/mem for this, which are its default.
+        self.assert_counts_memory()
+        self.assert_counts_cpu_time()
+
+
+@needs_containers
+class Cgroups(UsageCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.root = f"meseta-case-{uuid.uuid4().hex}"
+        self.addCleanup(until, self.remove_root)
+
+    def begin(self, *agent_flags: str, **info: Any) -> None:
+        super().begin("--cgroups-root", self.root, *agent_flags, **info)
+
+    def roots(self) -> list[str]:
+        return glob.glob(f"{CGROUPS}/{self.root}") + glob.glob(f"{CGROUPS}/*/{self.root}")
+
+    def remove_root(self) -> bool:
+        """Removes the empty cgroups of this case. Returns true if none is left."""
+        for root in self.roots():
+            for folder, _, _ in os.walk(root, topdown=False):
+                with contextlib.suppress(OSError):
+                    os.rmdir(folder)
+        return not self.roots()
+
+    def cgroup(self, controller: str, name: str = "t") -> pathlib.Path:
+        """Returns the folder of the container's cgroup. The task must have printed its process id."""
+        lines = [line.split(":", 2) for line in pathlib.Path(f"/proc/{self.worker.first_line(name)}/cgroup").read_text().splitlines()]
+        [path] = [path for _, names, path in lines if IS_V2 or controller in names.split(",")]
+        self.assertIn(self.root, path)
+        return CGROUPS / ("" if IS_V2 else controller) / path.lstrip("/")
+
+    def setting(self, v1: str, v2: str) -> int | None:
+        """Returns the number in this file of the task's cgroup, or None if the file says that there is no limit."""
+        text = (self.cgroup(v1.partition(".")[0]) / (v2 if IS_V2 else v1)).read_text().split()[0]
+        return None if text in ("max", "-1") or int(text) > 1 << 62 else int(text)
+
+    def assert_shares(self, shares: int) -> None:
+        self.assertEqual(self.setting("cpu.shares", "cpu.weight"), 1 + (shares - 2) * 9999 // 262_142 if IS_V2 else shares)
+
+    def limits(self) -> list[int | None]:
+        """Returns the microseconds of CPU time in 100 ms, and the soft and the hard limit of memory."""
+        if not IS_V2:
+            probe = self.cgroup("memory").parent / "memory.soft_limit_in_bytes"
+            probe.write_text(str(1 << 40))
+            if int(probe.read_text()) != 1 << 40:
+                self.skipTest("needs a kernel that keeps soft limits of memory")
+        return [self.setting("cpu.cfs_quota_us", "cpu.max"), self.setting("memory.soft_limit_in_bytes", "memory.low"),
+                self.setting("memory.limit_in_bytes", "memory.max")]
+
+    def oom_score_change(self) -> int:
+        """Returns by how much the task's `oom_score_adj` exceeds that of its agent."""
+        own, agents = (int(pathlib.Path(f"/proc/{pid}/oom_score_adj").read_text())
+                       for pid in (self.worker.first_line("t"), self.worker.process.pid))
+        return own - agents
+
+    def restart(self, isolation: str) -> None:
+        self.worker.restart("--isolation", isolation)
+        self.worker.registered()
+        self.framework.subscribe()  # The earlier offers were rescinded.
+
+    @also_v0
+    @mesos("CpuIsolatorTest.ROOT_UserCpuUsage", "CpuIsolatorTest.ROOT_SystemCpuUsage")
+    def test_cpu_time_is_counted(self) -> None:
+        self.begin("--isolation", "cgroups/cpu")
+        self.assert_counts_cpu_time()
+
+    @also_v0
+    @mesos("MemoryIsolatorTest.ROOT_MemUsage")
+    @differs(NO_KERNEL_MEMORY)
+    def test_memory_is_counted(self) -> None:
+        self.begin("--isolation", "cgroups/mem")
+        self.assert_counts_memory()
+        self.assert_differs(NO_KERNEL_MEMORY, "mem_kmem_usage_bytes" in self.statistics(), mesos=True, meseta=False)
+
+    @also_v0
+    @mesos("LimitedCpuIsolatorTest.ROOT_CGROUPS_Cfs")
+    def test_a_busy_task_is_throttled_at_its_cpus(self) -> None:
+        self.begin("--isolation", "cgroups/cpu", "--cgroups_enable_cfs")
+        self.framework.run("t", "while :; do :; done", resources=resources(cpus=0.05))
+        seen = until(lambda: (found := self.statistics()).get("cpus_nr_throttled", 0) >= 5 and found)
+        used = seen["cpus_user_time_secs"] + seen["cpus_system_time_secs"]
+        self.assertLess(used, seen["cpus_nr_periods"] * 0.02 + 0.1)  # The quota is 0.005 s, but the kernel counts in coarse ticks.
+
+    @also_v0
+    @mesos("LimitedCpuIsolatorTest.ROOT_CGROUPS_Cfs_Big_Quota")
+    def test_a_quota_can_exceed_the_cpus_of_the_machine(self) -> None:
+        self.begin("--isolation", "cgroups/cpu", "--cgroups_enable_cfs", "--resources", "cpus:200;mem:1024")
+        self.start(SHOWS_PID, resources=resources(cpus=100.5))
+        self.assertEqual(self.setting("cpu.cfs_quota_us", "cpu.max"), 10_050_000)
+
+    @mesos(*suite("CFS_CommandTaskNoLimits"))
+    @differs(NO_EXECUTOR)
+    def test_without_limits_a_task_is_held_to_its_request(self) -> None:
+        self.begin("--isolation", "cgroups/cpu,cgroups/mem", "--cgroups_enable_cfs")
+        self.start(SHOWS_PID, resources=resources(cpus=0.5, mem=64))
+        self.assert_shares(512)
+        self.assertEqual((self.limits(), self.oom_score_change()), ([50_000, 64 * MEGABYTE, 64 * MEGABYTE], 0))
+
+    @mesos(*suite("CFS_CommandTaskLimits"))
+    @differs(NO_EXECUTOR, NO_OOM_SCORE)
+    def test_limits_can_exceed_the_request(self) -> None:
+        half = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // MEGABYTE // 2
+        self.begin("--isolation", "cgroups/cpu,cgroups/mem", "--resources", f"cpus:2;mem:{2 * half}")
+        self.start(SHOWS_PID, resources=resources(cpus=0.25, mem=half), limits={"cpus": {"value": 0.5}, "mem": {"value": half + 32}})
+        self.assert_shares(256)
+        self.assertEqual(self.limits(), [50_000, half * MEGABYTE, (half + 32) * MEGABYTE])
+        self.assert_differs(NO_OOM_SCORE, round(self.oom_score_change(), -1), mesos=500, meseta=0)
+
+    @mesos(*suite("CFS_CommandTaskInfiniteLimits"))
+    def test_limits_can_be_infinite(self) -> None:
+        self.begin("--isolation", "cgroups/cpu,cgroups/mem", "--cgroups_enable_cfs")
+        self.start(SHOWS_PID, limits={"cpus": {"value": "Infinity"}, "mem": {"value": "Infinity"}})
+        self.assertEqual(self.limits(), [None, 32 * MEGABYTE, None])
+
+    @mesos(*suite("RevocableCpu"))
+    @differs(NO_EXECUTOR)
+    def test_revocable_cpus_have_a_low_weight(self) -> None:
+        self.begin("--isolation", "cgroups/cpu", *loading(lender={"file": self.file("cpus:8")}), "--resource-estimator", "lender",
+                   "--oversubscribed-resources-interval", "10ms", subscribes=False, capabilities=capabilities("REVOCABLE_RESOURCES"))
+        until(lambda: self.leader.metric("master/cpus_revocable_total") == 8)
+        self.framework.subscribe()
+        self.start(SHOWS_PID, resources=[scalar("cpus", 8, revocable={})])
+        self.assert_shares(80)
+
+    @mesos(*suite("LimitSwap"))
+    def test_a_group_runs_with_a_limit_on_swap(self) -> None:
+        if not (glob.glob(f"{CGROUPS}/memory/memory.memsw.limit_in_bytes") or glob.glob(f"{CGROUPS}/*/memory.swap.max")):
+            self.skipTest("needs a kernel that counts swap")
+        self.begin("--isolation", "filesystem/linux,cgroups/mem", "--cgroups_limit_swap")
+        self.start(SHOWS_PID, grouped=True)
+        self.assertEqual(self.setting("memory.memsw.limit_in_bytes", "memory.swap.max"), 0 if IS_V2 else 32 * MEGABYTE)
+
+    @mesos(*suite("PidsAndTids"))
+    @differs(PIDS_ISOLATOR)
+    def test_processes_and_threads_are_counted(self) -> None:
+        self.begin("--isolation", "cgroups/cpu,cgroups/pids")
+        self.start("sleep 600 & sleep 600 & wait")
+        until(lambda: min(self.statistics().get(key, 0) for key in ("processes", "threads")) >= 3)
+
+    @mesos(*suite("CreateRecursively"))
+    def test_a_root_cgroup_that_was_removed_is_made_again(self) -> None:
+        self.begin("--isolation", "cgroups/mem")
+        self.assertTrue(self.roots())
+        until(self.remove_root)
+        self.start(SHOWS_PID)
+        folder = self.cgroup("memory")
+        self.framework.kill()
+        self.goes("t", "KILLED")
+        until(lambda: not folder.exists())
+
+    @mesos(*suite("MemoryForward"))
+    @differs(NO_KERNEL_MEMORY)
+    def test_a_memory_isolator_that_a_restart_adds_measures_only_new_containers(self) -> None:
+        self.begin("--isolation", "cgroups/cpu", checkpoint=True)
+        self.framework.run("old")
+        self.restart("cgroups/cpu,cgroups/mem")
+        self.framework.run("new")
+        self.assertEqual(["mem_total_bytes" in self.statistics(name) for name in ("old", "new")], [False, True])
+        self.assert_differs(NO_KERNEL_MEMORY, "mem_kmem_usage_bytes" in self.statistics("new"), mesos=True, meseta=False)
+
+    @mesos(*suite("MemoryBackward"))
+    def test_a_memory_isolator_that_a_restart_removes_measures_no_container(self) -> None:
+        self.begin("--isolation", "cgroups/cpu,cgroups/mem", checkpoint=True)
+        self.framework.run("old")
+        self.assertIn("mem_total_bytes", self.statistics("old"))
+        self.restart("cgroups/cpu")
+        self.framework.run("new")
+        self.assertEqual(["mem_total_bytes" in self.statistics(name) for name in ("old", "new")], [False, False])
+
+    @also_v0
+    @mesos(*suite("PERF_NET_CLS_UNPRIVILEGED_USER_UserCgroup"))
+    @differs(NO_OWN_CGROUPS)
+    def test_a_user_cannot_change_the_cgroup_of_its_task(self) -> None:
+        self.begin("--isolation", "cgroups/cpu,cgroups/mem")
+        os.chmod(self.worker.folder.name, 0o755)
+        self.start(command_info={"value": SHOWS_PID, "user": "nobody"})
+        for folder in map(self.cgroup, ("cpu", "memory")):
+            self.assertEqual((folder / "cgroup.procs").stat().st_uid, 0)
+            self.assert_differs(NO_OWN_CGROUPS, pwd.getpwuid(folder.stat().st_uid).pw_name, mesos="nobody", meseta="root")
+
+    @mesos(*suite("PERF_Sample", "PERF_PerfForward", "NET_CLS_Isolate", "NET_CLS_ContainerStatus"))
+    @differs(NO_PERF)
+    def test_there_are_no_isolators_for_perf_events_and_traffic_classes(self) -> None:
+        for name in ("cgroups/perf_event", "cgroups/net_cls"):
+            self.assert_refuses_flag(NO_PERF, "agent", f"--isolation={name}", why=f"unknown isolator '{name}'")
+
+
+if __name__ == "__main__":
+    unittest.main()
