@@ -42,7 +42,7 @@ class ValuesOfEnvFiles(ComposeCase):
         agent.start()
         self.until(lambda: "again" in self.meseta("exec", "db", "-n", "shop", "--", "sh", "-c", "rm /checks; echo again", status=None))
         self.until(lambda: self.inside("db", "tail -n 1 /checks || true") == f"{self.words['CHECK']} {self.words['VARIABLE']}")
-        self.assertEqual(self.inside("db", "echo $PASSWORD $(cat /word)"), f"{self.words['VARIABLE']} {self.words['COMMAND']}")
+        self.assertEqual(self.inside("db", "echo $PASSWORD $(cat /word)$MESETA_SENSITIVE_COMMAND"), f"{self.words['VARIABLE']} {self.words['COMMAND']}")
         self.assertEqual(self.instances("db"), first)
         self.inside("db", ": > /ill")
         self.until(lambda: "(sensitive command)` exited with status 1: *** ***" in self.meseta("ps", "-n", "shop", "--json", status=None))
@@ -53,7 +53,7 @@ class ValuesOfEnvFiles(ComposeCase):
         agent = self.add_machine("first")
         said = self.deploy(self.compose("shop", {"db": {"command": "PASSWORD=$COMMAND psql"}}), status=1)
         self.assertIn("***: No such file", said)
-        self.assertEqual({path for path in self.with_words(master, agent) if not path.endswith("/stderr")}, set())
+        self.assertEqual(self.with_words(master, agent), set())
 
     def test_they_are_encrypted_in_all_versions_once_all_masters_have_the_key(self) -> None:
         for name in ("key", "other"):

@@ -18,6 +18,7 @@
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/sensitive_command.hpp"
 #include "backends/linux/containers/containerizers/confinement.hpp"
 #include "backends/linux/containers/containerizers/fetch_command.hpp"
 #include "backends/linux/containers/secrets/container_secrets.hpp"
@@ -186,6 +187,8 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
     std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   }
   launch.variables.insert(launch.variables.end(), plan.variables.begin(), plan.variables.end());
+  if (launch.command.is_secret)
+    launch.variables.push_back(kSensitiveCommandVariable + std::string("=1"));
   TRY(write_plan());
   TRY(write_secret_files(launch.secrets, launch.container.owner));
   const Result<int> locked = InitFolder(launch.folder.path()).lock();

@@ -17,6 +17,7 @@
 
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/sensitive_command.hpp"
 #include "backends/linux/containers/init/duty.hpp"
 #include "backends/linux/containers/init/ending.hpp"
 #include "backends/linux/containers/init/file_system.hpp"
@@ -85,6 +86,7 @@ struct RunningContainer {
     plan.by_image = false;  // The command names its program.
     read_image(its[1], plan);
     add_variables(unwrapped_variables(texts_of(init + "/environ")));
+    unsetenv(kSensitiveCommandVariable);  // This command is not the task's.
     add_image_variables(plan);
     folder.resize(static_cast<std::size_t>(
         std::max<ssize_t>(readlink((init + "/cwd").c_str(), folder.data(), folder.size()), 0)));

@@ -11,9 +11,11 @@
 #include <array>
 #include <cerrno>
 #include <climits>
+#include <cstdlib>
 #include <cstring>
 
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/sensitive_command.hpp"
 
 namespace meseta::init {
 
@@ -100,12 +102,14 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   close_files_except(errors);
   lower_file_limit();
   drop_privileges(plan, owner, errors);
+  const bool is_sensitive = getenv(kSensitiveCommandVariable) != nullptr;
+  unsetenv(kSensitiveCommandVariable);
   const std::string here = "./" + file;
   const bool is_here = file.find('/') == std::string::npos && is_program(here);
   if (is_here && plan.by_image) execvp(file.c_str(), arguments);
   execvp(is_here ? here.c_str() : file.c_str(), arguments);
   const char* const hint = errno == ENOEXEC ? "; is it built for another architecture?" : "";
-  errors.fail(file + ": " + strerror(errno) + hint);
+  errors.fail((is_sensitive ? "***" : file) + ": " + strerror(errno) + hint);
 }
 
 }  // namespace meseta::init
