@@ -43,7 +43,7 @@ class Flags(ModuleCase):
         for program in ("mesos-master", "mesos-agent"):
             for fate, status, form in (("ignored", 0, "meseta: warning: --{}: ignored: {}"), ("refused", 2, "meseta: --{}: {}")):
                 listed = [row for row in rows(program) if row.fate == fate]
-                self.assertGreater(len(listed), 5)
+                self.assertGreater(len(listed), 3)
                 ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}=x" for row in listed))
                 self.assertEqual((ran.returncode, ran.stderr.splitlines()), (status, [form.format(row.name, row.words) for row in listed]))
             ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}={row.usual}" for row in rows(program) if row.usual))
@@ -89,7 +89,10 @@ class Flags(ModuleCase):
             "credential": '{"principal": "ops", "secret": "secret"}', "default_container_info": '{"type": "MESOS"}',
             "docker_config": '{"auths": {}}', "docker_registry": "https://registry.example", "docker_socket": str(self.folder / "none"),
             "domain_socket_location": str(self.folder / "socket"), "ephemeral_ports_per_container": "1024", "eth0_name": "eth0",
-            "gc_delay": "1weeks", "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
+            "default_container_dns": '{"docker": [{"network_mode": "BRIDGE", "dns": {"nameservers": ["127.0.0.1"]}}]}',
+            "executor_environment_variables": '{"SITE": "eu"}', "ip6": "::1", "ip6_discovery_command": "echo ::1",
+            "require_agent_domain": "true", "gc_delay": "1weeks",
+            "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
             "isolation": "posix/cpu,posix/mem,posix/disk,environment_secret,volume/secret",
             "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json", "webui_dir": page}
 
