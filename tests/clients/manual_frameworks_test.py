@@ -24,7 +24,8 @@ class Frameworks(unittest.TestCase):
                 check_with_cluster(self, f"{SESSIONS}/{name}.txt", commands=commands, after=f"{SESSIONS}/functions.txt")
 
     def test_each_rule_that_a_report_links_to_has_a_heading(self) -> None:
-        rules = re.findall(r'(?:about|under)\("([a-z-]+)"', Path("apps/harness/judge/finding_text.cpp").read_text(encoding="utf-8"))
+        source = "".join(file.read_text(encoding="utf-8") for file in Path("apps/harness/judge").glob("finding_text.*"))
+        rules = re.findall(r'(?:about\(|under\(| k\w+ = )"([a-z-]+)"', source)
         headings = re.findall(r"(?m)^### ([a-z-]+)$", Path("docs/reference/check.md").read_text(encoding="utf-8"))
         self.assertTrue(rules)
         self.assertCountEqual(headings, rules)
