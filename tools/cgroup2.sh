@@ -22,6 +22,7 @@ boot() { # SHARED FOLDER COMMAND...
   mount /dev/ubda /mnt
   mkdir /mnt/{changes,work,root,tmp}
   mount -t overlay -o lowerdir=/,upperdir=/mnt/changes,workdir=/mnt/work overlay /mnt/root
+  chmod 1777 /mnt/tmp # All users can write to a temporary folder.
   mount --bind /mnt/tmp /mnt/root/media
   export TMPDIR=/media # An overlay cannot be the upper folder of another one.
   cd /mnt/root
