@@ -42,7 +42,8 @@ class ValuesOfEnvFiles(ComposeCase):
         agent.start()
         self.until(lambda: "again" in self.meseta("exec", "db", "-n", "shop", "--", "sh", "-c", "rm /checks; echo again", status=None))
         self.until(lambda: self.inside("db", "tail -n 1 /checks || true") == f"{self.words['CHECK']} {self.words['VARIABLE']}")
-        self.assertEqual(self.inside("db", "echo $PASSWORD $(cat /word)$MESETA_SENSITIVE_COMMAND"), f"{self.words['VARIABLE']} {self.words['COMMAND']}")
+        self.assertEqual(self.inside("db", "echo $PASSWORD $(cat /word)$MESETA_SENSITIVE_COMMAND"),
+                         f"{self.words['VARIABLE']} {self.words['COMMAND']}")
         self.assertEqual(self.instances("db"), first)
         self.inside("db", ": > /ill")
         self.until(lambda: "(sensitive command)` exited with status 1: *** ***" in self.meseta("ps", "-n", "shop", "--json", status=None))
