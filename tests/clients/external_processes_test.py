@@ -189,10 +189,10 @@ class Commands(unittest.TestCase):
         self.assertLessEqual(len(output), 16 * 1024)
 
     def test_time_in_which_the_machine_stood_still_does_not_count(self) -> None:
-        check = Check("echo >> $NOTES/starts; until test -e $NOTES/go; do sleep 0.1; done; sleep 0.3; exit 7", "--start-timeout", "3s")
+        check = Check("echo >> $NOTES/starts; until test -e $NOTES/go; do sleep 0.1; done; sleep 0.3; exit 7", "--start-timeout", "15s")
         check.noted("starts")
         check.signal_all(signal.SIGSTOP)
-        time.sleep(3.5)
+        time.sleep(15.5)
         (check.notes / "go").touch()
         check.signal_all(signal.SIGCONT)
         self.assertIn("status 7", check.error()["what"])

@@ -297,8 +297,11 @@ class LostAgents(MasterCase):
         self.assertEqual(scheduler.next("FAILURE"), {"agent_id": known})
         self.assert_has(away := scheduler.update("t"), state="TASK_UNREACHABLE", reason="REASON_AGENT_REMOVED", agent_id=known)
         agent.reconnect()
-        self.assert_has(scheduler.next("UPDATE", lambda update: "uuid" not in update["status"])["status"],
-                        state="TASK_RUNNING", reason="REASON_AGENT_REREGISTERED", task_id=value("t"))
+        back = scheduler.next("UPDATE", lambda update: "uuid" not in update["status"])["status"]
+        self.assert_has(back, reason="REASON_AGENT_REREGISTERED", task_id=value("t"))
+        if back["state"] != "TASK_RUNNING":  # The agent was killed before its latest records were on disk.
+            self.assertEqual(back["state"], "TASK_STARTING")
+            scheduler.until("t", "TASK_RUNNING")
         self.assert_has(metrics(master), recovery_slave_removals=0, **ONE_REMOVAL)
         self.assertTrue(began - 1 <= away["unreachable_time"]["nanoseconds"] / 1e9 <= time.time() + 1)
 
