@@ -117,7 +117,7 @@ class Judge final : public FrameworkObserver {
   Options options_;
   Time now_;
   Headcount headcount_;                   // Its times count from the start of the scenario.
-  mutable std::optional<Outage> outage_;  // Kept when the duration has passed.
+  mutable std::optional<Outage> outage_;  // Caches the result of outage() once it is final.
   std::unique_ptr<Observations> observations_;
 };
 

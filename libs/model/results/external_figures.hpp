@@ -24,7 +24,8 @@ struct ExternalFigures {
   std::uint64_t failed = 0;
   std::uint64_t killed = 0;
   std::uint64_t lost = 0;
-  Outage outage;  // Of the scenario's whole duration. It has no instances until that has passed.
+  // The outage during the scenario's duration. It is empty until that duration has passed.
+  Outage outage;
 };
 
 inline std::vector<NamedMeasure> measures(const ExternalFigures& figures) {

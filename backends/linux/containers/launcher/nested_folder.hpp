@@ -2,8 +2,9 @@
 //
 //     TASK_FOLDER/nested/HOST_ID/nested/ID/     lock, pid, status   see init/nested_keeper.hpp
 //                                               input, window       named pipes of a terminal
-//                                               user                if it is not that of its host
-//                                               nested/ID/...       the containers in this one
+//                                               user                its user, unless it is the
+//                                               host's nested/ID/...       the containers in this
+//                                               one
 //
 // The folders are removed with the folder of the task.
 #pragma once

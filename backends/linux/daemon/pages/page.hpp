@@ -75,7 +75,7 @@ void write_tasks(const Page& page);  // Its parameters must make a TaskFilter.
 void write_state_part(const Page& page);
 void write_roles(const Page& page);
 void write_registry(const Page& page);  // Writes all members but `master`.
-void write_summary(const Page& page);   // Of /state-summary.
+void write_summary(const Page& page);   // Writes the page /state-summary.
 void write_sums(const Page& page, SummaryParts parts);
 void write_discovered_services(const Page& page);
 

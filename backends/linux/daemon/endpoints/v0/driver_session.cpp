@@ -121,8 +121,8 @@ void DriverSession::subscribe_again(const DriverCall& call) {
   }
   if (!read->is_update) {
     // The link may be dead without having broken, after a silent end of the driver's machine or in
-    // a firewall that has forgotten it. So a registration gets a new link, unless it repeats the
-    // one that has just opened the link: the answers to repetitions must stay in order.
+    // a firewall that has forgotten it. So a registration gets a new link. A registration that is
+    // repeated within 500 ms keeps the link, so that the answers stay in order.
     constexpr Duration kRepetitionsEnd = milliseconds(500);
     const Duration age = options_.gate.options().reactor.clock().now() - linked_at_;
     if (!linked_for_id_ || age > kRepetitionsEnd) open_link(true);
