@@ -4,6 +4,7 @@
 import base64
 import json
 import pathlib
+import secrets
 import shutil
 import socket
 import unittest
@@ -16,6 +17,7 @@ from images import DockerRegistry, Image, digest, shell
 from own_network import enter_own_network
 from releases import Has, Release, for_each_release
 from service_case import QUICK_MASTER, Json, ServiceCase, service
+from stored_files import stored_files
 
 LOGIN = base64.b64encode(b"ann:secret").decode()
 PRIVATE = f"127.0.0.1:{Registry.PORT}"
@@ -83,6 +85,19 @@ class Images(ServiceCase):
         self.file()
         shutil.chown(self.folder, 65534)
         self.enterContext(unittest.mock.patch("service_case.MESETA", str(wrapper)))
+
+    def test_a_sensitive_command_that_cannot_start_is_not_quoted(self) -> None:
+        self.cluster()
+        self.push("1")
+        self.variables["MESETA_NAMESPACE"] = "shop"
+        del self.variables["MESETA_STATE_DIR"]
+        self.addCleanup(self.meseta, "down", "--yes", "--wait", "30s", status=None)
+        word = secrets.token_hex(8)
+        said = self.up(web(self.name, command=[f'PASSWORD="{word}'], sensitive=["command"]), status=1)
+        self.assertIn("***", said)
+        self.assertNotIn(word, said + self.meseta("ps", "--json"))
+        files = stored_files(*(agent.folder.name for agent in self.agents))
+        self.assertEqual([path for path, content in files.items() if word.encode() in content], [])
 
     def test_a_version_keeps_the_image_that_its_tag_had(self) -> None:
         self.cluster()

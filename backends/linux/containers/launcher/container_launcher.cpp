@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "backends/linux/containers/common/hidden_words.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/launcher/task_report.hpp"
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
@@ -63,12 +64,7 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
 std::string ContainerLauncher::without_secret_words(const Key& key, std::string text) const {
   const auto words = secret_words_.find(key);
   if (words == secret_words_.end()) return text;
-  for (const std::string& word : words->second) {
-    for (std::size_t at = 0; word.size() > 2 && (at = text.find(word, at)) != std::string::npos;
-         at += 3)
-      text.replace(at, word.size(), "***");
-  }
-  return text;
+  return hide_words(std::move(text), words->second);
 }
 
 void ContainerLauncher::report_steps(const Key& key, const std::string& container,

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/containers/common/hidden_words.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/container_user.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/folder_filling.hpp"
@@ -145,9 +146,23 @@ void show_warnings(const DockerEngine::Answer& answer) {
   }
 }
 
-// Why a request has failed.
+// Returns the words of a sensitive command, also with the escapes that the engine adds in quotes.
+std::vector<std::string> secret_words() {
+  const char* const command = getenv(keeper_protocol::kSecretCommandVariable);
+  const auto parsed = parse_json(command == nullptr ? "[]" : command);
+  std::vector<std::string> words;
+  if (!parsed) return words;
+  for (const JsonValue& word : parsed->items) {
+    const std::string quoted = json_quoted(word.text);
+    words.push_back(quoted.substr(1, quoted.size() - 2));
+    words.push_back(word.text);
+  }
+  return words;
+}
+
+// Returns why a request has failed. The message is written to disk, and may quote the command.
 tl::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
-  return refuse(answer ? answer->message() : answer.error().message);
+  return refuse(hide_words(answer ? answer->message() : answer.error().message, secret_words()));
 }
 
 }  // namespace
