@@ -8,7 +8,7 @@ from side_by_side import side_by_side
 from sizes import FULL_SIZE, sized
 
 OWN_FAULTS = {"lose_call", "lose_answer", "break_stream", "silence_stream", "repeat_update", "rescind_offer", "new_leader",
-              "kill_framework", "redirect", "maintain", "drain", "take_down"}
+              "kill_framework", "redirect", "refuse_launch", "maintain", "drain", "take_down"}
 SEEDS = range(1, sized(7, 27))  # The first six have a lost launch, a failover and a silent stream.
 
 # The loop of docs/reference/scheduler_api.md, with its pauses.
@@ -21,11 +21,11 @@ PATIENT = {
 
 class Repaired(FrameworkCase):
     def test_it_passes_each_episode_of_faults(self) -> None:
-        report = self.passes(self.workers(), range(1, 32), "--kill", *QUICK)
+        report = self.passes(self.workers(), range(1, 33), "--kill", *QUICK)
         self.assertLessEqual(OWN_FAULTS, set(report["faults_struck"]))
 
     def test_the_framework_of_the_catalogue_passes_without_a_bug(self) -> None:
-        self.passes(PLANTED, range(1, 29))
+        self.passes(PLANTED, range(1, 30))
 
 
 @unittest.skipUnless(FULL_SIZE, "needs FULL_SIZE=1 (optional)")

@@ -14,10 +14,11 @@ from side_by_side import side_by_side
 CATALOGUE = re.findall(r"^\| `(\w+)` \| .* \| ([a-z-]+) \| (\d+) \|$", Path("docs/reference/check.md").read_text(encoding="utf-8"), re.M)
 
 
-def failures_of(bug: str, seeds_needed: int) -> list[dict[str, Any]]:
+def findings_of(bug: str, seeds_needed: int) -> list[dict[str, Any]]:
     """Tries the seed that the catalogue names. On a busy machine a fault can miss its moment, and then all default seeds run."""
-    failures: list[dict[str, Any]] = verdict([*PLANTED, bug], "--seeds", str(max(1, seeds_needed)))["failures"]
-    return failures or verdict([*PLANTED, bug], "--fail-fast")["failures"]
+    report = verdict([*PLANTED, bug], "--seeds", str(max(1, seeds_needed)))
+    findings: list[dict[str, Any]] = report["failures"] or report["warnings"]
+    return findings or verdict([*PLANTED, bug], "--fail-fast")["failures"]
 
 
 class Catalogue(unittest.TestCase):
@@ -28,7 +29,7 @@ class Catalogue(unittest.TestCase):
 
     def test_each_bug_breaks_its_rule(self) -> None:
         with ThreadPoolExecutor(len(CATALOGUE)) as pool:  # The checks mostly wait.
-            runs = {bug: pool.submit(failures_of, bug, int(seeds)) for bug, _, seeds in CATALOGUE}
+            runs = {bug: pool.submit(findings_of, bug, int(seeds)) for bug, _, seeds in CATALOGUE}
         found = {bug: next((failure["rule"] for failure in run.result()), "not found") for bug, run in runs.items()}
         self.maxDiff = None
         self.assertEqual(found, {bug: rule for bug, rule, _ in CATALOGUE})

@@ -132,7 +132,7 @@ func main() {
 	flag.Parse()
 	d, err := scheduler.NewMesosSchedulerDriver(scheduler.DriverConfig{
 		Scheduler:        &workers{agents: map[string]*mesos.SlaveID{}, open: map[string]bool{}},
-		Framework:        &mesos.FrameworkInfo{Name: proto.String("workers"), FailoverTimeout: proto.Float64(3600)},
+		Framework:        &mesos.FrameworkInfo{Name: proto.String("workers"), Checkpoint: proto.Bool(true), FailoverTimeout: proto.Float64(3600)},
 		Master:           *master,
 		BindingAddress:   net.ParseIP("127.0.0.1"),
 		HostnameOverride: "localhost",

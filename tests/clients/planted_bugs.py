@@ -37,7 +37,8 @@ class Link:
     def __init__(self, master: str) -> None:
         self.first_master = self.master = master
         self.stream_id = ""
-        self.info: Json = {"name": "workers", "user": "", "failover_timeout": 3600, "capabilities": [{"type": "PARTITION_AWARE"}]}
+        self.info: Json = {"name": "workers", "user": "", "failover_timeout": 3600, "checkpoint": not has("no_checkpoint"),
+                           "capabilities": [{"type": "PARTITION_AWARE"}]}
 
     def post(self, kind: str, fields: Json, headers: dict[str, str]) -> tuple[Any, http.client.HTTPResponse]:
         """Returns the socket and the response."""
@@ -183,7 +184,7 @@ class Framework:
         """An unreachable worker is replaced too, and is killed if it returns."""
         is_stray = self.strays.pop(task, None) is not None
         is_ignored = {"TASK_FAILED": has("ignores_failed"), "TASK_KILLED": has("ignores_killed"), "TASK_DROPPED": has("ignores_dropped"),
-                      "TASK_GONE": has("ignores_gone")}.get(state, False)
+                      "TASK_GONE": has("ignores_gone"), "TASK_ERROR": has("ignores_error")}.get(state, False)
         worker = self.workers.get(task)
         if is_ignored or (has("replaces_only_running") and worker and not worker.has_run):
             return

@@ -146,6 +146,15 @@ class V1(FaultCase):
         launch(framework, "t")
         self.assertTrue(framework.state_of("t", "TASK_RUNNING"))
 
+    def test_a_launch_is_refused_and_its_offer_returns(self) -> None:
+        self.fault("refuse_launch")
+        framework = self.subscribed()
+        launch(framework, "refused")
+        status = framework.status_where(bool)
+        self.assertEqual((status["state"], status["reason"], status["source"]), ("TASK_ERROR", "REASON_TASK_UNAUTHORIZED", "SOURCE_MASTER"))
+        launch(framework, "t")
+        self.assertTrue(framework.state_of("t", "TASK_RUNNING"))
+
     def test_calls_are_counted_over_all_leaders(self) -> None:
         self.serve(ONE_AGENT + "external: {faults: [{kind: rescind_offer, after: ACCEPT, number: 2}]}")
         framework = self.subscribed()

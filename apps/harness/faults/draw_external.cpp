@@ -85,7 +85,8 @@ class EpisodeDrawer {
                                   &D::repetition,
                                   &D::no_leader,
                                   &D::any_of_cluster,
-                                  &D::lost_revive}) {
+                                  &D::lost_revive,
+                                  &D::refused_launch}) {
       const Drawn sample = (this->*episode)();
       const auto fits = [this](const ExternalFault& fault) { return allows(fault); };
       if (!sample.empty() && std::all_of(sample.begin(), sample.end(), fits)) {
@@ -171,6 +172,7 @@ class EpisodeDrawer {
   Drawn silence() { return {{What::SilenceStream, at_any_moment()}}; }
   Drawn repetition() { return {{What::RepeatUpdate, at({On::Update}), at_times_a_while()}}; }
   Drawn rescind() { return {{What::RescindOffer, at({On::Accept})}}; }
+  Drawn refused_launch() { return {{What::RefuseLaunch, at({On::Accept})}}; }
   Drawn kill() { return {{What::KillFramework, at_any_moment(), at_times_a_while()}}; }
   // Before the master has the launch, while it is on its way, or while the task starts.
   Drawn failover() {

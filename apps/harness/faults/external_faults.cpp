@@ -78,6 +78,7 @@ class ExternalFaults::Parts {
       case What::LoseAnswer:
       case What::RepeatUpdate:
       case What::RescindOffer:
+      case What::RefuseLaunch:
         return;
     }
   }

@@ -21,6 +21,16 @@ bool only_declines(const Accept& call) {
   });
 }
 
+bool holds_offers(const SchedulerTap::Session& session, const Accept& call) {
+  const Master& master = session.master();
+  const auto is_held = [&](OfferId id) {
+    const auto offer = master.offer_table().find(id);
+    return offer != kNoSlot &&
+           master.offer_table()[offer].framework == master.frameworks().find(session.framework());
+  };
+  return !call.offers.empty() && std::ranges::all_of(call.offers, is_held);
+}
+
 std::optional<FaultTrigger::On> trigger_of(const Body& message) {
   using On = FaultTrigger::On;
   if (message.is<UpdateForward>()) return On::Update;
@@ -109,8 +119,9 @@ CallFate FaultyConnections::called(Session& session, const Body& call) {
   with_.framework_observer.called(
       line.shown, call, lost ? FrameworkObserver::Fate::Lost : FrameworkObserver::Fate::Arrives);
   if (!on) return CallFate::Arrives;
-  const CallFate fate = lost ? CallFate::Lost : fate_of(line, *on);
-  if (accepts && !lost) rescind(session, call.as<Accept>());
+  const bool is_refused = accepts && !lost && refuse_launch(session, call.as<Accept>());
+  const CallFate fate = lost || is_refused ? CallFate::Lost : fate_of(line, *on);
+  if (accepts && fate != CallFate::Lost) rescind(session, call.as<Accept>());
   with_.counted();
   return fate;
 }
@@ -138,18 +149,38 @@ CallFate FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
 
 // The master takes the offers back before it sees the call, and refuses that by its own rules.
 void FaultyConnections::rescind(Session& session, const Accept& call) {
-  const Master& master = session.master();
-  const auto is_held = [&](OfferId id) {
-    const auto offer = master.offer_table().find(id);
-    return offer != kNoSlot &&
-           master.offer_table()[offer].framework == master.frameworks().find(session.framework());
-  };
-  if (call.offers.empty() || !std::all_of(call.offers.begin(), call.offers.end(), is_held)) return;
+  if (!holds_offers(session, call)) return;
   if (!with_.book.hits(ExternalFault::Kind::RescindOffer, FaultTrigger::On::Accept)) return;
   with_.framework_observer.happened("the offer is rescinded before the ACCEPT arrives",
                                     latest_agent_);
   session.deliver(Decline{call.offers, Duration{}});
   session.send(with_.world.loop().dispatcher().bodies().make(Rescind{call.offers}));
+}
+
+// The master never sees the call, and only gets its offers back. So a call that has other
+// operations than LAUNCH is left alone.
+bool FaultyConnections::refuse_launch(Session& session, const Accept& call) {
+  const auto is_launch = [](const Operation& one) {
+    return std::holds_alternative<Operation::Launch>(one.content);
+  };
+  if (!std::ranges::all_of(call.operations, is_launch) || !holds_offers(session, call))
+    return false;
+  if (!with_.book.hits(ExternalFault::Kind::RefuseLaunch, FaultTrigger::On::Accept)) return false;
+  with_.framework_observer.happened("the master refuses a launch", latest_agent_);
+  session.deliver(Decline{call.offers, call.refuse});
+  for_each_task(call.operations, [&](const Ref<TaskInfo>& task) {
+    if (!task) return;
+    session.send(with_.world.loop().dispatcher().bodies().make(
+        UpdateForward{{.framework = session.framework(),
+                       .agent = task->agent,
+                       .task = task->name,
+                       .timestamp = with_.world.now(),
+                       .state = TaskState::Error,
+                       .latest_state = TaskState::Error,
+                       .reason = StatusReason::TaskUnauthorized,
+                       .message = Text("The fault refuse_launch has made the authorizer fail")}}));
+  });
+  return true;
 }
 
 bool FaultyConnections::loses(Line& line, const Body& event) {

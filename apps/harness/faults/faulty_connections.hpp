@@ -73,6 +73,8 @@ class FaultyConnections final : public SchedulerTap {
   [[nodiscard]] CallFate fate_of(Line& line, FaultTrigger::On on);
   [[nodiscard]] bool loses(Line& line, const Body& event);
   void rescind(Session& session, const Accept& call);
+  // Returns true if a fault has answered the call with TASK_ERROR.
+  [[nodiscard]] bool refuse_launch(Session& session, const Accept& call);
   void note_agent(const Session& session, AgentId agent);
   void end(Line& line, bool abruptly);
 

@@ -243,6 +243,10 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
   Finding finding = about("misses-goal", observations, example);
   finding.what = "The goal '" + story_word(goal.expr) + "' is missed: the value is " +
                  to_text(goal.value) + ".";
+  if (!goal.why_unmeasured.empty()) {
+    finding.what =
+        "The goal '" + story_word(goal.expr) + "' cannot be measured: " + goal.why_unmeasured + ".";
+  }
   const auto suppresses = [](const auto& entry) {
     return entry.second.connection != 0 && entry.second.suppressed;
   };
@@ -289,10 +293,8 @@ Finding missed_sla(const Observations& observations, const GoalResult& goal) {
   finding.repair =
       "Replace tasks sooner, or see whether the goal can be met under these faults. Outages are in "
       "simulated time, so --speed multiplies the framework's own delays.";
-  if (goal.why_unmeasured.empty()) return finding;
-  finding.what =
-      "The goal '" + story_word(goal.expr) + "' cannot be measured: " + goal.why_unmeasured + ".";
-  finding.repair = "Keep the framework running for the whole duration.";
+  if (!goal.why_unmeasured.empty())
+    finding.repair = "Keep the framework running for the whole duration.";
   return finding;
 }
 
@@ -312,6 +314,16 @@ Finding killed_healthy(const Observations& observations, const Example& example)
                  "' right after it subscribed again.";
   finding.repair =
       "Unless that is meant, keep the tasks across subscriptions, and let RECONCILE confirm them.";
+  return finding;
+}
+
+Finding no_checkpoint(const Observations& observations) {
+  Finding finding = about("does-not-checkpoint", observations, {});
+  finding.warning = true;
+  finding.what =
+      "The framework keeps tasks running, but they end whenever the process of their agent "
+      "restarts, as it does in each upgrade.";
+  finding.repair = "Set `checkpoint` in the FrameworkInfo of its first subscription.";
   return finding;
 }
 

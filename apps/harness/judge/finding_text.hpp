@@ -32,6 +32,7 @@ Finding hasty(const Observations& observations, std::string_view calls, const Ca
               Time now);
 Finding reused(const Observations& observations, const Example& example, Time now);
 [[nodiscard]] Finding killed_healthy(const Observations& observations, const Example& example);
+[[nodiscard]] Finding no_checkpoint(const Observations& observations);
 
 inline constexpr const char* kRevivesOnce = "revives-once";
 [[nodiscard]] Finding revives_once(const Observations& observations, const GoalResult& goal);

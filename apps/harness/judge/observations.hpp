@@ -59,6 +59,7 @@ struct FrameworkRecord {
   bool lost_message = false;
   bool lost_revive = false;  // Its latest REVIVE of this subscription was lost without a sign.
   bool v0 = false;
+  bool checkpoint = false;
   std::map<Text, TaskRecord> tasks;
   // Some tasks whose ACCEPT got an error, and that it has neither launched again nor asked for.
   std::map<Text, TaskRecord> refused;

@@ -296,7 +296,10 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
   const Observations::Attempt* const attempt = entry_in(observations_.attempts, to.number);
   const Ref<FrameworkInfo> info = attempt != nullptr ? attempt->info : nullptr;
   framework.id = story_word(known_as(id, info));
-  if (info) framework.failover_timeout = info->failover_timeout;
+  if (info) {
+    framework.failover_timeout = info->failover_timeout;
+    framework.checkpoint = info->checkpoint;
+  }
   framework.offers.clear();
   // UPDATE_FRAMEWORK gets the same answer, but is no new subscription.
   if (lost || (framework.connection == to.number && !to.v0)) return;

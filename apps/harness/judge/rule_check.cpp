@@ -47,6 +47,8 @@ constexpr Duration kSecondLook = milliseconds(200);
 // The first wait in docs/reference/scheduler_api.md. Each later one is twice as long, so it is
 // as long as all earlier ones together, plus this.
 constexpr Duration kFirstReconcileWait = seconds(5);
+// A failover timeout of this length shows that the tasks are meant to outlast the framework.
+constexpr Duration kLastingFailover = minutes(5);
 
 class RuleCheck {
  public:
@@ -86,6 +88,7 @@ class RuleCheck {
     if (waits_) return std::nullopt;
     examine_offers();
     for (Finding& finding : findings_) finding_text::blame_refusals(observations_, finding);
+    examine_checkpoints();
     if (observations_.stall && !observations_.in_review())
       findings_.push_back(*observations_.stall);
     if (observations_.churn) findings_.push_back(*observations_.churn);
@@ -301,6 +304,19 @@ class RuleCheck {
       }
       findings_.push_back(std::move(finding));
     }
+  }
+
+  // A framework whose tasks are meant to outlast its own restart rarely wants them to end with that
+  // of an agent.
+  void examine_checkpoints() {
+    const auto is_exposed = [](const auto& entry) {
+      const FrameworkRecord& framework = entry.second;
+      const auto lives = [](const auto& task) { return task.second.lives(); };
+      return !framework.checkpoint && framework.failover_timeout >= kLastingFailover &&
+             std::ranges::any_of(framework.tasks, lives);
+    };
+    if (!observations_.ended() && std::ranges::any_of(observations_.frameworks, is_exposed))
+      findings_.push_back(finding_text::no_checkpoint(observations_));
   }
 
   // An offer counts if it was held for patience() at the deadline.

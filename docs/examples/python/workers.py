@@ -18,7 +18,7 @@ TERMINAL = {"TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_L
 class Workers:
     def __init__(self, count: int, file: Path | None) -> None:
         self.count, self.file = count, file
-        self.info: Json = {"name": "workers", "user": "", "failover_timeout": 3600}
+        self.info: Json = {"name": "workers", "user": "", "failover_timeout": 3600, "checkpoint": True}
         self.tasks: dict[str, Json] = {}  # The agent of each worker, by the id of its task.
         self.reconciled_at = 0.0
         if file and file.exists():

@@ -77,6 +77,7 @@ struct ExternalFault {
     NewLeader,
     KillFramework,
     Redirect,
+    RefuseLaunch,
   };
 
   Kind kind = Kind::OfCluster;

@@ -49,6 +49,9 @@ constexpr ExternalKind kExternalKinds[] = {
     {ExternalFault::Kind::Redirect, "redirect",
      "A new leader has another port, and the former port redirects to it.",
      "The leader returns to the former port after that time.", kAnyTrigger},
+    {ExternalFault::Kind::RefuseLaunch, "refuse_launch",
+     "The tasks of an ACCEPT get TASK_ERROR, as if the authorizer had failed.",
+     "All launches are refused for that time.", time_or({On::Accept})},
 };
 
 constexpr std::string_view kTriggerNames[] = {

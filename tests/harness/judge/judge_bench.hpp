@@ -48,10 +48,11 @@ class JudgeBench {
   }
   void wait(Duration span) { now_ = now_ + span; }
   void subscribe(std::uint32_t id = 1, FrameworkObserver::Fate answer = kArrives,
-                 Duration failover = hours(1)) {
+                 Duration failover = hours(1), bool checkpoint = true) {
     link = {.number = link.number + 1, .framework = {1, id, {}}};
     call(Subscribe{.framework = link.framework,
-                   .info = make_ref<FrameworkInfo>(FrameworkInfo{.failover_timeout = failover})});
+                   .info = make_ref<FrameworkInfo>(
+                       FrameworkInfo{.failover_timeout = failover, .checkpoint = checkpoint})});
     event(Subscribed{link.framework}, answer);
   }
   void launch(const std::string& id, FrameworkObserver::Fate fate = kArrives) {

@@ -82,6 +82,16 @@ TEST(Review, AKillAfterTheNextSubscriptionIsAWarningIfAllWasInOrder) {
   EXPECT_EQ(c.rules(), "kills-after-subscribing?");
 }
 
+TEST(Review, LastingTasksWithoutCheckpointsAreAWarning) {
+  for (const Duration failover : {minutes(1), minutes(5)}) {
+    JudgeBench c(kOneRuns);
+    c.subscribe(1, kArrives, failover, /*checkpoint=*/false);
+    c.run("t");
+    c.review();
+    EXPECT_EQ(c.rules(), failover == minutes(5) ? "does-not-checkpoint?" : "");
+  }
+}
+
 TEST(Review, AnExitEndsTheExcuseOfALostCall) {
   JudgeBench c(kOneRuns);
   fail_task(c);

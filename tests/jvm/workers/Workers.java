@@ -26,7 +26,7 @@ public final class Workers implements Scheduler {
   }
 
   public static void main(String[] arguments) {
-    var info = FrameworkInfo.newBuilder().setUser("").setName("workers").setFailoverTimeout(3600).build();
+    var info = FrameworkInfo.newBuilder().setUser("").setName("workers").setFailoverTimeout(3600).setCheckpoint(true).build();
     new MesosSchedulerDriver(new Workers(List.of(arguments).contains("--mistake")), info, arguments[0]).run();
     System.exit(1);
   }
