@@ -446,6 +446,7 @@ void World::look() {
 
 Sight World::sight() const {
   Sight seen{.now = clock_.now(), .leader = {}, .counts = census_.total(), .frameworks = {}};
+  if (faults_) seen.calm_since = faults().calm_since();
   const Master* const leading = leader();
   if (leading != nullptr && leading->leading()) {
     seen.leader = sight_of(election_.leader(), *leading);

@@ -54,6 +54,7 @@ struct Sight {
   Census::Counts counts;         // Of all frameworks.
   std::vector<Framework> frameworks;
   std::vector<Agent> agents = {};  // Only with WorldOptions::thorough.
+  Time calm_since = {};            // See FaultPlan::calm_since().
 };
 
 // Walks the master's table of tasks.

@@ -121,7 +121,7 @@ void PresenceChecker::look(const Sight& sight) {
     return removed != removed_.end() ? removed->second : linked(frameworks_, framework);
   };
   const auto overdue = [&](Time a, Time b, Time c) {
-    const Time since = std::max({a, b, c});
+    const Time since = std::max({a, b, c, sight.calm_since});
     return since < now && now - since > options_.patience;
   };
   for (const auto& [run, since] : running_) {

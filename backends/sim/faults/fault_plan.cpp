@@ -93,6 +93,7 @@ void FaultPlan::due(std::uint64_t what, std::uint32_t mark, Time now) {
 void FaultPlan::heal(const Fault& fault, Time now) {
   if (listener_) listener_(fault, false);
   --active_;
+  healed_ = now;
   troubles_.end(fault.number);
   if (FaultGroup* const does = group(fault)) does->heal(fault, now);
 }

@@ -36,6 +36,8 @@ class FaultPlan final : private Agenda::Doer {
   // Faults that have begun and not healed.
   [[nodiscard]] std::uint32_t active() const { return active_; }
   [[nodiscard]] std::uint32_t begun() const { return begun_; }
+  // Returns the time at which the latest fault healed, or kTimeMax while a fault is active.
+  [[nodiscard]] Time calm_since() const { return active_ > 0 ? kTimeMax : healed_; }
   // Faults that have not begun, or will still heal.
   [[nodiscard]] std::uint32_t pending() const { return pending_; }
 
@@ -61,6 +63,7 @@ class FaultPlan final : private Agenda::Doer {
   Groups groups_;
   std::map<std::uint32_t, Planned> faults_;  // By number, until they are over.
   Listener listener_;
+  Time healed_;
   std::uint32_t added_ = 0;
   std::uint32_t active_ = 0;
   std::uint32_t begun_ = 0;

@@ -30,7 +30,7 @@ Faults::Faults(const World& world, const Scenario& scenario, Time start)
       clocks_(world.hands, world.loop, world.clock, processes_),
       disks_(world.hands, world.store, processes_),
       tasks_(world.hands, world.launcher),
-      operators_(world.hands, world.loop, world.agenda, world.cast, scenario.policy),
+      operators_(world.hands, world.loop, world.agenda, world.cast, scenario.policy, troubles_),
       identities_(world.hands, world.cast, world.store, world.checkers, processes_, operators_),
       leadership_(world.hands, world.cast, world.network.links(), network_, world.store,
                   world.checkers),

@@ -106,6 +106,8 @@ void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
     hits_.clear();
     note_hits();
   }
+  // A fault can keep the calls from the master for any time, which must not use up the patience.
+  if (!satisfied && troubles_.any()) until_ = now + kPatience;
   pause_ = satisfied ? pause_ * 2 : kLookAgain;
   agenda_.add(doer_, now + pause_, 0, mark_);
 }

@@ -16,6 +16,7 @@
 #include "backends/sim/agenda.hpp"
 #include "backends/sim/faults/group.hpp"
 #include "backends/sim/faults/process_control.hpp"
+#include "backends/sim/faults/troubles.hpp"
 #include "engine/loop/loop.hpp"
 #include "engine/registry/registry.hpp"
 #include "model/components/scenario_components.hpp"
@@ -25,13 +26,14 @@ namespace meseta {
 class OperatorFaults final : public FaultGroup, private Agenda::Doer {
  public:
   OperatorFaults(const ProcessControl& control, Loop& loop, Agenda& agenda,
-                 const ScenarioComponents& cast, const PolicySpec& policy)
+                 const ScenarioComponents& cast, const PolicySpec& policy, const Troubles& troubles)
       : control_(control),
         loop_(loop),
         agenda_(agenda),
         doer_(agenda.enroll(*this)),
         cast_(cast),
-        policy_(policy) {}
+        policy_(policy),
+        troubles_(troubles) {}
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
@@ -73,6 +75,7 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   Agenda::DoerId doer_;
   const ScenarioComponents& cast_;
   const PolicySpec& policy_;
+  const Troubles& troubles_;
 
   Time now_;  // Of the current comparison.
   std::vector<Wish> wishes_;
