@@ -1,5 +1,6 @@
 #include "testing/guarded_policy.hpp"
 
+#include <cstdint>
 #include <exception>
 #include <span>
 #include <vector>
@@ -10,6 +11,8 @@
 namespace meseta::test {
 
 namespace {
+
+constexpr std::uint32_t kWakingsMax = 100'000;
 
 // This class must override every callback of SchedulerPolicy, or a replay would differ from its
 // test. Only prefetch() is left out, because it has no effect.
@@ -66,6 +69,12 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
     guard("calls_queued", [&] { policy_.calls_queued(warning, now, calls); });
   }
   void woken(Time now, Calls& calls) override {
+    wakings_ = now == woken_at_ ? wakings_ + 1 : 0;
+    woken_at_ = now;
+    if (wakings_ == kWakingsMax && !exception_) {
+      exception_ = "woken() asks again and again for the present time, so the clock cannot advance";
+      story_.add(*exception_);
+    }
     guard("woken", [&] { policy_.woken(now, calls); });
   }
   void allotted(const Allotted& answer, Time now, Calls& calls) override {
@@ -100,7 +109,8 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
     } catch (const std::exception& thrown) {
       exception_ = std::string(function) + "() threw an exception: " + thrown.what();
     } catch (...) {
-      exception_ = std::string(function) + "() threw something that is not a std::exception";
+      exception_ = std::string(function) +
+                   "() threw something that is not a std::exception, as RC_ASSERT does";
     }
     story_.add(*exception_);
   }
@@ -109,6 +119,8 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
   const Invariants* invariants_;  // Null if the policy has no invariants.
   StoryWriter& story_;
   std::optional<std::string>& exception_;
+  Time woken_at_;
+  std::uint32_t wakings_ = 0;  // The number of repeated calls of woken() at that time.
 };
 
 }  // namespace

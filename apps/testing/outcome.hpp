@@ -16,7 +16,7 @@ enum class Rule : std::uint8_t {
   Invariants,
   // After the faults, claims() names exactly the tasks that run, and unsettled() is empty.
   Agreement,
-  // No function of the policy throws. The policy is not called again after an exception.
+  // No function of the policy throws or stops the clock. After that the policy is not called again.
   NoException,
 };
 
@@ -56,8 +56,9 @@ struct Outcome {
 };
 
 // Runs the policy as the framework of the scenario, in this process and on this thread. After the
-// faults it waits until the cluster has recovered, for at most about 50 simulated minutes. The
-// policy must be new, and keeps its last state. Only one run can be in progress in a process.
+// faults it waits until the cluster has recovered, for at most about 50 simulated minutes, and
+// then watches it for 11 more. The policy must be new, and keeps its last state. Only one run can
+// be in progress in a process.
 [[nodiscard]] Outcome run(const Scenario& scenario, SchedulerPolicy& policy);
 
 std::ostream& operator<<(std::ostream& out, Rule rule);

@@ -1,4 +1,5 @@
 // run() builds the same world as `meseta run --all-checks`, from the same text.
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -7,7 +8,9 @@
 #include "backends/sim/check/recovery.hpp"
 #include "engine/base/check.hpp"
 #include "model/reader/reader.hpp"
+#include "model/results/outages.hpp"
 #include "model/workload/custom_policies.hpp"
+#include "model/workload/wants_tasks.hpp"
 #include "testing/guarded_policy.hpp"
 #include "testing/outcome.hpp"
 #include "testing/scenario_text.hpp"
@@ -34,6 +37,39 @@ GoalOutcome::Status status_of_goal(Recovery::JudgedGoal::Status status) {
   return GoalOutcome::Status::NotJudged;
 }
 
+// Records when the tasks of the only framework run.
+class RunningTasks final : public Checker {
+ public:
+  void launched(const Run& run, Time /*now*/) override {
+    if (run.starts) headcount_.up(run.started);
+  }
+  void gone(const Run& run, Time now) override {
+    if (run.starts) headcount_.down(std::max(now, run.started));
+  }
+
+  // Returns the outages so far, which exist only for a policy with WantsTasks.
+  [[nodiscard]] Outage outage(const World& world, const SchedulerPolicy& policy) const {
+    const auto* const wants = dynamic_cast<const WantsTasks*>(&policy);
+    if (wants == nullptr || wants->wanted_tasks() == 0) return {};
+    Headcount headcount = headcount_;
+    headcount.want(world.start(), wants->wanted_tasks());
+    return headcount.until(world.end()).outage;
+  }
+
+ private:
+  Headcount headcount_;
+};
+
+// Such a goal is judged over the whole run, as it is in the replay.
+bool is_about_all_outages(const Goal& goal) { return is_about_outages(goal) && !goal.partial(); }
+
+// Returns the reason why no policy could pass in this state, or an empty string.
+std::string lasting_fault(const World& world) {
+  if (world.faults().active() == 0) return "";
+  if (world.leader() == nullptr) return "a fault that never heals leaves no master";
+  return world.scheduler(0) == nullptr ? "a fault that never heals keeps the framework down" : "";
+}
+
 class TestRun {
  public:
   TestRun(const Scenario& scenario, SchedulerPolicy& policy)
@@ -53,20 +89,24 @@ class TestRun {
     if (!parsed) return invalid(parsed.error().message);
     auto goals = parse_goals(*parsed);
     if (!goals) return invalid(goals.error().message);
+    goals_ = *std::move(goals);
 
     Census census(framework_count(*parsed));
     World world(*parsed, census,
                 {.seed = parsed->seed, .assembled = true, .checker = &views_, .thorough = true});
     story_.watch(world);
     world.add_checker(story_);
+    world.add_checker(running_);
     world.assemble();
     world.run_until(world.start() + first_look(scenario_));
     // A policy that the faults have kept from launching would agree with the cluster at once.
     while (!story_.any_task_started() && !world.over()) {
       world.run_until(world.now() + kRecoveryLookInterval);
     }
-    Recovery recovery(world, census, views_, *std::move(goals));
+    Recovery recovery(world, census, views_, goals_);
     recovery.wait(world.start() + *parsed->duration);
+    recovery.hold(world.start() + *parsed->duration);
+    if (std::ranges::any_of(goals_, is_about_all_outages)) world.run();
     Outcome outcome = judge(world, census, recovery);
     if (!outcome.passed() && !world.over()) {
       world.run();  // The replay of a failure cannot end early, and must have the same result.
@@ -98,6 +138,25 @@ class TestRun {
     return outcome;
   }
 
+  [[nodiscard]] std::vector<Recovery::JudgedGoal> judge_goals(const World& world,
+                                                              const Recovery& recovery) const {
+    using enum Recovery::JudgedGoal::Status;
+    std::vector<Recovery::JudgedGoal> judged = recovery.goals();
+    for (std::size_t i = 0; i < goals_.size(); ++i) {
+      if (!is_about_all_outages(goals_[i])) continue;
+      Summary summary;
+      summary.outage = running_.outage(world, policy_);
+      summary.frameworks_detail = {{.name = scenario_.framework.name, .outage = summary.outage}};
+      const GoalResult result = evaluate(goals_[i], summary);
+      judged[i] = {.expr = result.expr,
+                   .status = result.met ? Met : Missed,
+                   .value = to_text(result.value),
+                   .why_not = result.why_unmeasured};
+      if (!result.why_unmeasured.empty()) judged[i].status = NotJudged;
+    }
+    return judged;
+  }
+
   [[nodiscard]] Outcome judge(const World& world, const Census& census,
                               const Recovery& recovery) const {
     Outcome outcome = unjudged();
@@ -111,9 +170,13 @@ class TestRun {
     for (std::string& violation : world.violations()) {
       outcome.broken_rules.push_back({Rule::Invariants, std::move(violation)});
     }
+    if (std::string why = lasting_fault(world); !why.empty()) {
+      outcome.untested.push_back(std::move(why));
+      return outcome;
+    }
     if (!disagreement.empty()) outcome.broken_rules.push_back({Rule::Agreement, disagreement});
     outcome.goals.clear();
-    for (const Recovery::JudgedGoal& goal : recovery.goals()) {
+    for (const Recovery::JudgedGoal& goal : judge_goals(world, recovery)) {
       const bool judged = goal.why_not.empty();
       outcome.goals.push_back({goal.expr, status_of_goal(goal.status), judged ? goal.value : ""});
       if (judged) continue;
@@ -123,6 +186,8 @@ class TestRun {
     if (!story_.any_task_started()) {
       outcome.untested.emplace_back("no task of the policy has started");
     }
+    // A fault can restart a framework that has ended itself, and the master then refuses it.
+    if (story_.has_torn_down()) return outcome;
     for (const Census::Removal& removal : census.removals()) {
       outcome.untested.push_back("the master has ended the framework: " + removal.reason.str());
     }
@@ -133,7 +198,9 @@ class TestRun {
 
   const Scenario& scenario_;
   SchedulerPolicy& policy_;
+  std::vector<Goal> goals_;
   Views views_;
+  RunningTasks running_;
   StoryWriter story_;
   std::optional<std::string> exception_;
 };

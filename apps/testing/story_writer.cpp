@@ -50,7 +50,7 @@ void StoryWriter::gone(const Run& run, Time /*now*/) {
   add(run.task.name.str() + " ends on " + agent_of(run), run.task.name);
 }
 
-EventFilter StoryWriter::watched() const { return EventFilter::sent<Kill, Accept>(); }
+EventFilter StoryWriter::watched() const { return EventFilter::sent<Kill, Accept, Teardown>(); }
 
 void StoryWriter::handled(const Handled& /*what*/, std::span<const Want> wants, Time /*now*/) {
   for (const Want& want : wants) {
@@ -58,6 +58,10 @@ void StoryWriter::handled(const Handled& /*what*/, std::span<const Want> wants, 
     if (want.body.is<Kill>()) {
       const Text& task = want.body.as<Kill>().task;
       add("the framework asks to kill " + task.str(), task);
+    }
+    if (want.body.is<Teardown>()) {
+      has_torn_down_ = true;
+      add("the framework asks to be torn down");
     }
     if (!want.body.is<Accept>()) continue;
     for_each_task(want.body.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {

@@ -30,6 +30,7 @@ class StoryWriter final : public Checker {
 
   // Returns true if an agent has accepted a task and has not failed to launch it.
   [[nodiscard]] bool any_task_started() const { return any_task_started_; }
+  [[nodiscard]] bool has_torn_down() const { return has_torn_down_; }
   // Returns the story, with the beginning and the end of each of these faults.
   [[nodiscard]] std::vector<StoryEntry> story_with(const std::vector<Fault>& faults) const;
 
@@ -40,6 +41,7 @@ class StoryWriter final : public Checker {
   std::vector<StoryEntry> entries_;
   std::map<Text, TaskState> last_states_;  // By task, as the policy was told.
   bool any_task_started_ = false;
+  bool has_torn_down_ = false;
 };
 
 }  // namespace meseta::test

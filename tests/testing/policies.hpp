@@ -12,6 +12,7 @@
 #include "engine/scheduler/policy.hpp"
 #include "model/workload/invariants.hpp"
 #include "model/workload/task_script.hpp"
+#include "model/workload/wants_tasks.hpp"
 #include "testing/scenario.hpp"
 
 namespace meseta::test {
@@ -27,25 +28,37 @@ enum class Mistake : std::uint8_t {
   ForgetsOnRestart,
   ThrowsOnUnknownTask,
   ViolatesAfterLoss,
+  LaunchesOneMoreLate,
+  StopsTheClock,
 };
 
-class Keeper final : public SchedulerPolicy, public Invariants {
+class Keeper final : public SchedulerPolicy, public Invariants, public WantsTasks {
  public:
   static constexpr std::size_t kWanted = 3;
 
   // Each task ends after `runs`, or never if that is 0.
   explicit Keeper(Mistake mistake = Mistake::None, Duration runs = {})
-      : mistake_(mistake), runs_(runs) {}
+      : WantsTasks(kWanted), mistake_(mistake), runs_(runs) {}
 
-  void started(Time /*now*/, Calls& /*calls*/) override {
+  void started(Time now, Calls& calls) override {
     if (mistake_ == Mistake::ForgetsOnRestart) tasks_.clear();
+    if (mistake_ == Mistake::StopsTheClock) calls.wake(now + minutes(1));
   }
 
-  void offered(std::span<const Offer> offers, Time /*now*/, Calls& calls) override {
+  void woken(Time now, Calls& calls) override { calls.wake(now); }
+
+  void offered(std::span<const Offer> offers, Time now, Calls& calls) override {
+    // The extra task runs from the ninth to the twelfth minute.
+    const bool wants_more = mistake_ == Mistake::LaunchesOneMoreLate && now > Time{} + minutes(9) &&
+                            launched_ == kWanted;
+    if (mistake_ == Mistake::LaunchesOneMoreLate && now > Time{} + minutes(12) &&
+        tasks_.size() > kWanted) {
+      calls.kill(tasks_.begin()->first, tasks_.begin()->second.agent);
+    }
     for (const Offer& offer : offers) {
       const std::size_t has = mistake_ == Mistake::NeverReplaces ? launched_ : tasks_.size();
-      if (has >= kWanted || mistake_ == Mistake::LaunchesNothing ||
-          !offer.resources.contains(each_)) {
+      if ((has >= kWanted && launched_ >= kWanted + (wants_more ? 1 : 0)) ||
+          mistake_ == Mistake::LaunchesNothing || !offer.resources.contains(each_)) {
         calls.decline({.offers = {offer.id}});
         continue;
       }

@@ -102,6 +102,56 @@ TEST(TestRun, AGoalThatIsNotJudgedDoesNotPass) {
   EXPECT_THAT(outcome.untested, ElementsAre(HasSubstr("'tasks.lost == 0' is not judged")));
 }
 
+TEST(TestRun, AGoalMustGoOnHoldingAfterTheRecovery) {
+  const Outcome outcome = run_keeper({.goals = {kThreeRun}}, Mistake::LaunchesOneMoreLate);
+  EXPECT_THAT(outcome, Misses(kThreeRun));
+  EXPECT_THAT(outcome.broken_rules, IsEmpty());
+  EXPECT_THAT(printed(outcome), HasSubstr("s, after the goal had been met"));
+}
+
+TEST(TestRun, OutagesAreJudgedOverTheWholeRun) {
+  const Scenario scenario{
+      .faults = {{.kind = Fault::Kind::Lose, .at = minutes(1), .agents = "agent-0000"}},
+      .goals = {"outage.longest < 3m", "outage.longest < 30s",
+                "availability > 99% for under-test"}};
+  const Outcome outcome = run_keeper(scenario, Mistake::None);
+  EXPECT_THAT(outcome.untested, IsEmpty());
+  EXPECT_THAT(outcome, AllOf(Not(Misses(scenario.goals[0])), Misses(scenario.goals[1]),
+                             Not(Misses(scenario.goals[2]))));
+  EXPECT_THAT(run_keeper(scenario, Mistake::NeverReplaces), Misses(scenario.goals[2]));
+}
+
+TEST(TestRun, APolicyThatStopsTheClockIsStopped) {
+  EXPECT_THAT(printed(run_keeper({}, Mistake::StopsTheClock)), HasSubstr("clock cannot advance"));
+}
+
+TEST(TestRun, NothingIsJudgedWithoutAMasterOrAFramework) {
+  for (const Fault& fault :
+       {Fault{.kind = Fault::Kind::Lose, .at = minutes(1), .master = "leader"},
+        Fault{.kind = Fault::Kind::Lose, .at = minutes(1), .framework = "under-test"}}) {
+    const Outcome outcome = run_keeper({.faults = {fault}}, Mistake::None);
+    EXPECT_THAT(outcome.broken_rules, IsEmpty());
+    EXPECT_THAT(outcome.untested, ElementsAre(HasSubstr("a fault that never heals")));
+  }
+}
+
+TEST(TestRun, ACorrectPolicyPassesFaultsThatLastForHours) {
+  using enum Fault::Kind;
+  const Fault drain{.kind = Drain, .at = seconds(10), .heal = minutes(1), .agents = "agent"};
+  std::vector<std::vector<Fault>> cases{
+      {{.kind = HungDisk, .heal = hours(2), .agents = "agent-0002"}},
+      {{.kind = Pause, .at = milliseconds(500), .heal = hours(2), .master = "leader"}}};
+  for (const Fault::Kind kind : {Crash, Pause, Deaf, Mute, CutOff, HungDisk}) {
+    cases.push_back(
+        {drain, {.kind = kind, .at = seconds(50), .heal = hours(2), .master = "leader"}});
+  }
+  for (const std::vector<Fault>& faults : cases) {
+    const Scenario scenario{
+        .cluster = {.latency = milliseconds(100)}, .faults = faults, .goals = {kThreeRun}};
+    EXPECT_THAT(run_keeper(scenario, Mistake::None), Passes());
+  }
+}
+
 TEST(TestRun, ARemovedFrameworkDoesNotPass) {
   const Scenario scenario{.framework = {.failover_timeout = seconds(1)},
                           .faults = {{.kind = Fault::Kind::Crash,

@@ -41,7 +41,9 @@ std::string junit_output(const std::string& output) {
 std::string junit_case(const JUnitSuite& suite, const JUnitSuite::Case& one) {
   std::string xml = "<testcase" + xml_attribute("classname", suite.name) +
                     xml_attribute("name", one.name) + junit_time(one.took) + ">";
-  if (one.outcome != JUnitSuite::Outcome::Passed) {
+  if (one.outcome == JUnitSuite::Outcome::Skipped) {
+    xml += "<skipped" + xml_attribute("message", one.message) + "/>";
+  } else if (one.outcome != JUnitSuite::Outcome::Passed) {
     const std::string tag = one.outcome == JUnitSuite::Outcome::Failure ? "failure" : "error";
     xml += "<" + tag + xml_attribute("type", one.type) + xml_attribute("message", one.message) +
            ">" + xml_text(one.details) + "</" + tag + ">";
@@ -92,6 +94,11 @@ JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign, const
                            .message = failure.what,
                            .details = failure_text(failure)});
   }
+  for (const Verdict::GoalUse& goal : verdict.goals) {
+    if (goal.seeds_judged > 0) continue;
+    suite.cases.push_back(
+        {.name = goal.expr, .outcome = JUnitSuite::Outcome::Skipped, .message = goal.why_not});
+  }
   if (plan.require_coverage) suite.add_coverage(verdict);
   if (!ran) suite.add_error(ran.error().message);
   if (ran && verdict.failures.empty()) suite.add_error(verdict.untested);
@@ -109,7 +116,8 @@ std::string junit_xml(const JUnitSuite& suite) {
                              xml_attribute("errors", count(JUnitSuite::Outcome::Error)) +
                              junit_time(suite.took);
   std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-  xml += "<testsuites" + totals + ">\n<testsuite" + totals + " skipped=\"0\">\n";
+  xml += "<testsuites" + totals + ">\n<testsuite" + totals +
+         xml_attribute("skipped", count(JUnitSuite::Outcome::Skipped)) + ">\n";
   for (const JUnitSuite::Case& one : suite.cases) xml += junit_case(suite, one);
   return xml + junit_output(suite.output) + "\n</testsuite>\n</testsuites>\n";
 }

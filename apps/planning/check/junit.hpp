@@ -16,7 +16,7 @@ inline constexpr std::uint64_t kJUnitPassesMax = 10'000;
 
 // The texts can have any bytes.
 struct JUnitSuite {
-  enum class Outcome : std::uint8_t { Passed, Failure, Error };
+  enum class Outcome : std::uint8_t { Passed, Failure, Error, Skipped };
   struct Case {
     std::string name;
     Outcome outcome = Outcome::Passed;

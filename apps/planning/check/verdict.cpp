@@ -150,7 +150,12 @@ std::string verdict_text(const Verdict& verdict) {
     text += "\n" + failure_text(failure);
   }
   if (!verdict.failures.empty()) return text;
-  return text + (verdict.untested.empty() ? "no seed failed\n" : "there is no verdict\n");
+  if (!verdict.untested.empty()) return text + "there is no verdict\n";
+  const auto unjudged = static_cast<std::size_t>(
+      std::ranges::count(verdict.goals, 0U, &Verdict::GoalUse::seeds_judged));
+  if (unjudged == 0) return text + "no seed failed\n";
+  return text + "no seed failed, but " + std::to_string(unjudged) +
+         (unjudged == 1 ? " goal was" : " goals were") + " not judged\n";
 }
 
 void write_counts(JsonWriter& json, const Verdict& verdict) {

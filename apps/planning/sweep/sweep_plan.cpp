@@ -87,7 +87,7 @@ Result<void> choose_columns(SweepPlan& plan) {
         "--show", name,
         near.empty()
             ? "a figure such as waiting.p99 or 'waiting.p99 for FRAMEWORK', or that of a goal"
-            : "a figure; did you mean '" + std::string(near) + "'?");
+            : "a figure, or that of a goal; did you mean '" + std::string(near) + "'?");
   }
   return {};
 }

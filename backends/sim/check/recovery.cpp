@@ -7,6 +7,11 @@ namespace meseta {
 
 namespace {
 
+// A timer of ten minutes that a fault has started expires in this time, and shows its effect.
+constexpr Duration kHoldTime = minutes(11);
+// A correct policy replaces a task sooner, if a healed fault ends it late.
+constexpr Duration kLapseMin = minutes(1);
+
 // Returns true for the figures that faults change only until the cluster has recovered.
 bool counts_present_tasks(const Goal& goal) {
   return goal.path == "tasks.running" || goal.path == "tasks.active" ||
@@ -51,6 +56,34 @@ void Recovery::wait(Time deadline) {
   }
 }
 
+void Recovery::hold(Time deadline) {
+  if (!views_.disagreement(world_).empty() || waits_for_goal()) return;
+  const auto own_ends = [this] { return census_.total().finished + census_.total().failed; };
+  const std::uint64_t ends_before = own_ends();
+  const Time end = std::min(world_.now() + kHoldTime, deadline);
+  std::vector<Time> met_at(goals_.size(), world_.now());
+  while (world_.now() < end && !world_.over()) {
+    world_.run_until(world_.now() + kRecoveryLookInterval);
+    if (own_ends() == ends_before) note_lapses(met_at);
+  }
+  wait(deadline);
+}
+
+// `met_at` has the latest look at which each goal was met.
+void Recovery::note_lapses(std::vector<Time>& met_at) {
+  const std::vector<JudgedGoal> judged = goals();
+  const Time now = world_.now();
+  for (std::size_t i = 0; i < judged.size(); ++i) {
+    if (judged[i].status != JudgedGoal::Status::Missed || !counts_present_tasks(goals_[i])) {
+      met_at[i] = now;
+    } else if (now - met_at[i] > kLapseMin) {
+      const std::string time = std::to_string((now - world_.start()) / seconds(1));
+      lapses_.try_emplace(judged[i].expr,
+                          judged[i].value + " at " + time + " s, after the goal had been met");
+    }
+  }
+}
+
 std::vector<Recovery::JudgedGoal> Recovery::goals() const {
   std::vector<JudgedGoal> judged;
   if (goals_.empty()) return judged;
@@ -64,6 +97,9 @@ Recovery::JudgedGoal Recovery::judge(const Goal& goal, const Summary& present) c
   using enum JudgedGoal::Status;
   if (std::string why = why_not_judged(goal); !why.empty()) {
     return {.expr = goal.expr, .status = NotJudged, .why_not = std::move(why)};
+  }
+  if (const auto lapse = lapses_.find(goal.expr); lapse != lapses_.end()) {
+    return {.expr = goal.expr, .status = Missed, .value = lapse->second};
   }
   const GoalResult result = evaluate(goal, present);
   JudgedGoal judged{

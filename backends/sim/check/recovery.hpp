@@ -6,9 +6,13 @@
 // and all goals about the present tasks hold. Goals about the course of the run, such as a latency
 // or the number of lost tasks, are not judged, because any fault can make a correct cluster miss
 // them.
+//
+// A custom policy can be right at one moment and wrong at the next, for example when an old timer
+// expires. So hold() goes on looking, and a goal that lapses meanwhile is missed.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -47,6 +51,9 @@ class Recovery {
   // Runs the world until it has recovered, or until `deadline`. If a framework has ended, agreement
   // can take until the end of the run, because its tasks stay until its failover timeout.
   void wait(Time deadline);
+  // Runs a world that has recovered for eleven more minutes, and then waits as wait() does. A goal
+  // lapses if it is missed for a minute although no task has finished or failed.
+  void hold(Time deadline);
   // Returns true if all views have agreed at some look of wait().
   [[nodiscard]] bool has_agreed() const { return has_agreed_; }
   // Judges all goals at the present time, in their order.
@@ -57,11 +64,13 @@ class Recovery {
   [[nodiscard]] Summary present_figures() const;
   [[nodiscard]] bool waits_for_goal() const;
   [[nodiscard]] bool any_framework_ended() const;
+  void note_lapses(std::vector<Time>& met_at);
 
   World& world_;
   const Census& census_;
   const Views& views_;
   std::vector<Goal> goals_;
+  std::map<std::string, std::string> lapses_;  // The value and the time, by goal.
   bool has_agreed_ = false;
 };
 

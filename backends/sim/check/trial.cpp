@@ -19,6 +19,8 @@ namespace {
 
 // The interval at which the tables of the components are checked.
 constexpr Duration kLookInterval = seconds(10);
+// A backlog has this many times the duration of the faults to be worked off.
+constexpr std::int64_t kCatchUpFactor = 4;
 
 class Memory final : public Sink {
  public:
@@ -81,16 +83,32 @@ Trial repeated(const Scenario& scenario, Duration lasted, const TrialBegan& bega
           .simulated = world.now() - world.start()};
 }
 
+bool is_custom(const FrameworkSpec& framework) {
+  return !framework.policy.empty() && !framework.runs_services() && framework.count > 0;
+}
+
 std::vector<std::string> idle_policies(const Scenario& scenario, const Census& census) {
   std::vector<std::string> idle;
   std::uint32_t index = 0;
   for (const FrameworkSpec& framework : scenario.frameworks) {
     std::uint64_t tasks = 0;
     for (std::uint32_t i = 0; i < framework.count; ++i) tasks += census.of(index++).submitted;
-    const bool is_custom = !framework.policy.empty() && !framework.runs_services();
-    if (is_custom && framework.count > 0 && tasks == 0) idle.push_back(framework.name);
+    if (is_custom(framework) && tasks == 0) idle.push_back(framework.name);
   }
   return idle;
+}
+
+// A long queue is no failure as long as it moves, so the wait is repeated until `end` while each
+// period of `bound` launches a task.
+void await_recovery(Recovery& recovery, const World& world, const Census& census, Duration bound,
+                    Time end) {
+  const auto launched = [&] { return census.total().ended() + census.total().running; };
+  for (;;) {
+    const std::uint64_t before = launched();
+    recovery.wait(std::min(world.now() + bound, end));
+    const bool moves = census.total().pending > 0 && launched() > before;
+    if (recovery.has_agreed() || !moves || world.now() >= end || world.over()) return;
+  }
 }
 
 // Adds the disagreement at the end of the trial, if there is one, and the results of the goals.
@@ -127,7 +145,8 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   add_other_work(scenario);
   const Duration healed = *scenario.duration;
   const Duration bound = liveness_bound(scenario);
-  scenario.duration = healed + bound + longest_failover(scenario);
+  const Duration end = healed + bound + healed * kCatchUpFactor;
+  scenario.duration = std::max(end, healed + bound + longest_failover(scenario));
   if (request.known) return repeated(scenario, *request.known, began);
 
   reset_probes();
@@ -147,7 +166,8 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   world.run_until(world.start() + healed);
   const auto goals = parse_goals(scenario);
   Recovery recovery(world, census, views, goals.value_or(std::vector<Goal>{}));
-  recovery.wait(world.now() + bound);
+  await_recovery(recovery, world, census, bound, world.start() + end);
+  if (std::ranges::any_of(scenario.frameworks, is_custom)) recovery.hold(world.now() + bound);
   Trial trial{.seed = scenario.seed,
               .digest = world.dispatcher().digest().hex(),
               .events = world.dispatcher().events(),

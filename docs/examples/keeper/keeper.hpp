@@ -26,7 +26,8 @@ class Keeper final : public meseta::SchedulerPolicy {
     }
   }
 
-  void update(const meseta::StatusUpdate& status, meseta::Time, meseta::Calls& calls) override {
+  void update(const meseta::StatusUpdate& status, meseta::Time,
+              [[maybe_unused]] meseta::Calls& calls) override {
     const bool lost = is_terminal(status.state) || status.state == meseta::TaskState::Unreachable ||
                       status.state == meseta::TaskState::Unknown;
     if (lost) tasks_.erase(status.task);  // offered() launches a replacement.

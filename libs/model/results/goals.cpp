@@ -184,7 +184,8 @@ std::string why_absent(const Goal& goal, const Outage& outage) {
   }
   if (is_about_outages(goal)) {
     return "no number of tasks was wanted in that time; a service says that number in `instances`, "
-           "and a C++ policy with meseta::WantsTasks";
+           "and a C++ policy with meseta::WantsTasks; the figures of a command begin with "
+           "'external.'";
   }
   constexpr std::array<std::pair<std::string_view, const char*>, 6> kCauses{{
       {"failover.", "no failover was completed"},
@@ -264,6 +265,10 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
                                               : "invalid value " + quote_input(value.text)) +
                               "; expected " + bound.error());
   }
+  if (path.text.ends_with("availability") && bound->bound > ten_to(bound->decimals)) {
+    return problem(value,
+                   quote_input(value.text) + " is more than 100%; expected one such as 99.9%");
+  }
   goal->expr = std::string(expr);
   goal->path = std::string(path.text);
   goal->op = *found_op;
@@ -310,6 +315,13 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
   // Otherwise a cluster could meet the goal by being too small for most jobs.
   if (too_large > 0 && goal.path.starts_with("job_"))
     return {goal.expr, *measure, false, "some jobs are too large for the cluster"};
+  // The totals leave out such a service, because an agent that is away needs no instance.
+  for (const ServiceSummary& service : summary.services) {
+    const bool is_short = service.outage.wanted_unknown && service.running < service.wanted;
+    if (is_short && outage.wanted_unknown && is_about_outages(goal) &&
+        service.name != goal.framework)
+      return {goal.expr, *measure, false, service.name + " has `instances: all`, and lacks some"};
+  }
   GoalResult result = compare(goal, *measure);
   if (!measure->present) result.why_unmeasured = why_absent(goal, outage);
   return result;

@@ -46,5 +46,30 @@ TEST(Trial, ComesToAnotherDigestIfItEndsEarlier) {
   EXPECT_NE(run_trial(request, {}).digest, watched.digest);
 }
 
+// One agent runs the tasks one after the other, and each takes ten minutes.
+Trial trial_of_queue(std::uint32_t tasks) {
+  Scenario scenario{.name = "s"};
+  scenario.duration = hours(1);
+  scenario.cluster = {{.name = "a", .count = 1, .resources = "cpus:1;mem:4096"}};
+  scenario.frameworks = {{.name = "f",
+                          .batch = BatchLoad{.tasks = tasks,
+                                             .task = {.resources = "cpus:1;mem:64"},
+                                             .duration = Distribution::fixed(minutes(10))}}};
+  return run_trial({.scenario = scenario}, {});
+}
+
+TEST(Trial, WaitsForAQueueThatMoves) {
+  const Trial trial = trial_of_queue(24);
+  EXPECT_EQ(trial.failures, std::vector<std::string>{});
+  EXPECT_GT(trial.simulated, minutes(230));
+}
+
+TEST(Trial, FailsIfAQueueOutlastsItsTimeToCatchUp) {
+  const Trial trial = trial_of_queue(100);
+  ASSERT_EQ(trial.failures.size(), 1);
+  EXPECT_NE(trial.failures[0].find("tasks wait for room"), std::string::npos);
+  EXPECT_LT(trial.simulated, hours(6));
+}
+
 }  // namespace
 }  // namespace meseta

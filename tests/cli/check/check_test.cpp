@@ -78,6 +78,7 @@ TEST(Check, JudgesGoalsOnPresentTasksAfterTheFaultsAndNamesTheOthers) {
             std::string::npos)
       << ran.out;
   EXPECT_NE(scratch.read("junit.xml").find("tasks.lost == 0: not judged"), std::string::npos);
+  EXPECT_NE(scratch.read("junit.xml").find("skipped=\"2\""), std::string::npos);
   const std::string json = meseta(check + " --json").out;
   EXPECT_NE(json.find("\"seeds_judged\": 20"), std::string::npos) << json;
   EXPECT_NE(json.find("\"seeds_judged\": 0"), std::string::npos) << json;

@@ -105,6 +105,23 @@ TEST(Availability, IsNotClaimedForAServiceOnAllAgents) {
   }
 }
 
+TEST(Availability, NoTotalHidesAServiceOnAllAgentsThatCannotRun) {
+  for (const std::string cpus : {"0.1", "100"}) {
+    const auto result = result_of(
+        "services: [{name: app, command: run}, {name: all, command: run, instances: all, "
+        "resources: 'cpus:" +
+            cpus + "'}]",
+        "outage.longest < 9h");
+    ASSERT_TRUE(result) << result.error().message;
+    EXPECT_EQ(result->met, cpus == "0.1") << result->why_unmeasured;
+  }
+}
+
+TEST(Availability, ABoundAboveOneIsRefused) {
+  EXPECT_FALSE(result_of(kServicesFile, "availability >= 99"));
+  EXPECT_TRUE(result_of(kServicesFile, "availability >= 100%"));
+}
+
 TEST(Availability, IsTheOnlyKindOfFigureOfASingleService) {
   const auto result = result_of(kServicesFile, "tasks.lost == 0 for app");
   ASSERT_FALSE(result);
