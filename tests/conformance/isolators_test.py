@@ -76,6 +76,14 @@ class SharedFilesystem(TaskCase):
         self.framework.until("t", "TASK_FINISHED")
         self.assertEqual((os.listdir(source), os.listdir(self.target)), (["new"], []))
 
+    def test_a_user_keeps_its_sandbox_below_a_replaced_folder_to_which_it_cannot_write(self) -> None:
+        work = pathlib.Path(self.worker.folder.name)
+        work.chmod(0o755)
+        command = {"value": f"touch $MESOS_SANDBOX/new && ! touch {work}/new", "user": "nobody"}
+        self.finishes(None, command_info=command, container=with_volume(work, "own"))
+        self.assertTrue((self.sandbox("t") / "new").exists())
+        self.assertEqual(mode_and_owner(self.sandbox("t") / "own"), mode_and_owner(work))
+
 
 @needs_containers
 class PidNamespaces(TaskCase):

@@ -33,6 +33,10 @@ namespace {
 
 using Mount = ContainerPlan::Mount;
 
+bool is_whole_sandbox(const Mount& mount) {
+  return mount.kind == Mount::Kind::Sandbox && mount.source == ".";
+}
+
 // For an image a missing folder is made, as by Docker.
 int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& owner) {
   const FileUser user(owner.uid, owner.gid);
@@ -190,6 +194,26 @@ int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner,
   return -1;
 }
 
+// A volume that covers the sandbox has the mode of the folder that it replaces, so the task's user
+// may be unable to make the mount point of the sandbox in it. Root makes it then. That is safe,
+// because `tree` is a folder of the sandbox, and no link below it is followed.
+void make_way_to_sandbox(const ContainerPlan& plan, const Mount& volume, int tree,
+                         const Ids& owner) {
+  if (volume.kind != Mount::Kind::Sandbox) return;
+  for (const Mount& sandbox : plan.mounts) {
+    if (!is_whole_sandbox(sandbox) || !sandbox.target.starts_with(volume.target + "/")) continue;
+    const std::string path = sandbox.target.substr(volume.target.size() + 1);
+    const auto make = [&](uid_t uid, gid_t gid) {
+      const FileUser user(uid, gid);
+      return Descriptor(make_beneath(tree, path, true, 0755));
+    };
+    if (make(owner.uid, owner.gid).get() >= 0) continue;
+    const mode_t mask = umask(0);  // The user must be able to pass through these folders.
+    make(geteuid(), getegid());    // After a failure the mount of the sandbox reports the error.
+    umask(mask);
+  }
+}
+
 // Completes a mount in the root of an image.
 void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& root,
              const ErrorPipe& errors) {
@@ -207,8 +231,7 @@ void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& roo
 // If the sandbox is mounted again at its own path, the working folder must move to the new mount.
 // The old one leads to what the new one hides, and lacks the mounts that follow.
 void follow_sandbox(const Mount& mount, const ErrorPipe& errors) {
-  if (mount.kind == Mount::Kind::Sandbox && mount.source == ".")
-    return errors.check(chdir(mount.target.c_str()) == 0, "sandbox");
+  if (is_whole_sandbox(mount)) return errors.check(chdir(mount.target.c_str()) == 0, "sandbox");
   if (mount.kind != Mount::Kind::Provided || mount.source != mount.target) return;
   std::array<char, PATH_MAX> here{};
   errors.check(getcwd(here.data(), here.size()) != nullptr && chdir(here.data()) == 0, "sandbox");
@@ -224,6 +247,7 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
     if (is_copied(plan, mount)) continue;
     const int tree = tree_of(plan, mount, owner, root);
     errors.check(tree >= 0, mount.source.empty() ? mount.target : mount.source);
+    if (!image) make_way_to_sandbox(plan, mount, tree, owner);
     trees.emplace_back(&mount, tree);
   }
   for (const auto& [mount, tree] : trees) {
