@@ -69,7 +69,7 @@ class Flags(ModuleCase):
                    "enforce_container_disk_quota enforce_container_ports docker_volume_chown"),
             **same("15secs", "agent_ping_timeout allocation_interval container_disk_watch_interval container_ports_watch_interval "
                    "executor_reregistration_timeout executor_shutdown_grace_period oversubscribed_resources_interval "
-                   "qos_correction_interval_min registration_backoff_factor authentication_v0_timeout"),
+                   "qos_correction_interval_min registration_backoff_factor authentication_v0_timeout perf_duration perf_interval"),
             **same("10mins", "agent_reregister_timeout offer_timeout disk_watch_interval executor_registration_timeout recovery_timeout"),
             **same("100", "max_agent_ping_timeouts max_completed_frameworks max_completed_tasks_per_framework registry_max_agent_count "
                    "offer_constraints_re2_max_program_size max_operator_event_stream_subscribers max_completed_executors_per_framework"),
@@ -91,7 +91,7 @@ class Flags(ModuleCase):
             "domain_socket_location": str(self.folder / "socket"), "ephemeral_ports_per_container": "1024", "eth0_name": "eth0",
             "default_container_dns": '{"docker": [{"network_mode": "BRIDGE", "dns": {"nameservers": ["127.0.0.1"]}}]}',
             "executor_environment_variables": '{"SITE": "eu"}', "ip6": "::1", "ip6_discovery_command": "echo ::1",
-            "require_agent_domain": "true", "gc_delay": "1weeks",
+            "require_agent_domain": "true", "gc_delay": "1weeks", "perf_events": "cycles,task-clock",
             "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
             "isolation": "posix/cpu,posix/mem,posix/disk,environment_secret,volume/secret",
             "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json", "webui_dir": page}

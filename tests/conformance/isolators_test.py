@@ -4,8 +4,8 @@ import contextlib
 import glob
 import os
 import pathlib
-import pwd
 import sys
+import time
 import unittest
 import uuid
 from typing import Any
@@ -19,13 +19,11 @@ from rights import needs_containers
 from task_case import TaskCase
 
 ALWAYS_SHARED = Difference("`--disallow_sharing_agent_pid_namespace`", "a task that asks to share it fails", "is refused", Cause.MISSING)
-NO_PERF = Difference("the isolators `cgroups/perf_event` and `cgroups/net_cls`", "sample counters and mark packets", "are refused",
-                     Cause.MISSING)
-NO_KERNEL_MEMORY = Difference("`mem_kmem_usage_bytes` in the statistics", "is reported with `cgroups/mem`", "is absent", Cause.MISSING)
-NO_OOM_SCORE = Difference("`oom_score_adj` of a task whose memory limit exceeds its request", "is lower for a larger request",
-                          "is that of the agent", Cause.MISSING)
+NO_NET_CLS = Difference("the isolator `cgroups/net_cls`", "marks the packets of each container", "is refused", Cause.MISSING)
 NO_OWN_CGROUPS = Difference("the cgroups of a task that does not run as root", "its user can make cgroups below them",
-                            "belong to root", Cause.MISSING)
+                            "belong to root", Cause.BETTER,
+                            "with cgroups v1, a task could move into a cgroup below another task of its user, and escape its limits and "
+                            "its kill; with v2, controllers below a container's cgroup would keep its checks from joining it")
 PIDS_ISOLATOR = Difference("`processes` and `threads` in the statistics", "need `--cgroups_cpu_enable_pids_and_tids_count`",
                            "the flag is ignored; `cgroups/pids` counts them", Cause.RELEASED)
 
@@ -33,6 +31,9 @@ CGROUPS = pathlib.Path("/sys/fs/cgroup")
 IS_V2 = (CGROUPS / "cgroup.controllers").exists()
 MEGABYTE = 1 << 20
 SHOWS_PID = f"echo $$; {SLEEP}"
+PERF = ("--perf_events", "cycles,task-clock", "--perf_duration", "50ms", "--perf_interval", "100ms")
+HAS_CYCLES = bool(glob.glob("/sys/bus/event_source/devices/*/events/cpu[-_]cycles"))  # Most virtual machines cannot count them.
+needs_perf = unittest.skipUnless(os.path.exists("/proc/sys/kernel/perf_event_paranoid"), "needs a kernel with perf events")
 
 
 def suite(*tests: str) -> tuple[str, ...]:
@@ -41,6 +42,10 @@ def suite(*tests: str) -> tuple[str, ...]:
 
 def with_volume(target: pathlib.Path, source: pathlib.Path | str) -> Json:
     return {"type": "MESOS", "volumes": [{"container_path": str(target), "host_path": str(source), "mode": "RW"}]}
+
+
+def oom_score(pid: object) -> int:
+    return int(pathlib.Path(f"/proc/{pid}/oom_score_adj").read_text())
 
 
 def mode_and_owner(path: pathlib.Path) -> tuple[str, int, int]:
@@ -184,14 +189,8 @@ class Cgroups(UsageCase):
         return [self.setting("cpu.cfs_quota_us", "cpu.max"), self.setting("memory.soft_limit_in_bytes", "memory.low"),
                 self.setting("memory.limit_in_bytes", "memory.max")]
 
-    def oom_score_change(self) -> int:
-        """Returns by how much the task's `oom_score_adj` exceeds that of its agent."""
-        own, agents = (int(pathlib.Path(f"/proc/{pid}/oom_score_adj").read_text())
-                       for pid in (self.worker.first_line("t"), self.worker.process.pid))
-        return own - agents
-
-    def restart(self, isolation: str) -> None:
-        self.worker.restart("--isolation", isolation)
+    def restart(self, isolation: str, *flags: str) -> None:
+        self.worker.restart("--isolation", isolation, *flags)
         self.worker.registered()
         self.framework.subscribe()  # The earlier offers were rescinded.
 
@@ -203,11 +202,10 @@ class Cgroups(UsageCase):
 
     @also_v0
     @mesos("MemoryIsolatorTest.ROOT_MemUsage")
-    @differs(NO_KERNEL_MEMORY)
     def test_memory_is_counted(self) -> None:
         self.begin("--isolation", "cgroups/mem")
         self.assert_counts_memory()
-        self.assert_differs(NO_KERNEL_MEMORY, "mem_kmem_usage_bytes" in self.statistics(), mesos=True, meseta=False)
+        self.assertGreater(self.statistics()["mem_kmem_usage_bytes"], 0)
 
     @also_v0
     @mesos("LimitedCpuIsolatorTest.ROOT_CGROUPS_Cfs")
@@ -231,17 +229,18 @@ class Cgroups(UsageCase):
         self.begin("--isolation", "cgroups/cpu,cgroups/mem", "--cgroups_enable_cfs")
         self.start(SHOWS_PID, resources=resources(cpus=0.5, mem=64))
         self.assert_shares(512)
-        self.assertEqual((self.limits(), self.oom_score_change()), ([50_000, 64 * MEGABYTE, 64 * MEGABYTE], 0))
+        self.assertEqual(oom_score(self.worker.first_line("t")), oom_score(self.worker.process.pid))
+        self.assertEqual(self.limits(), [50_000, 64 * MEGABYTE, 64 * MEGABYTE])
 
     @mesos(*suite("CFS_CommandTaskLimits"))
-    @differs(NO_EXECUTOR, NO_OOM_SCORE)
+    @differs(NO_EXECUTOR)
     def test_limits_can_exceed_the_request(self) -> None:
         half = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // MEGABYTE // 2
         self.begin("--isolation", "cgroups/cpu,cgroups/mem", "--resources", f"cpus:2;mem:{2 * half}")
         self.start(SHOWS_PID, resources=resources(cpus=0.25, mem=half), limits={"cpus": {"value": 0.5}, "mem": {"value": half + 32}})
         self.assert_shares(256)
+        self.assertAlmostEqual(oom_score(self.worker.first_line("t")), 500, delta=2)
         self.assertEqual(self.limits(), [50_000, half * MEGABYTE, (half + 32) * MEGABYTE])
-        self.assert_differs(NO_OOM_SCORE, round(self.oom_score_change(), -1), mesos=500, meseta=0)
 
     @mesos(*suite("CFS_CommandTaskInfiniteLimits"))
     def test_limits_can_be_infinite(self) -> None:
@@ -286,14 +285,14 @@ class Cgroups(UsageCase):
         until(lambda: not folder.exists())
 
     @mesos(*suite("MemoryForward"))
-    @differs(NO_KERNEL_MEMORY)
     def test_a_memory_isolator_that_a_restart_adds_measures_only_new_containers(self) -> None:
         self.begin("--isolation", "cgroups/cpu", checkpoint=True)
         self.framework.run("old")
         self.restart("cgroups/cpu,cgroups/mem")
         self.framework.run("new")
-        self.assertEqual(["mem_total_bytes" in self.statistics(name) for name in ("old", "new")], [False, True])
-        self.assert_differs(NO_KERNEL_MEMORY, "mem_kmem_usage_bytes" in self.statistics("new"), mesos=True, meseta=False)
+        for key in ("mem_total_bytes", "mem_kmem_usage_bytes"):
+            # With version 2, one cgroup serves all controllers.
+            self.assertEqual([key in self.statistics(name) for name in ("old", "new")], [IS_V2, True])
 
     @mesos(*suite("MemoryBackward"))
     def test_a_memory_isolator_that_a_restart_removes_measures_no_container(self) -> None:
@@ -312,14 +311,51 @@ class Cgroups(UsageCase):
         os.chmod(self.worker.folder.name, 0o755)
         self.start(command_info={"value": SHOWS_PID, "user": "nobody"})
         for folder in map(self.cgroup, ("cpu", "memory")):
-            self.assertEqual((folder / "cgroup.procs").stat().st_uid, 0)
-            self.assert_differs(NO_OWN_CGROUPS, pwd.getpwuid(folder.stat().st_uid).pw_name, mesos="nobody", meseta="root")
+            self.assertEqual([path.stat().st_uid for path in (folder, folder / "cgroup.procs")], [0, 0])
 
-    @mesos(*suite("PERF_Sample", "PERF_PerfForward", "NET_CLS_Isolate", "NET_CLS_ContainerStatus"))
-    @differs(NO_PERF)
-    def test_there_are_no_isolators_for_perf_events_and_traffic_classes(self) -> None:
-        for name in ("cgroups/perf_event", "cgroups/net_cls"):
-            self.assert_refuses_flag(NO_PERF, "agent", f"--isolation={name}", why=f"unknown isolator '{name}'")
+    def perf_sample(self, name: str = "t") -> Json:
+        """Returns the first sample that begins after this call."""
+        now = time.time()
+        return until(lambda: (sample := self.statistics(name)["perf"])["timestamp"] > now and sample)
+
+    @also_v0
+    @mesos(*suite("PERF_Sample"))
+    @needs_perf
+    def test_perf_events_are_sampled_for_each_container(self) -> None:
+        self.begin("--isolation", "cgroups/perf_event", *PERF)
+        self.framework.run("idle")
+        self.assertLessEqual({"timestamp", "duration"}, self.statistics("idle")["perf"].keys())
+        self.framework.run("t", "while :; do :; done")
+        sample = until(lambda: (found := self.perf_sample())["task_clock"] > 1 and found)
+        self.assertEqual((sample["duration"], "cycles" in sample), (0.05, HAS_CYCLES))
+        self.assertLess(sample["task_clock"], (time.time() - sample["timestamp"]) * 1000)  # The unit is the millisecond.
+        until(lambda: self.perf_sample("idle")["task_clock"] == 0)
+        for container in self.worker.call("GET_CONTAINERS")["containers"]:
+            self.assertIn("task_clock", container["resource_statistics"]["perf"])
+
+    @mesos(*suite("PERF_PerfForward"))
+    @needs_perf
+    def test_a_perf_isolator_that_a_restart_adds_samples_new_containers(self) -> None:
+        self.begin("--isolation", "cgroups/cpu,cgroups/mem", checkpoint=True)
+        self.framework.run("old")
+        self.assertNotIn("perf", self.statistics("old"))
+        self.restart("cgroups/cpu,cgroups/mem,cgroups/perf_event", *PERF)
+        self.framework.run("new")
+        self.assertIn("task_clock", self.perf_sample("new"))
+        self.assertEqual("perf" in self.statistics("old"), IS_V2)  # With version 2, one cgroup serves all controllers.
+
+    @needs_perf
+    def test_perf_events_of_a_group_are_sampled_again_after_a_restart(self) -> None:
+        self.begin("--isolation", "cgroups/mem,cgroups/perf_event", *PERF, checkpoint=True)
+        self.start(grouped=True)
+        self.restart("cgroups/mem,cgroups/perf_event")
+        until(lambda: "task_clock" in self.statistics("default").get("perf", {}))
+        self.assertGreater(self.statistics("default")["mem_kmem_usage_bytes"], 0)
+
+    @mesos(*suite("NET_CLS_Isolate", "NET_CLS_ContainerStatus"))
+    @differs(NO_NET_CLS)
+    def test_there_is_no_isolator_for_traffic_classes(self) -> None:
+        self.assert_refuses_flag(NO_NET_CLS, "agent", "--isolation=cgroups/net_cls", why="unknown isolator 'cgroups/net_cls'")
 
 
 if __name__ == "__main__":

@@ -11,7 +11,6 @@ import unittest
 from typing import Any
 
 from case import until
-from cluster import meseta
 from mapped_agent import MAPPING, ports
 from marks import Cause, Difference, also_v0, differs, mesos
 from messages import SLEEP, Json, resources
@@ -21,9 +20,6 @@ from two_computers import FAR_IP, HOST_IP, OUTSIDE_IP, Network, make_computers, 
 
 ALL_STATISTICS = Difference("statistics of sockets and SNMP with port mapping", "each kind has a flag", "are always reported",
                             Cause.RELEASED)
-NO_AUTOMATIC_RATE = Difference("`auto` as a rate per CPU", "divides the speed of the link among the CPUs", "is refused", Cause.MISSING)
-NO_RATE_STATISTICS = Difference("`--network_enable_rate_statistics`", "adds percentiles of rates to the statistics", "is refused",
-                                Cause.MISSING)
 INGRESS_AT_ONCE = Difference("a new ingress limit after an agent's restart", "holds for running containers only with a flag",
                              "always holds for them", Cause.RELEASED)
 PARTS_COUNT = Difference("a rate per CPU", "counts only whole CPUs", "also counts parts of a CPU", Cause.RELEASED)
@@ -149,25 +145,43 @@ class Traffic(MappedCase):
         self.assert_is_limited(*self.connection(self.host, inside, LOCALHOST, OWN_PORT))
         self.assert_has(self.statistics(), net_tx_rate_limit=RATE, net_rx_rate_limit=RATE)
 
-    @mesos(*suite("ScaleEgressWithCPU", "ScaleIngressWithCPU"))
-    @differs(PARTS_COUNT)
-    def test_limits_follow_the_cpus_of_an_executor_within_their_bounds(self) -> None:
-        self.begin(*(flag for way in ("egress", "ingress") for flag in (
-            f"--{way}_rate_per_cpu={RATE}B", f"--minimum_{way}_rate_limit={2 * RATE}B", f"--maximum_{way}_rate_limit={4 * RATE}B")))
+    def begin_with_rates(self, per_cpu: str, least: int, most: int, *flags: str) -> None:
+        self.begin(*flags, *(flag for way in ("egress", "ingress") for flag in (
+            f"--{way}_rate_per_cpu={per_cpu}", f"--minimum_{way}_rate_limit={least}B", f"--maximum_{way}_rate_limit={most}B")))
+
+    def assert_limits_grow(self, *steps: tuple[float, float]) -> None:
+        """Each step adds a task with so many CPUs to an executor that has half a CPU, and names the limit that follows."""
         executor = self.executor(resources=resources(cpus=0.5))
-        for name, cpus, limit in (("a", 0.5, 2 * RATE), ("b", 2.5, 3.5 * RATE), ("c", 2, 4 * RATE)):
-            self.framework.launch(name, executor=executor.info, resources=resources(cpus))
-            if name == "a":
+        for number, (cpus, limit) in enumerate(steps):
+            self.framework.launch(f"t{number}", executor=executor.info, resources=resources(cpus))
+            if number == 0:
                 executor.subscribe()
             executor.next("LAUNCH")
             until(lambda: [self.statistics("e").get(f"net_{way}_rate_limit") for way in ("tx", "rx")] == [limit, limit])
 
-    @mesos(*suite("ScaleEgressWithCPUAutoConfig", "ScaleIngressWithCPUAutoConfig", "ScaleEgressWithCPULarge"))
-    @differs(NO_AUTOMATIC_RATE)
-    def test_a_rate_per_cpu_must_be_a_number(self) -> None:
+    @mesos(*suite("ScaleEgressWithCPU", "ScaleIngressWithCPU"))
+    @differs(PARTS_COUNT)
+    def test_limits_follow_the_cpus_of_an_executor_within_their_bounds(self) -> None:
+        self.begin_with_rates(f"{RATE}B", 2 * RATE, 4 * RATE)
+        self.assert_limits_grow((0.5, 2 * RATE), (2.5, 3.5 * RATE), (2, 4 * RATE))
+
+    @mesos(*suite("ScaleEgressWithCPUAutoConfig", "ScaleIngressWithCPUAutoConfig"))
+    @differs(PARTS_COUNT)
+    def test_an_automatic_rate_divides_the_given_speed_among_the_cpus(self) -> None:
+        self.begin_with_rates("auto", 2000, 4000, "--network_link_speed=8000B")  # The agent has 8 CPUs.
         for way in ("egress", "ingress"):
-            self.assert_refuses_flag(NO_AUTOMATIC_RATE, "agent", f"--{way}-rate-per-cpu=auto", *MAPPING,
-                                     why="'auto': expected a size from 0B to 100GB, such as 32MB\n")
+            self.assertEqual(self.worker.metric(f"port_mapping/per_cpu_{way}_rate_limit"), 1000)
+        self.assert_limits_grow((0.5, 2000), (2.5, 3500), (2, 4000))
+
+    @mesos(*suite("ScaleEgressWithCPULarge"))
+    def test_an_automatic_rate_can_exceed_32_bits(self) -> None:
+        self.begin_with_rates("auto", 2 * 10**9, 11 * 10**9, "--network_link_speed=12500000000B")
+        self.assert_limits_grow((0.5, 2 * 10**9), (3, 6_250_000_000), (3.5, 11 * 10**9))
+
+    def test_an_automatic_rate_asks_the_link_for_its_speed(self) -> None:
+        self.begin("--egress_rate_per_cpu=auto")
+        self.container()
+        self.assertEqual(self.worker.metric("port_mapping/per_cpu_egress_rate_limit"), 10**10 // 8 // 8)  # A veth reports 10 Gbit/s.
 
     @mesos(*suite("Upgrade"))
     @differs(INGRESS_AT_ONCE)
@@ -196,10 +210,19 @@ class Traffic(MappedCase):
         self.assertIn(far.getpeername()[1], block)
 
     @mesos(*suite("NC_PortMappingRateStatistics"))
-    @differs(NO_RATE_STATISTICS)
-    def test_there_are_no_percentiles_of_rates(self) -> None:
-        ran = meseta("agent", "--network_enable_rate_statistics=true")
-        self.assert_differs(NO_RATE_STATISTICS, "unknown flag" in ran.stderr, mesos=False, meseta=True)
+    def test_statistics_have_percentiles_of_rates(self) -> None:
+        self.begin(f"--ingress_rate_limit_per_container={RATE}B", "--network_enable_rate_statistics",
+                   "--network_rate_statistics_window=5secs", "--network_rate_statistics_interval=50ms")
+        near, far = self.connection(self.host, self.container(), LOCALHOST, OWN_PORT)
+        until(lambda: "rx_rate" in self.statistics()["net_rate_statistics"])
+        self.assert_is_limited(near, far)
+        until(lambda: (found := self.statistics()["net_rate_statistics"])["rx_rate"]["max"] > found["tx_rate"]["max"] > 0)
+        [container] = self.worker.call("GET_CONTAINERS")["containers"]
+        rates = container["resource_statistics"]["net_rate_statistics"]
+        self.assert_has(rates, sampling_window_secs=5, sampling_interval_secs=0.05)
+        for name in (f"{way}_{kind}rate" for way in ("rx", "tx") for kind in ("", "packet_", "drop_", "error_")):
+            self.assertLessEqual(int(rates[name]["p90"]), int(rates[name]["max"]))
+            self.assertIn(int(rates[name]["samples"]), range(1, 101))
 
 
 class Recovery(MappedCase):

@@ -33,7 +33,6 @@ constexpr Words kAppc = "appc images are not pulled; unpack them into --images-d
 constexpr Words kOldPuller = "a registry names its own login server; use --docker-registry and --docker-config";
 constexpr Words kNoProviders = "there are no resource providers and no CSI; use --resources, and host volumes";
 constexpr Words kNoNetCls = "there is no isolator cgroups/net_cls; network/port_mapping limits and counts traffic";
-constexpr Words kNoPerf = "there is no isolator cgroups/perf_event; /monitor/statistics has the other statistics";
 constexpr Words kAllStatistics = "network/port_mapping always reports all statistics in /monitor/statistics";
 constexpr Words kCapabilityIsolator = "needs the isolator linux/capabilities";
 constexpr Words kNoSystemd = "tasks stay in the agent's service; use KillMode=process and Delegate=yes, as meseta-agent.service does";
@@ -237,9 +236,9 @@ constexpr MesosFlag kOfAgent[]{
     ignored("network_enable_socket_statistics_summary", kAllStatistics, "true"),
     renamed("nvidia_gpu_devices", "gpu-devices", "the cards must be in a CDI file"),
     applied("oversubscribed_resources_interval"),
-    ignored("perf_duration", kNoPerf),
-    ignored("perf_events", kNoPerf),
-    ignored("perf_interval", kNoPerf),
+    applied("perf_duration"),
+    applied("perf_events"),
+    applied("perf_interval"),
     applied("qos_controller", "modules must be built for Meseta"),
     applied("qos_correction_interval_min", "0ns, the default of Mesos, selects the default of Meseta", "0ns"),
     ignored("reconfiguration_policy", "an agent can restart with any --resources and --attributes"),

@@ -30,6 +30,9 @@ std::string& gpu_devices(Options& o) { return o.containers.gpu_devices; }
 bool& cfs_quota(Options& o) { return o.containers.cfs_quota; }
 bool& swap_limited(Options& o) { return o.containers.swap_limited; }
 std::uint32_t& processes_max(Options& o) { return o.containers.pids_max; }
+std::string& perf_events(Options& o) { return o.containers.perf.events; }
+Duration& perf_interval(Options& o) { return o.containers.perf.interval; }
+Duration& perf_duration(Options& o) { return o.containers.perf.duration; }
 bool& disk_enforced(Options& o) { return o.containers.disk_enforced; }
 Duration& disk_interval(Options& o) { return o.containers.disk_interval; }
 
@@ -144,6 +147,20 @@ OptionFlags image_flags() {
   };
 }
 
+OptionFlags perf_flags() {
+  return {
+      text_flag({.name = "perf-events",
+                 .value = "NAME,...",
+                 .help = "Events that cgroups/perf_event counts, such as 'cycles,task-clock'.",
+                 .standard = "none"},
+                perf_events),
+      duration_flag("perf-interval", "Interval between perf samples.", perf_interval,
+                    {milliseconds(1), days(1)}),
+      duration_flag("perf-duration", "Length of a perf sample.", perf_duration,
+                    {milliseconds(1), days(1)}),
+  };
+}
+
 OptionFlags container_flags() {
   return {
       text_flag({.name = "containerizers",
@@ -227,8 +244,8 @@ Result<void> check_default_container(const Daemon::Options& options) {
 
 OptionFlags container_options() {
   return in_group("Containers",
-                  joined({container_flags(), image_flags(), named_volume_options(), gpu_flags(),
-                          container_network_options(), secret_options()}));
+                  joined({container_flags(), perf_flags(), image_flags(), named_volume_options(),
+                          gpu_flags(), container_network_options(), secret_options()}));
 }
 
 }  // namespace meseta::cli

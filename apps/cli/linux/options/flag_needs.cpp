@@ -17,11 +17,16 @@ bool is_turned_on(const Flags& flags, const std::string& name) {
 }
 
 std::vector<FlagNeed> all_flag_needs() {
-  std::vector<FlagNeed> all{
-      {"cgroups-enable-cfs", "cgroups/cpu", true},    {"cgroups-limit-swap", "cgroups/mem", true},
-      {"cgroups-pids-max", "cgroups/pids"},           {"docker-socket", "", true},
-      {"enforce-container-disk-quota", "disk/du"},    {"enforce-container-ports", "network/ports"},
-      {"seccomp-profile-name", "linux/seccomp", true}};
+  std::vector<FlagNeed> all{{"cgroups-enable-cfs", "cgroups/cpu", true},
+                            {"cgroups-limit-swap", "cgroups/mem", true},
+                            {"cgroups-pids-max", "cgroups/pids"},
+                            {"docker-socket", "", true},
+                            {"enforce-container-disk-quota", "disk/du"},
+                            {"enforce-container-ports", "network/ports"},
+                            {"seccomp-profile-name", "linux/seccomp", true},
+                            {"perf-events", "cgroups/perf_event"},
+                            {"network-link-speed", "network/port_mapping"},
+                            {"network-enable-rate-statistics", "network/port_mapping"}};
   for (const std::string way : {"egress", "ingress"}) {
     for (const std::string& flag :
          {way + "-rate-limit-per-container", way + "-rate-per-cpu",

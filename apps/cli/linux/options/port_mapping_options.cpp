@@ -16,16 +16,34 @@ std::int64_t& rate_part(Daemon::Options& o) {
   return o.containers.port_mapping.*Way.*Part;
 }
 
+std::int64_t& link_speed(Daemon::Options& o) { return o.containers.port_mapping.link_speed; }
+bool& samples_rates(Daemon::Options& o) { return o.containers.port_mapping.samples_rates; }
+Duration& rate_window(Daemon::Options& o) { return o.containers.port_mapping.rate_window; }
+Duration& rate_interval(Daemon::Options& o) { return o.containers.port_mapping.rate_interval; }
+
+constexpr Range kRates{0, port_mapping::kRateMax};
+
+// Returns a flag that takes `auto` in addition to the sizes that `size` takes.
+template <BandwidthLimit PortMappingOptions::*Way>
+OptionFlag or_automatic(const OptionFlag& size) {
+  const auto read = [size](const std::string& text, Daemon::Options& to) {
+    (to.containers.port_mapping.*Way).automatic = text == "auto";
+    return text == "auto" ? Result<void>() : size.read(text, to);
+  };
+  return parsed_flag(size.flag, read, [size](const Daemon::Options& options) {
+    return (options.containers.port_mapping.*Way).automatic ? "auto" : size.show(options);
+  });
+}
+
 template <BandwidthLimit PortMappingOptions::*Way>
 OptionFlags rate_flags(const std::string& way, const std::string& verb) {
-  constexpr Range kRates{0, port_mapping::kRateMax};
   const std::string per_cpu = way + "-rate-per-cpu";
   const std::string bytes = "Bytes per second that a container can " + verb;
   return {
       bytes_flag(way + "-rate-limit-per-container", bytes + ". 0: no limit.",
                  rate_part<Way, &BandwidthLimit::per_container>, kRates),
-      bytes_flag(per_cpu, bytes + " for each of its CPUs. 0: no limit.",
-                 rate_part<Way, &BandwidthLimit::per_cpu>, kRates),
+      or_automatic<Way>(bytes_flag(per_cpu, bytes + " for each of its CPUs, or auto. 0: no limit.",
+                                   rate_part<Way, &BandwidthLimit::per_cpu>, kRates)),
       bytes_flag("minimum-" + way + "-rate-limit",
                  "Lowest limit that --" + per_cpu + " gives a container. 0: no bound.",
                  rate_part<Way, &BandwidthLimit::min>, kRates),
@@ -49,6 +67,15 @@ OptionFlags port_mapping_options() {
                  "Number of ports for the outgoing connections of a container, a power of two. "
                  "They come from the resource ephemeral_ports.",
                  ephemeral_block, {port_mapping::kEphemeralPortsMin, port_mapping::kPorts / 2}),
+      bytes_flag("network-link-speed",
+                 "Bytes per second that auto divides among the CPUs. 0: ask the link.", link_speed,
+                 kRates),
+      bool_flag("network-enable-rate-statistics", "Report percentiles of traffic rates.",
+                samples_rates),
+      duration_flag("network-rate-statistics-window", "Time that these percentiles cover.",
+                    rate_window, {milliseconds(40), days(1)}),
+      duration_flag("network-rate-statistics-interval", "Interval between rate samples.",
+                    rate_interval, {milliseconds(20), hours(1)}),
   };
   return in_group("Port mapping",
                   joined({general, rate_flags<&PortMappingOptions::egress>("egress", "send"),

@@ -124,7 +124,7 @@ Result<Cgroups::Controller> Cgroups::enable_second(const std::string& controller
   // If this fails, so does the init, which names the folder.
   made.renew = [*this, controller] { static_cast<void>(enable(controller)); };
   // Version 2 does this without a controller, for every cgroup.
-  if (controller == "freezer" || controller == "devices") return made;
+  if (controller == "freezer" || controller == "devices" || controller == "perf_event") return made;
   if (!lists_controller(home + "/cgroup.controllers", controller)) {
     return refuse(home + " has no cgroup controller " + controller +
                   "; the kernel lacks it, or it is not delegated");

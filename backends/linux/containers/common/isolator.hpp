@@ -79,6 +79,13 @@ class Isolator {
   virtual void measure(const ContainerPlan& /*plan*/, ContainerUsage& /*usage*/) const {}
 };
 
+// The options of the isolator `cgroups/perf_event`.
+struct PerfOptions {
+  std::string events;  // Names with commas between them. If it is empty, nothing is sampled.
+  Duration interval = seconds(60);
+  Duration duration = seconds(10);
+};
+
 struct IsolationOptions {
   std::string cgroups_root = "meseta";  // Below `cgroup_home`.
   bool cfs_quota = false;     // Limit containers to their `cpus`, even if processors are idle.
@@ -110,6 +117,7 @@ struct IsolationOptions {
   std::map<std::string, std::shared_ptr<const ContainerizerModule>, std::less<>> containerizers;
   CgroupHome cgroup_home;
   std::shared_ptr<AgentNetwork> private_network;  // Null: the process has none.
+  PerfOptions perf;
 };
 
 }  // namespace meseta

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "backends/linux/containers/netlink/queueing.hpp"
+#include "engine/base/time.hpp"
 #include "engine/resources/ranges.hpp"
 
 namespace meseta {
@@ -25,6 +26,13 @@ struct NetworkUsage {
     std::string name;  // `ip`, `icmp`, `tcp` or `udp`.
     std::vector<std::pair<std::string, std::int64_t>> counters;
   };
+  // The distribution of the recent rates, with the names of Mesos' RateStatistics.
+  struct Rates {
+    using Figures = std::vector<std::pair<const char*, std::uint64_t>>;
+    Duration window{};
+    Duration interval{};
+    std::vector<std::pair<const char*, Figures>> series;  // Empty until there is a sample.
+  };
   static constexpr std::array<unsigned, 4> kPercentiles{50, 90, 95, 99};
 
   // Sums over all links but loopback.
@@ -39,7 +47,8 @@ struct NetworkUsage {
   std::optional<Range> ephemeral_ports;
   std::optional<Limit> egress;
   std::optional<Limit> ingress;
-  bool shared = false;  // Other tasks of its group have the same network.
+  bool shared = false;         // Other tasks of its group have the same network.
+  std::optional<Rates> rates;  // Empty unless the agent samples rates.
 };
 
 }  // namespace meseta

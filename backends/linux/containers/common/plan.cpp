@@ -221,6 +221,19 @@ std::string volumes_and_sysctls_text(const ContainerPlan& plan) {
   return text;
 }
 
+// The score is written like a setting of the last cgroup. An earlier release cannot read a plan
+// with a new kind of line, but it ignores the settings of a container that already runs.
+constexpr const char* kOomScore = "oom_score_adj";
+
+void read_setting(Words& words, ContainerPlan& plan) {
+  const std::string file = words.text();
+  if (file == kOomScore) {
+    plan.oom_score = words.number();
+  } else {
+    plan.cgroups.back().settings.emplace_back(file, words.text());
+  }
+}
+
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
   if (name == "follows" && !plan.mounts.empty()) {
@@ -246,8 +259,7 @@ void read_line(ContainerPlan& plan, Words& words) {
   } else if (name == "cgroup") {
     plan.cgroups.push_back({.folder = words.text(), .settings = {}});
   } else if (name == "set" && !plan.cgroups.empty()) {
-    const std::string file = words.text();
-    plan.cgroups.back().settings.emplace_back(file, words.text());
+    read_setting(words, plan);
   } else if (name == "device_filter" && !plan.cgroups.empty()) {
     plan.cgroups.back().device_filter = words.text();
   } else if (name == "program") {
@@ -326,6 +338,7 @@ std::string to_text(const ContainerPlan& plan) {
     }
     word("device_filter", cgroup.device_filter);
   }
+  if (plan.oom_score) line("set", kOomScore + (" " + std::to_string(*plan.oom_score)));
   for (const Mount& mount : plan.mounts) {
     line(kMounts[static_cast<std::size_t>(mount.kind)],
          std::string(mount.read_only ? "ro " : "rw ") + std::to_string(mount.size) + " " +

@@ -165,6 +165,9 @@ struct ContainerPlan {
   bool restarts = false;          // The same.
   bool replaces_command = false;  // With `by_image`: no word of the image's command stays.
   bool read_only_root = false;
+  // The `oom_score_adj` of the task, from 0 to 1000. Without a value it has that of the agent.
+  // Only a plan with a cgroup can have one.
+  std::optional<std::uint64_t> oom_score;
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

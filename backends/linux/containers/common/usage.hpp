@@ -3,13 +3,24 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "backends/linux/containers/common/network_usage.hpp"
 #include "backends/linux/containers/common/planned_volume.hpp"
+#include "engine/base/time.hpp"
 
 namespace meseta {
+
+// The events that the kernel has counted for a container during one sample.
+struct PerfSample {
+  Duration began{};     // The time since 1970.
+  Duration duration{};  // Zero until the first sample is complete.
+  // The keys are the fields of Mesos' PerfStatistics. The two clocks count nanoseconds.
+  std::map<std::string, std::uint64_t> counts;
+};
 
 struct ContainerUsage {
   using Number = std::optional<std::uint64_t>;
@@ -52,6 +63,9 @@ struct ContainerUsage {
   // Of a program that starts again in its container. visit_fields() leaves them out.
   Number restarts;
   Number memory_kills;
+  Number mem_kmem_usage_bytes;
+  Number mem_kmem_tcp_usage_bytes;
+  std::optional<PerfSample> perf;  // visit_fields() leaves it out.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -72,6 +86,8 @@ struct ContainerUsage {
     v("mem_mapped_file_bytes", self.mem_mapped_file_bytes);
     v("mem_swap_bytes", self.mem_swap_bytes);
     v("mem_unevictable_bytes", self.mem_unevictable_bytes);
+    v("mem_kmem_usage_bytes", self.mem_kmem_usage_bytes);
+    v("mem_kmem_tcp_usage_bytes", self.mem_kmem_tcp_usage_bytes);
     v("mem_low_pressure_counter", self.mem_low_pressure_counter);
     v("mem_medium_pressure_counter", self.mem_medium_pressure_counter);
     v("mem_critical_pressure_counter", self.mem_critical_pressure_counter);

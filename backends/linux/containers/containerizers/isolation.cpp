@@ -282,10 +282,11 @@ int Isolation::alarm(const ContainerPlan& plan) const {
 }
 
 std::shared_ptr<const void> Isolation::count(const ContainerPlan& plan) const {
+  std::vector<std::shared_ptr<const void>> all;
   for (const Named& each : isolators_) {
-    if (auto counts = each.isolator->count(plan)) return counts;
+    if (auto counts = each.isolator->count(plan)) all.push_back(std::move(counts));
   }
-  return nullptr;
+  return all.empty() ? nullptr : std::make_shared<decltype(all)>(std::move(all));
 }
 
 std::optional<Limitation> Isolation::inspect(const ContainerPlan& plan) const {

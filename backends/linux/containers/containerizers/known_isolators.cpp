@@ -23,6 +23,7 @@
 #include "backends/linux/containers/isolators/network/private_network.hpp"
 #include "backends/linux/containers/isolators/no_new_privileges.hpp"
 #include "backends/linux/containers/isolators/own_file_system.hpp"
+#include "backends/linux/containers/isolators/perf_cgroup.hpp"
 #include "backends/linux/containers/isolators/pid_namespace.hpp"
 #include "backends/linux/containers/isolators/pids_cgroup.hpp"
 #include "backends/linux/containers/isolators/process_limits.hpp"
@@ -79,6 +80,12 @@ Made make_devices(const Tools& tools) {
   auto controller = tools.cgroups.enable("devices");
   TRY(controller);
   return std::make_unique<DevicesCgroup>(*controller);
+}
+
+Made make_perf(const Tools& tools) {
+  auto controller = tools.cgroups.enable("perf_event");
+  TRY(controller);
+  return PerfCgroup::make(*controller, tools.options.perf);
 }
 
 Made make_gpus(const Tools& tools) {
@@ -147,6 +154,7 @@ constexpr KnownIsolator kIsolators[]{
     {"cgroups/pids", make_pids},
     {"cgroups/blkio", make_blkio},
     {"cgroups/devices", make_devices},
+    {"cgroups/perf_event", make_perf},
     {"gpu/cdi", make_gpus},
     {"gpu/nvidia", make_gpus},
     {"disk/du", make_disk_quota, Needs::Nothing},

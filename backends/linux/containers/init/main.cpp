@@ -186,6 +186,16 @@ void add_console(Task& task) {
                 {.kind = Kind::Agent, .source = task.terminal->path(), .target = "/dev/console"});
 }
 
+// This must happen while /proc is that of the host, as a volume can replace it. The kernel can
+// refuse a score below that of the agent, and the task then keeps the agent's score.
+void set_oom_score(const ContainerPlan& plan) {
+  if (!plan.oom_score) return;
+  const int file = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+  if (file < 0) return;
+  static_cast<void>(write_all(file, std::to_string(*plan.oom_score)));
+  close(file);
+}
+
 [[noreturn]] void launch(Task task, int error_pipe, int end_pipe) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);  // Otherwise it would launch the task without an init.
   const ErrorPipe errors(error_pipe);
@@ -203,6 +213,7 @@ void add_console(Task& task) {
     if (!why.empty()) errors.fail(why);
   }
   const RestartPause pause(task.folder, task.plan);
+  set_oom_score(task.plan);
   task.relay->enter();
   enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
   enter_hostname(task.folder, task.plan, errors);

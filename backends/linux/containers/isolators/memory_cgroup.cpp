@@ -53,6 +53,34 @@ std::string megabytes(std::optional<std::uint64_t> bytes) {
 
 }  // namespace
 
+void measure_kernel_memory(int version, const std::string& cgroup, ContainerUsage& usage) {
+  if (version == 1) {
+    usage.mem_kmem_usage_bytes = Cgroups::read_number(cgroup + "/memory.kmem.usage_in_bytes");
+    usage.mem_kmem_tcp_usage_bytes =
+        Cgroups::read_number(cgroup + "/memory.kmem.tcp.usage_in_bytes");
+    return;
+  }
+  const std::string file = cgroup + "/memory.stat";
+  usage.mem_kmem_tcp_usage_bytes = Cgroups::read_number(file, "sock");
+  usage.mem_kmem_usage_bytes = Cgroups::read_number(file, "kernel");
+  if (usage.mem_kmem_usage_bytes) return;
+  // Linux has only the parts of the sum before version 5.18.
+  for (const char* const part : {"kernel_stack", "pagetables", "percpu", "slab"}) {
+    if (const auto bytes = Cgroups::read_number(file, part))
+      usage.mem_kmem_usage_bytes = usage.mem_kmem_usage_bytes.value_or(0) + *bytes;
+  }
+}
+
+std::optional<std::uint64_t> oom_score_of(const ContainerConfig& container,
+                                          std::int64_t machine_bytes) {
+  const std::int64_t request = std::max(container.mem_bytes, kMemoryMin);
+  const std::int64_t limit_megabytes = container.wants.mem_max.value_or(0) / 1'000;
+  if (container.is_executor || limit_megabytes <= request >> 20U || machine_bytes <= 0)
+    return std::nullopt;
+  return static_cast<std::uint64_t>(1'000 -
+                                    1'000 * std::min(request, machine_bytes) / machine_bytes);
+}
+
 Result<void> MemoryCgroup::check_swap_limit(const Cgroups::Controller& controller) {
   // With version 2 only cgroups below the first have the file, and that of the containers is one.
   const std::string file = controller.folder + "/" + (controller.version == 1 ? kBoth : kSwap);
@@ -65,6 +93,7 @@ Result<void> MemoryCgroup::prepare(const ContainerConfig& container, ContainerPl
   auto& settings = cgroup_in(controller_, container.id, plan).settings;
   const std::int64_t soft = std::max(container.mem_bytes, kMemoryMin);
   settings.emplace_back(files.soft, std::to_string(soft));
+  plan.oom_score = oom_score_of(container, sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGE_SIZE));
   const std::optional<std::int64_t> most = container.wants.mem_max;
   if (most == std::numeric_limits<std::int64_t>::max()) return {};
   const std::int64_t hard = most ? std::max(*most / 1'000 << 20U, soft) : soft;
@@ -152,6 +181,7 @@ void MemoryCgroup::measure(const ContainerPlan& plan, ContainerUsage& usage) con
   usage.mem_swap_bytes = controller_.version == 1
                              ? of_all("total_swap", "")
                              : Cgroups::read_number(folder + "memory.swap.current");
+  measure_kernel_memory(controller_.version, cgroup->folder, usage);
   if (controller_.version == 2) {
     usage.mem_low_pressure_counter = Cgroups::read_number(folder + "memory.events", "max");
     usage.mem_critical_pressure_counter = Cgroups::read_number(folder + "memory.events", "oom");

@@ -46,4 +46,13 @@ class MemoryCgroup final : public Isolator {
   mutable std::map<std::string, std::weak_ptr<MemoryPressure>> pressures_;  // By cgroup.
 };
 
+// Reads the memory that the kernel uses for the cgroup in this folder, which has version 1 or 2.
+void measure_kernel_memory(int version, const std::string& cgroup, ContainerUsage& usage);
+
+// Returns the `oom_score_adj` of a task whose limit exceeds its request. The kernel adds the
+// thousandths of the machine's memory that a process uses, so the sum passes 1000 when the task
+// exceeds its request. Other tasks and custom executors get no value.
+[[nodiscard]] std::optional<std::uint64_t> oom_score_of(const ContainerConfig& container,
+                                                        std::int64_t machine_bytes);
+
 }  // namespace meseta

@@ -100,6 +100,11 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add(kVolumes, {"ready"}, status.volumes_ready);
   out.add(kVolumes, {"missing"}, status.volumes_missing);
   out.add(kVolumes, {"unknown"}, status.volumes_unknown);
+  constexpr Metric kRates{
+      "port_mapping/per_cpu_{direction}_rate_limit", "agent_rate_per_cpu_bytes",
+      "Traffic in a second that a container gets for each CPU. 0: no such limit."};
+  out.add(kRates, {"egress"}, status.egress_per_cpu);
+  out.add(kRates, {"ingress"}, status.ingress_per_cpu);
   constexpr Metric kFetches{"containerizer/fetcher/task_fetches_{outcome}", "agent_fetches_total",
                             "Launches by the outcome of fetching their files."};
   out.add(kFetches, {"succeeded"}, status.fetches_succeeded);

@@ -78,6 +78,17 @@ void write_disk_statistics(const ContainerUsage& usage, JsonWriter& json) {
   json.close();
 }
 
+void write_perf_sample(const PerfSample& sample, JsonWriter& json) {
+  json.key("perf").open_object();
+  json.key("timestamp").fixed(sample.began / microseconds(1), 6);
+  json.key("duration").fixed(sample.duration / microseconds(1), 6);
+  for (const auto& [field, count] : sample.counts) {
+    // Mesos reports the clocks in milliseconds.
+    json.key(field).fixed(static_cast<std::int64_t>(count), field.ends_with("_clock") ? 6 : 0);
+  }
+  json.close();
+}
+
 }  // namespace
 
 void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json) {
@@ -85,6 +96,7 @@ void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json) {
   write_time("timestamp", now, json);
   ContainerUsage::visit_fields(usage, StatisticsWriter{json});
   if (!usage.volumes.empty()) write_disk_statistics(usage, json);
+  if (usage.perf) write_perf_sample(*usage.perf, json);
   if (usage.network) write_network_statistics(*usage.network, json);
   json.close();
 }

@@ -42,6 +42,9 @@ struct AgentStatus {
   std::uint64_t volumes_ready = 0;
   std::uint64_t volumes_missing = 0;
   std::uint64_t volumes_unknown = 0;
+  // The bytes per second that port mapping gives each CPU, or 0 if no rate follows the CPUs.
+  std::uint64_t egress_per_cpu = 0;
+  std::uint64_t ingress_per_cpu = 0;
 };
 
 class LocalVolumes;

@@ -35,12 +35,23 @@ void add_usage_counters(const ContainerUsage& from, ContainerUsage& to) {
   add_link_counters(from.network->sent, to.network->sent);
 }
 
+// The sum has the time of the latest complete sample.
+void add_perf_sample(const PerfSample& from, PerfSample& to) {
+  if (std::pair(from.duration, from.began) > std::pair(to.duration, to.began)) {
+    to.began = from.began;
+    to.duration = from.duration;
+  }
+  for (const auto& [field, count] : from.counts) to.counts[field] += count;
+}
+
 void add_usage_gauges(const ContainerUsage& from, ContainerUsage& to) {
   using U = ContainerUsage;
+  if (from.perf) add_perf_sample(*from.perf, to.perf ? *to.perf : to.perf.emplace());
   add_usage_fields(from, to, &U::mem_soft_limit_bytes, &U::mem_total_bytes, &U::mem_rss_bytes,
                    &U::mem_anon_bytes, &U::mem_file_bytes, &U::mem_cache_bytes,
                    &U::mem_mapped_file_bytes, &U::mem_swap_bytes, &U::mem_unevictable_bytes,
-                   &U::processes, &U::threads, &U::disk_limit_bytes, &U::disk_used_bytes);
+                   &U::mem_kmem_usage_bytes, &U::mem_kmem_tcp_usage_bytes, &U::processes,
+                   &U::threads, &U::disk_limit_bytes, &U::disk_used_bytes);
   for (const U::Volume& its : from.volumes) {
     const auto same = [&](const U::Volume& other) {
       return other.volume.folder == its.volume.folder;

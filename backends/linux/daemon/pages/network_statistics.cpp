@@ -104,6 +104,18 @@ void write_container_network_metrics(const std::string& id, const NetworkUsage& 
   }
 }
 
+void write_rate_statistics(const NetworkUsage::Rates& rates, JsonWriter& json) {
+  json.key("net_rate_statistics").open_object();
+  for (const auto& [rate, figures] : rates.series) {
+    json.key(rate).open_object(JsonWriter::Shape::Flat);
+    for (const auto& [name, value] : figures) json.key(name).number(value);
+    json.close();
+  }
+  json.key("sampling_window_secs").fixed(rates.window / microseconds(1), 6);
+  json.key("sampling_interval_secs").fixed(rates.interval / microseconds(1), 6);
+  json.close();
+}
+
 }  // namespace
 
 void write_network_statistics(const NetworkUsage& usage, JsonWriter& json) {
@@ -131,6 +143,7 @@ void write_network_statistics(const NetworkUsage& usage, JsonWriter& json) {
     }
     json.close();
   }
+  if (usage.rates) write_rate_statistics(*usage.rates, json);
   json.key("net_snmp_statistics").open_object();
   for (const NetworkUsage::Protocol& protocol : usage.protocols) {
     json.key(protocol.name + "_stats").open_object(JsonWriter::Shape::Flat);

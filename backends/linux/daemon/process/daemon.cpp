@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "api/error_texts.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/requirements.hpp"
 #include "backends/linux/containers/launcher/cgroup_delegation.hpp"
 #include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/daemon/accounts/agent_gate.hpp"
@@ -63,17 +64,20 @@ bool decided_by_acls(const DaemonOptions& options) {
 }
 
 // With port mapping the agent hands out its ephemeral ports itself, so they are not offered.
-void set_mapped_ports(DaemonOptions& options) {
-  if (options.isolation.find("network/port_mapping") == std::string::npos) return;
+Result<void> set_port_mapping(DaemonOptions& options) {
+  if (options.isolation.find("network/port_mapping") == std::string::npos) return {};
   Resources offered;
   Ranges ephemeral;
   options.resources.for_each([&](const Resource& resource) {
     if (resource.name == KnownName::EphemeralPorts) return ephemeral.add(resource.ranges);
     offered.add(resource);
   });
-  options.containers.port_mapping.ports = offered.ports().list();
-  options.containers.port_mapping.ephemeral_ports = ephemeral.list();
+  PortMappingOptions& mapping = options.containers.port_mapping;
+  mapping.ports = offered.ports().list();
+  mapping.ephemeral_ports = ephemeral.list();
+  mapping.cpus_milli = offered.scalars().get(KnownName::Cpus).milli * options.agents;
   options.resources = offered;
+  return port_mapping::set_automatic_rates(mapping);
 }
 
 void set_watched_ports(DaemonOptions& options) {
@@ -159,7 +163,7 @@ Daemon::~Daemon() {
 
 Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   raise_file_limit();  // Each task and each client needs some.
-  set_mapped_ports(options);
+  TRY(set_port_mapping(options));
   set_watched_ports(options);
   set_cgroup_home(options);
   options.containers.private_network = std::make_shared<AgentNetwork>();

@@ -268,6 +268,11 @@ AgentStatus LocalAgents::status() const {
   status.volumes_ready = volumes_->count(SurveyedVolume::State::Ready);
   status.volumes_missing = volumes_->count(SurveyedVolume::State::Missing);
   status.volumes_unknown = volumes_->count(SurveyedVolume::State::Unknown);
+  if (const PortMappingOptions& mapping = options_.containers.port_mapping;
+      !mapping.ephemeral_ports.empty()) {
+    status.egress_per_cpu = static_cast<std::uint64_t>(mapping.egress.per_cpu);
+    status.ingress_per_cpu = static_cast<std::uint64_t>(mapping.ingress.per_cpu);
+  }
   return status;
 }
 

@@ -28,6 +28,10 @@ std::int64_t rate_of(const BandwidthLimit& limit, std::uint64_t cpus_milli) {
   return std::max({static_cast<std::int64_t>(rate), limit.min, kRateMin});
 }
 
+std::int64_t rate_per_cpu(std::int64_t link_speed, std::int64_t cpus_milli) {
+  return std::clamp<std::int64_t>(link_speed * 1'000 / cpus_milli, 1, kRateMax);
+}
+
 Result<void> limit_bandwidth(netlink::Socket& socket, const netlink::Link& link, std::int64_t rate,
                              QueueKind queue) {
   constexpr std::int64_t kBurstBytesMin = 1'600;

@@ -18,6 +18,10 @@ inline constexpr std::int64_t kRateMax = std::int64_t{100} << 30U;
 // Bytes per second for a container; 0: no limit.
 [[nodiscard]] std::int64_t rate_of(const BandwidthLimit& limit, std::uint64_t cpus_milli);
 
+// Returns the rate per CPU with which all CPUs together fill the link. It is never 0, because that
+// would mean no limit. `cpus_milli` must be positive.
+[[nodiscard]] std::int64_t rate_per_cpu(std::int64_t link_speed, std::int64_t cpus_milli);
+
 enum class QueueKind : std::uint8_t {
   Fair,  // `fq_codel`: a connection that fills the limit does not delay the others.
   Fifo,  // Every kernel has it.

@@ -1,6 +1,7 @@
 #include "backends/linux/containers/isolators/network/port_mapping/port_mapping.hpp"
 
 #include <filesystem>
+#include <map>
 #include <system_error>
 #include <utility>
 
@@ -27,16 +28,40 @@ Result<std::optional<netlink::Link>> find_veth(netlink::Socket& socket,
   return veth;
 }
 
+std::string veth_of(const ContainerPlan& plan) {
+  return veth_name(NetworkFolder(plan.network.folder).container());
+}
+
+// One request gets the counters of all containers. If it fails, the next sample covers both
+// intervals.
+void sample_rates(Sampler<RateHistory>& sampler) {
+  auto socket = netlink::Socket::open();
+  if (!socket) return;
+  const auto links = netlink::links(*socket);
+  if (!links) return;
+  const Time now = Sampler<RateHistory>::now();
+  std::map<std::string, const netlink::Link*> by_name;
+  for (const netlink::Link& link : *links) by_name[link.name] = &link;
+  sampler.for_each([&](const std::string& veth, RateHistory& history) {
+    if (const auto found = by_name.find(veth); found != by_name.end())
+      history.add(now, *found->second);
+  });
+}
+
 }  // namespace
 
 PortMapping::PortMapping(const PortMappingOptions& options, HostNetwork host, QueueKind queue)
     : options_(options),
       host_(std::move(host)),
       queue_(queue),
-      ephemeral_(options.ephemeral_ports, options.ephemeral_ports_per_container) {}
+      ephemeral_(options.ephemeral_ports, options.ephemeral_ports_per_container) {
+  if (options.samples_rates)
+    rates_ = std::make_unique<Sampler<RateHistory>>(options.rate_interval, sample_rates);
+}
 
 Result<std::unique_ptr<const Isolator>> PortMapping::make(const PortMappingOptions& options) {
   TRY(check_ports(options));
+  TRY(check_rate_sampling(options));
   auto socket = netlink::Socket::open();
   TRY(socket);
   auto host = HostNetwork::read(*socket, options.link);
@@ -108,6 +133,17 @@ Result<void> PortMapping::reconnect(const ContainerPlan& plan) const {
   const auto veth = get_link(*socket, veth_name(folder.container()));
   TRY(veth);
   return apply(plan.network, *socket, *ports, {*veth, &*inner});
+}
+
+std::shared_ptr<const void> PortMapping::count(const ContainerPlan& plan) const {
+  if (!rates_ || !plan.network.port_mapping) return nullptr;
+  return rates_->add(veth_of(plan), RateHistory(options_.rate_window, options_.rate_interval));
+}
+
+void PortMapping::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
+  if (!rates_ || !plan.network.port_mapping || !usage.network) return;
+  if (const auto history = rates_->find(veth_of(plan)))
+    usage.network->rates = history->percentiles();
 }
 
 Result<void> PortMapping::apply(const ContainerPlan::Network& network, netlink::Socket& socket,

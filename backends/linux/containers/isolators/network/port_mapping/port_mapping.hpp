@@ -10,6 +10,8 @@
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/bandwidth.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/ephemeral_ports.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/rate_history.hpp"
+#include "backends/linux/containers/isolators/sampler.hpp"
 
 namespace meseta::port_mapping {
 
@@ -25,6 +27,8 @@ class PortMapping final : public Isolator {
   [[nodiscard]] Result<void> connect(const ContainerPlan& plan) const override;
   // Gives the container the ports of its plan, and the limits of this agent.
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const override;
+  [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const override;
+  void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;
   // Does nothing if the network was made by another isolator.
   [[nodiscard]] static Result<void> disconnect(const NetworkFolder& folder);
 
@@ -39,6 +43,8 @@ class PortMapping final : public Isolator {
   const HostNetwork host_;
   const QueueKind queue_;
   mutable EphemeralPorts ephemeral_;
+  // The keys are the names of the veths. It is null unless the options ask for rate statistics.
+  std::unique_ptr<Sampler<RateHistory>> rates_;
 };
 
 }  // namespace meseta::port_mapping

@@ -11,6 +11,8 @@
 #include <sstream>
 
 #include "backends/linux/containers/isolators/network/port_mapping/filter_layout.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/host_network.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/rate_history.hpp"
 #include "backends/linux/io/os/network_namespace.hpp"
 
 namespace meseta::port_mapping {
@@ -52,7 +54,7 @@ std::optional<std::int64_t> speed_of(const netlink::Link& link) {
 }
 
 Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
-                        const netlink::Link& link) {
+                        const netlink::Link& link, std::int64_t given_speed) {
   const std::string per_container = "--" + way + "-rate-limit-per-container";
   const std::string per_cpu = "--" + way + "-rate-per-cpu";
   const std::string min = "--minimum-" + way + "-rate-limit";
@@ -64,9 +66,9 @@ Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
     return refuse((limit.min != 0 ? min : max) + " needs " + per_cpu);
   }
   if (limit.max != 0 && limit.min > limit.max) return refuse(min + " is larger than " + max);
-  const std::int64_t speed = speed_of(link).value_or(kRateMax);
+  const std::int64_t speed = given_speed != 0 ? given_speed : speed_of(link).value_or(kRateMax);
   for (const auto& [flag, rate] : {std::pair(per_container, limit.per_container),
-                                   {per_cpu, limit.per_cpu},
+                                   {per_cpu, limit.automatic ? 0 : limit.per_cpu},
                                    {min, limit.min},
                                    {max, limit.max}}) {
     const std::string given = flag + ": " + std::to_string(rate) + " bytes per second: ";
@@ -75,6 +77,17 @@ Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
     return refuse(given + "the link " + link.name + " carries only " + std::to_string(speed));
   }
   return {};
+}
+
+Result<std::int64_t> public_link_speed(const PortMappingOptions& options) {
+  if (options.link_speed != 0) return options.link_speed;
+  auto socket = netlink::Socket::open();
+  TRY(socket);
+  const auto host = HostNetwork::read(*socket, options.link);
+  TRY(host);
+  if (const auto speed = speed_of(host->link)) return *speed;
+  return refuse("the link " + host->link.name +
+                " does not report its speed; set --network-link-speed");
 }
 
 Result<void> needs_feature(const char* feature, const Result<void>& attempt) {
@@ -130,9 +143,32 @@ Result<void> check_ports(const PortMappingOptions& options) {
                 "or lower --ephemeral-ports-per-container");
 }
 
+Result<void> set_automatic_rates(PortMappingOptions& options) {
+  for (const auto& [way, limit] :
+       {std::pair("egress", &options.egress), {"ingress", &options.ingress}}) {
+    if (!limit->automatic) continue;
+    const std::string flag = "--" + std::string(way) + "-rate-per-cpu: 'auto': ";
+    if (options.cpus_milli <= 0)
+      return refuse(flag + "the agent has no cpus; add them to --resources");
+    const auto speed = public_link_speed(options);
+    if (!speed) return refuse(flag + speed.error().message);
+    limit->per_cpu = rate_per_cpu(*speed, options.cpus_milli);
+  }
+  return {};
+}
+
+Result<void> check_rate_sampling(const PortMappingOptions& options) {
+  if (!options.samples_rates || (options.rate_window > options.rate_interval &&
+                                 options.rate_window / options.rate_interval <= kRateSamplesMax))
+    return {};
+  return refuse("--network-rate-statistics-window: expected more than one interval, and at most " +
+                std::to_string(kRateSamplesMax) +
+                "; change it, or --network-rate-statistics-interval");
+}
+
 Result<void> check_rates(const PortMappingOptions& options, const netlink::Link& link) {
-  TRY(check_rate(options.egress, "egress", link));
-  return check_rate(options.ingress, "ingress", link);
+  TRY(check_rate(options.egress, "egress", link, options.link_speed));
+  return check_rate(options.ingress, "ingress", link, options.link_speed);
 }
 
 Result<QueueKind> check_kernel(const PortMappingOptions& options) {

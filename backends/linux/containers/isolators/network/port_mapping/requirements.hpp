@@ -9,6 +9,12 @@ namespace meseta::port_mapping {
 // No port may be used both by the host and by containers, or for two purposes.
 [[nodiscard]] Result<void> check_ports(const PortMappingOptions& options);
 
+// Computes each rate per CPU that is automatic. Refuses if the CPUs or the speed are unknown.
+[[nodiscard]] Result<void> set_automatic_rates(PortMappingOptions& options);
+
+// The window of the rate statistics must hold more than one sample, and not too many.
+[[nodiscard]] Result<void> check_rate_sampling(const PortMappingOptions& options);
+
 // The limits must not contradict each other, or exceed the speed of the link.
 [[nodiscard]] Result<void> check_rates(const PortMappingOptions& options,
                                        const netlink::Link& link);

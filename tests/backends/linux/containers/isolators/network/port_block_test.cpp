@@ -7,6 +7,7 @@
 
 #include "backends/linux/containers/isolators/network/port_mapping/bandwidth.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/filter_layout.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/requirements.hpp"
 
 namespace meseta::port_mapping {
 namespace {
@@ -35,6 +36,17 @@ TEST(PortBlocks, HaveAFilterPlaceEach) {
       ASSERT_EQ(ports_of(from_ports(block, 1)), block);
     }
   }
+}
+
+TEST(BandwidthLimits, CanDivideTheLinkAmongTheCpus) {
+  PortMappingOptions options{.egress = {.automatic = true}, .link_speed = 10'000};
+  EXPECT_THAT(set_automatic_rates(options).error().message, testing::HasSubstr("no cpus"));
+  options.cpus_milli = 2'500;
+  ASSERT_TRUE(set_automatic_rates(options).has_value());
+  EXPECT_EQ(options.egress.per_cpu, 4'000);
+  EXPECT_EQ(options.ingress.per_cpu, 0);
+  EXPECT_EQ(rate_per_cpu(1, 64'000), 1);
+  EXPECT_EQ(rate_per_cpu(kRateMax, 1), kRateMax);
 }
 
 TEST(BandwidthLimits, NeverVanishOrOverflow) {
