@@ -151,6 +151,19 @@ void Allocator::activate_agent(AgentId agent, Time now) {
   state.ask_agent(slot);
 }
 
+void Allocator::set_agent_full(AgentId agent, bool full, Time now) {
+  State& state = *state_;
+  const AgentSlot slot = state.agent_slot(agent);
+  if (state.agents[slot].full == full) return;
+  state.advance_to(now);
+  state.agents[slot].full = full;
+  if (full) state.drop_holds_on(slot);
+  state.refresh_idle(slot);
+  if (full) return;
+  state.candidates.freed(slot, now);
+  if (state.rations()) state.candidates.all_freed(now);
+}
+
 void Allocator::drop_filters(AgentId agent, Time now) {
   State& state = *state_;
   state.advance_to(now);

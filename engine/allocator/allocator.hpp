@@ -64,6 +64,9 @@ class Allocator : public AllocatorBooks {
   void set_facts(AgentId agent, const AgentFacts& facts, Time now);
   void deactivate_agent(AgentId agent);  // Stops offers of the agent.
   void activate_agent(AgentId agent, Time now);
+  // Stops or resumes offers of an agent that has reached a limit of the owner. This is independent
+  // of its activation, and inverse offers for the agent continue.
+  void set_agent_full(AgentId agent, bool full, Time now);
   void drop_filters(AgentId agent, Time now);  // Removes the filters for the agent.
   // Starts inverse offers to all frameworks that use the agent: those in `uses`, and later ones. If
   // called again, all of them are asked again.

@@ -24,10 +24,13 @@ struct AgentEntry {
   Resources free;     // The part of the total that is neither offered nor in use.
   Resources missing;  // Resources in use that a smaller new total no longer has.
   bool active = true;
+  bool full = false;  // True if it has reached a limit of the owner, and is therefore not offered.
   // A part of the total is reserved or revocable, so offers depend on the client.
   bool mixed = false;
   bool sharing = false;  // It has or had shared volumes, which stay free while they are in use.
   Quantities pooled;     // Its part of State::pool.
+
+  [[nodiscard]] bool can_be_offered() const { return active && !full; }
 
   // Resources are offered or in use from now on. They need not be free.
   void give(const Resources& resources);

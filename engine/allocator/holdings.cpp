@@ -163,7 +163,8 @@ bool Allocator::offer(FrameworkId framework, const Text& role, AgentId agent,
   const AgentSlot slot = state.agent_slot(agent);
   State::Agent& record = state.agents[slot];
   const bool excluded = !state.exclusions.none() && state.exclusions.excluded(slot).test(client);
-  if (!record.active || excluded || !resources.shared().empty() || !record.free.contains(resources))
+  if (!record.can_be_offered() || excluded || !resources.shared().empty() ||
+      !record.free.contains(resources))
     return false;
   if (!state.teams.admits(client, resources)) return false;
   state.teams.charge(client, resources);

@@ -174,7 +174,7 @@ Allocator::Inquiry::Found Allocator::Inquiry::look_for_shapes(Ask ask, AgentSlot
 
 Allocator::Inquiry::Found Allocator::Inquiry::look(const Ask& ask, AgentSlot slot) {
   const AgentEntry& agent = state_.agents[slot];
-  if (!agent.active) return {{.kind = OfferObstacle::Deactivated}, {}};
+  if (!agent.can_be_offered()) return {{.kind = OfferObstacle::Deactivated}, {}};
   if (const auto excluded = state_.exclusions.why(ask.client, slot)) {
     return {{.kind = obstacle_of(*excluded)}, {}};
   }

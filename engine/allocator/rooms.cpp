@@ -79,7 +79,7 @@ const Resources* Allocator::Rooms::free(const WaitingShape& waiting, AgentId age
   const AgentSlot slot = state_.agent_slot(agent);
   const AgentEntry& record = state_.agents[slot];
   Exclusions& exclusions = state_.exclusions;
-  if (!record.active || !record.missing.non_revocable().empty()) return nullptr;
+  if (!record.can_be_offered() || !record.missing.non_revocable().empty()) return nullptr;
   if (!exclusions.none() && exclusions.excluded(slot).test(waiting.client)) return nullptr;
   const auto& constraints = waiting.entry->constraints;
   if (constraints && constraints->excludes(waiting.role, exclusions.facts(slot))) return nullptr;

@@ -240,7 +240,7 @@ inline void AllocatorBooks::State::refresh_idle(AgentSlot slot) {
   const bool enough =
       agent.free.contains(cpus_enough) ||
       (!agent.free.empty() && large_enough_for_somebody(counting(slot, agent.free)));
-  candidates.set_idle(slot, agent.active && enough);
+  candidates.set_idle(slot, agent.can_be_offered() && enough);
   demands.touch(slot);
   if (quotas.any()) pool_again(slot);
 }

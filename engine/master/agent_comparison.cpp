@@ -202,6 +202,7 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   }
   if (!agent.accounted) {
     m.allocator->add_agent(agent.id, reported.total, turn.now, facts_of(*agent.info));
+    apply_executor_limit(m, slot, turn.now);
     count_back(m, agent, turn);
     announce_agent(m, MasterNews::Kind::AgentAdded, slot);
     if (deactivated) m.allocator->deactivate_agent(agent.id);

@@ -31,7 +31,7 @@ void occupy(State& m, ExecutorRecord record, Time now) {
   const FrameworkRecord& framework = m.frameworks[record.framework];
   m.allocator->occupy(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                       record.info->resources, now);
-  add_executor(m, std::move(record));
+  add_executor(m, std::move(record), now);
 }
 
 // A task that the agent has reported is not launched again, although it may still be staging.
@@ -82,7 +82,17 @@ Slot find_executor(const State& m, Slot agent, Slot framework, const Text& name)
   return kNoSlot;
 }
 
-void add_executor(State& m, ExecutorRecord record) {
+void apply_executor_limit(State& m, Slot agent, Time now) {
+  if (!m.options.executors_per_agent_max) return;
+  std::uint32_t left = *m.options.executors_per_agent_max;
+  for (Slot slot = m.agents[agent].executors.first; slot != kNoSlot && left > 0;
+       slot = m.executors[slot].of_agent.next) {
+    --left;
+  }
+  m.allocator->set_agent_full(m.agents[agent].id, left == 0, now);
+}
+
+void add_executor(State& m, ExecutorRecord record, Time now) {
   m.allocated += taken_by_executor(record);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
@@ -90,6 +100,7 @@ void add_executor(State& m, ExecutorRecord record) {
   const Slot executor = m.executors.make(std::move(record));
   append<&ExecutorRecord::of_agent>(m.executors, m.agents[agent].executors, executor);
   append<&ExecutorRecord::of_framework>(m.executors, m.frameworks[framework].executors, executor);
+  apply_executor_limit(m, agent, now);
 }
 
 void remove_executor(State& m, Slot executor, Time now) {
@@ -103,6 +114,7 @@ void remove_executor(State& m, Slot executor, Time now) {
   unlink<&ExecutorRecord::of_agent>(m.executors, m.agents[record.agent].executors, executor);
   unlink<&ExecutorRecord::of_framework>(m.executors, m.frameworks[record.framework].executors,
                                         executor);
+  apply_executor_limit(m, record.agent, now);
   m.executors.release(executor);
 }
 

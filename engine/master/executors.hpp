@@ -17,10 +17,14 @@ namespace meseta::master {
 [[nodiscard]] Slot find_executor(const State& m, Slot agent, Slot framework, const Text& name);
 
 // The allocator must count its resources as used.
-void add_executor(State& m, ExecutorRecord record);
+void add_executor(State& m, ExecutorRecord record, Time now);
 void remove_executor(State& m, Slot executor, Time now);
 void remove_executors_of_agent(State& m, Slot agent, Time now);
 void remove_executors_of_framework(State& m, Slot framework, Time now);
+
+// Tells the allocator whether the agent has reached `executors_per_agent_max`. Offers that were
+// made before stay valid, so one ACCEPT can take an agent beyond the limit.
+void apply_executor_limit(State& m, Slot agent, Time now);
 
 // Whether a task that is unknown to its reregistered agent is launched again. This is unsafe if an
 // earlier process of the agent may have launched it without a checkpoint, and for task groups, of

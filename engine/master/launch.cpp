@@ -114,14 +114,14 @@ void take(Bundle& bundle, const Resources& resources) {
 }
 
 // Adds the executor if it is not on the agent. Returns true if the agent must start it.
-bool start(State& m, Bundle& bundle, const Ref<ExecutorInfo>& executor) {
+bool start(State& m, Bundle& bundle, const Ref<ExecutorInfo>& executor, Time now) {
   if (!executor) return false;
   if (find_executor(m, bundle.agent, bundle.framework, executor->name) != kNoSlot) return false;
   take(bundle, executor->resources);
-  add_executor(m, {.info = executor,
-                   .agent = bundle.agent,
-                   .framework = bundle.framework,
-                   .role = bundle.role});
+  add_executor(
+      m,
+      {.info = executor, .agent = bundle.agent, .framework = bundle.framework, .role = bundle.role},
+      now);
   return true;
 }
 
@@ -174,7 +174,7 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
                       with_offered_volumes(wanted, m.allocator->total(m.agents[bundle.agent].id)));
   if (!task) return turn_down_for(StatusReason::TaskInvalid, task.error().message);
   if (!bundle.shapes.empty()) take_copy(m, bundle, *(*task)->resources, {&*task, 1});
-  const bool new_executor = start(m, bundle, (*task)->executor);
+  const bool new_executor = start(m, bundle, (*task)->executor, turn.now);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   turn.out.send(m.agents[bundle.agent].session,
                 RunTask{.framework = framework.id,
@@ -282,7 +282,7 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
   Resources together = group.executor->resources;
   for (const Ref<TaskInfo>& task : *tasks) together += *task->resources;
   take_copy(m, bundle, together, *tasks);
-  const bool new_executor = start(m, bundle, group.executor);
+  const bool new_executor = start(m, bundle, group.executor, turn.now);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   turn.out.send(m.agents[bundle.agent].session,
                 RunTaskGroup{.framework = framework.id,

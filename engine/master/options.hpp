@@ -102,6 +102,10 @@ struct MasterOptions {
 
   // If true, an agent without a domain cannot register. It keeps its tasks, and keeps trying.
   bool require_agent_domain = false;
+
+  // An agent that has this many executors is not offered until one of them ends. Tasks with a
+  // command do not count. If absent, there is no limit.
+  std::optional<std::uint32_t> executors_per_agent_max = {};
 };
 
 }  // namespace meseta

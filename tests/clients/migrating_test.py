@@ -91,6 +91,7 @@ class Flags(ModuleCase):
             "domain_socket_location": str(self.folder / "socket"), "ephemeral_ports_per_container": "1024", "eth0_name": "eth0",
             "default_container_dns": '{"docker": [{"network_mode": "BRIDGE", "dns": {"nameservers": ["127.0.0.1"]}}]}',
             "executor_environment_variables": '{"SITE": "eu"}', "ip6": "::1", "ip6_discovery_command": "echo ::1",
+            "max_executors_per_agent": "100",
             "require_agent_domain": "true", "gc_delay": "1weeks", "perf_events": "cycles,task-clock",
             "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
             "isolation": "posix/cpu,posix/mem,posix/disk,environment_secret,volume/secret",

@@ -10,8 +10,6 @@ from master_case import MasterCase, in_roles, metrics, plain, size
 from messages import Json, capabilities, launch, resources, scalar, task, value
 from peers import Scheduler
 
-NO_LIMIT_OF_EXECUTORS = Difference("`--max_executors_per_agent`", "an agent with so many executors is not offered",
-                                   "the flag is refused", Cause.MISSING)
 DOMAIN_OF_AGENT_ONLY = Difference("an agent with `--domain` whose master has none", "cannot register", "registers, and counts as local",
                                   Cause.RELEASED, "such clusters run today, and their frameworks choose agents by the domain")
 
@@ -86,9 +84,18 @@ class Offers(OfferCase):
         self.assertTrue(self.scheduler(master, subscribes=False, **in_roles("other")).open().next("ERROR")["message"])
 
     @mesos("MasterTest.MaxExecutorsPerSlave")
-    @differs(NO_LIMIT_OF_EXECUTORS)
-    def test_a_limit_of_executors_for_each_agent_is_refused(self) -> None:
-        self.assert_refuses_flag(NO_LIMIT_OF_EXECUTORS, "master", "--max-executors-per-agent", "0", why="executors are not counted")
+    def test_no_agent_is_offered_if_it_may_have_no_executor(self) -> None:
+        master, _, scheduler = self.cluster("--max_executors_per_agent=0")
+        self.assertIn("--max-executors-per-agent", master.request(f"/why?framework_id={scheduler.id['value']}").text)
+        self.assertEqual(scheduler.settled("OFFERS"), [])
+
+    def test_an_agent_at_its_limit_of_executors_is_offered_again_when_one_ends(self) -> None:
+        master, _, scheduler = self.cluster("--max-executors-per-agent", "1")
+        executor = self.running(scheduler)
+        self.assertEqual(master.page(f"/why?framework_id={scheduler.id['value']}")["reason"], "deactivated")
+        self.assertEqual(scheduler.settled("OFFERS"), [])
+        executor.exit()
+        scheduler.offer()
 
     @mesos("ResourceOffersTest.Request")
     @also_v0

@@ -94,7 +94,7 @@ constexpr MesosFlag kOfMaster[]{
     applied("max_agent_ping_timeouts"),
     applied("max_completed_frameworks"),
     applied("max_completed_tasks_per_framework"),
-    ignored("max_executors_per_agent", "executors are not counted; with network/port_mapping, ephemeral_ports in --resources limit containers"),
+    applied("max_executors_per_agent"),
     applied("max_operator_event_stream_subscribers"),
     ignored("max_unreachable_tasks_per_framework", "the limit is fixed at 1,000 for each framework"),
     applied("min_allocatable_resources"),

@@ -43,7 +43,8 @@ void apply_master_flags(MasterFlags flags, bool shows_preemption, ClusterImage& 
   if (const auto smallest = parse_smallest_offers(flags["min_allocatable_resources"])) {
     allocator.smallest_offers = *smallest;
   }
-  for (const std::string name : {"whitelist", "modules", "modules_dir"}) {
+  for (const std::string name :
+       {"whitelist", "modules", "modules_dir", "max_executors_per_agent"}) {
     if (!flags[name].empty() && flags[name] != "*") into.gaps.push_back("the master's --" + name);
   }
 }

@@ -1,4 +1,6 @@
 // Cases of executors that the transcripts do not contain.
+#include "engine/event/maintenance_messages.hpp"
+#include "engine/event/operator_calls.hpp"
 #include "tests/engine/master/harness.hpp"
 
 namespace meseta {
@@ -117,6 +119,99 @@ TEST_F(MasterExecutors, OneWhoseLaunchIsRepeatedKeepsItsResources) {
   EXPECT_TRUE(m.said<RunTask>(kAgain).at(0).new_executor);
   EXPECT_TRUE(m.said<ExecutorFailure>(kFramework).empty());
   EXPECT_EQ(m.master().allocator()->free(agent), resources("cpus:2.9;mem:4064"));
+}
+
+struct MasterExecutorLimit : testing::Test {
+  MasterExecutorLimit() {
+    m.elect();
+    agent = m.admit_agent(kAgent);
+    framework = m.admit_framework(kFramework);
+  }
+  std::vector<Offer> next_offers() {
+    m.advance(seconds(2));
+    const auto messages = m.said<Offers>(kFramework);
+    return messages.empty() ? std::vector<Offer>() : messages.at(0).offers;
+  }
+  // Launches a task on the next offer. Without `executor` the task has a command.
+  void launch(std::string_view name, std::string_view executor = {}) {
+    TaskInfo info = task_info(name, agent, "cpus:0.1;mem:32");
+    if (!executor.empty()) info.executor = make_ref(ExecutorInfo{.name = Text(executor)});
+    info.command = executor.empty();
+    const std::vector<Offer> offers = next_offers();
+    ASSERT_EQ(offers.size(), 1) << name;
+    m.say(kFramework, launch_on({offers[0].id}, {make_ref(std::move(info))}, Duration{}));
+  }
+  void reach_limit() {
+    launch("a", "e");
+    launch("b", "f");
+  }
+  template <class Call>
+  void operate(Call call) {
+    m.say(kOperator, std::move(call));
+    m.store();
+  }
+
+  MasterHarness m{{.allocator = {.batch = std::nullopt}, .executors_per_agent_max = 2}};
+  AgentId agent;
+  FrameworkId framework;
+};
+
+TEST_F(MasterExecutorLimit, AnAgentAtTheLimitIsOfferedAgainWhenAnExecutorEnds) {
+  reach_limit();
+  EXPECT_TRUE(next_offers().empty());
+
+  m.say(kAgent, ExitedExecutor{framework, Text("e")});
+  EXPECT_EQ(next_offers().size(), 1);
+}
+
+TEST_F(MasterExecutorLimit, CommandsAndFurtherTasksOfAnExecutorDoNotCount) {
+  launch("a", "e");
+  launch("b", "e");
+  launch("c");
+  EXPECT_EQ(next_offers().size(), 1);
+}
+
+TEST_F(MasterExecutorLimit, TheLimitAndADeactivationDoNotCancelEachOther) {
+  reach_limit();
+  operate(DeactivateAgent{1, agent});
+  operate(ReactivateAgent{2, agent});
+  EXPECT_TRUE(next_offers().empty());
+
+  operate(DeactivateAgent{3, agent});
+  m.say(kAgent, ExitedExecutor{framework, Text("e")});
+  EXPECT_TRUE(next_offers().empty());
+
+  operate(ReactivateAgent{4, agent});
+  EXPECT_EQ(next_offers().size(), 1);
+}
+
+TEST_F(MasterExecutorLimit, ExecutorsThatAnAgentReportsCount) {
+  m.close(kAgent);
+  m.say(kAgain,
+        RegisterAgent{.agent = agent,
+                      .info = agent_info(),
+                      .executors = {{framework, make_ref(ExecutorInfo{.name = Text("e")})},
+                                    {framework, make_ref(ExecutorInfo{.name = Text("f")})}}});
+  EXPECT_TRUE(next_offers().empty());
+
+  m.say(kAgain, ExitedExecutor{framework, Text("f")});
+  EXPECT_EQ(next_offers().size(), 1);
+}
+
+TEST_F(MasterExecutorLimit, AnAgentAtTheLimitStillGetsInverseOffers) {
+  reach_limit();
+  const Machine machine{.hostname = Text("host"), .ip = {}};
+  operate(UpdateMaintenance{1, {{{machine}, {.start = Stage::kBeginning + hours(1)}}}});
+  m.run();
+  EXPECT_EQ(m.said<InverseOffers>(kFramework).size(), 1);
+}
+
+TEST(MasterExecutorLimitOfZero, NoAgentIsOffered) {
+  MasterHarness m({.allocator = {.batch = std::nullopt}, .executors_per_agent_max = 0});
+  m.elect();
+  m.admit_agent(kAgent);
+  m.admit_framework(kFramework);
+  EXPECT_TRUE(m.offers(kFramework).empty());
 }
 
 }  // namespace

@@ -78,6 +78,18 @@ Result<std::vector<Text>> hostnames_in(const std::string& path) {
   return refuse("too many hostnames; expected at most " + std::to_string(kWhitelistMax));
 }
 
+Result<void> read_executors_max(const std::string& text, Options& to) {
+  const auto count = parse_number("--max-executors-per-agent", text, 0, UINT32_MAX);
+  TRY(count);
+  to.policy.executors_per_agent_max = static_cast<std::uint32_t>(*count);
+  return {};
+}
+
+std::string show_executors_max(const Options& options) {
+  const std::optional<std::uint32_t> count = options.policy.executors_per_agent_max;
+  return count ? std::to_string(*count) : "";
+}
+
 Result<void> read_whitelist(const std::string& value, Options& to) {
   to.policy.allocator.whitelist.reset();
   to.whitelist = {};
@@ -177,6 +189,13 @@ OptionFlags single_offer_options() {
                            "such as 'cpus:8;mem:16384'. mem and disk are in MB.",
                    .standard = "no limit"},
                   read_max_offer, show_nothing),
+      parsed_flag({.name = "max-executors-per-agent",
+                   .value = "N",
+                   .help = "Number of executors at which an agent is no longer offered. Tasks with "
+                           "a command do not count.",
+                   .range = "0 to 4294967295",
+                   .standard = "no limit"},
+                  read_executors_max, show_executors_max),
       duration_flag("offer-timeout", "Time after which an unanswered offer is rescinded.",
                     offer_timeout, {milliseconds(1), days(365)},
                     "never, or 5m if there are rate limits"),

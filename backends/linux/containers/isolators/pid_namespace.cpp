@@ -3,7 +3,6 @@
 #include <sched.h>
 
 #include "backends/linux/containers/common/mounts.hpp"
-#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -266,6 +266,11 @@ class WhyPage {
     }
     const Explanation why = explain_obstacle(client, now_);
     const OfferObstacle obstacle = main_obstacle(client);
+    if (obstacle == OfferObstacle::Deactivated && !client.reasons.empty() && !client.paused &&
+        master_.options().executors_per_agent_max) {
+      return {why.reason,
+              name + why.text + "; agents at --max-executors-per-agent count as deactivated"};
+    }
     const bool has_had_offers =
         obstacle == OfferObstacle::Refused || obstacle == OfferObstacle::RecentlyOffered;
     return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "")};

@@ -93,6 +93,7 @@ const std::vector<Bounds> kBounds{
     {"fair-sharing-excluded-resource-names", {"gpus", "gpus,disk"}, {"a:b", "gpus,,disk"}},
     {"filter-gpu-resources", {"true", "false"}, {"yes", ""}},
     {"webui-dir", {"apps/web"}, {"none", "docs"}},
+    {"max-executors-per-agent", {"0", "4294967295"}, {"4294967296", "-1", ""}},
     {"whitelist", {"*"}, {"none"}},
     {"store",
      {"zk://a:1/b", "etcd://a:1,b:2/c/d"},
