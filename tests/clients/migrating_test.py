@@ -93,6 +93,7 @@ class Flags(ModuleCase):
             "executor_environment_variables": '{"SITE": "eu"}', "ip6": "::1", "ip6_discovery_command": "echo ::1",
             "max_executors_per_agent": "100",
             "require_agent_domain": "true", "gc_delay": "1weeks", "perf_events": "cycles,task-clock",
+            "http_executor_domain_sockets": "true",
             "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
             "isolation": "posix/cpu,posix/mem,posix/disk,environment_secret,volume/secret",
             "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json", "webui_dir": page}

@@ -1,14 +1,30 @@
 """Tasks that have a command and no executor: their states, kills and time limits."""
 
+import contextlib
+import http.client
+import json
+import os
+import socket
 import unittest
 
 from case import until
-from marks import Cause, Difference, differs, mesos
-from messages import SLEEP, span
-from task_case import KILLING, ROLE, TaskCase, after, health
+from cluster import meseta
+from marks import mesos
+from messages import SLEEP, Json, span
+from peers import EXECUTOR_API
+from rights import needs_other_users
+from streams import Patience
+from task_case import KILLING, ROLE, TaskCase, after, certificate, health
 
-NO_SOCKET = Difference("`--http_executor_domain_sockets`", "tasks and executors get a socket of the agent, in `MESOS_DOMAIN_SOCKET`",
-                       "the flag is refused", Cause.MISSING)
+
+def status_at_socket(file: str, path: str, body: Json | None = None, **headers: str) -> int:
+    """Sends a request to a Unix domain socket, and returns the status of the answer."""
+    with contextlib.closing(http.client.HTTPConnection("localhost")) as connection:
+        connection.sock = socket.socket(socket.AF_UNIX)
+        connection.sock.settimeout(Patience.seconds)
+        connection.sock.connect(file)
+        connection.request("POST" if body else "GET", path, body and json.dumps(body), {"Content-Type": "application/json", **headers})
+        return connection.getresponse().status
 
 
 class Commands(TaskCase):
@@ -71,10 +87,36 @@ class Commands(TaskCase):
         self.finishes('test "$MESOS_ALLOCATION_ROLE" = eng')
 
     @mesos("CommandExecutorTest.ExecutorDomainSockets")
-    @differs(NO_SOCKET)
-    def test_the_flag_that_gives_tasks_a_socket_of_their_agent_is_refused(self) -> None:
-        self.assert_refuses_flag(NO_SOCKET, "agent", "--http_executor_domain_sockets=true", "--domain-socket-location",
-                                 str(self.folder / "socket"), why="executors get no socket in their sandbox")
+    def test_a_variable_names_the_socket_of_the_agent(self) -> None:
+        self.begin("--http_executor_domain_sockets=true", f"--domain_socket_location={self.folder}/socket")
+        self.finishes(f"test -S $MESOS_DOMAIN_SOCKET && test $MESOS_DOMAIN_SOCKET = {self.folder}/socket")
+
+    @needs_other_users
+    def test_a_task_of_another_user_can_use_the_socket_in_the_work_directory(self) -> None:
+        self.begin("--http-executor-domain-sockets", user="nobody")
+        os.chmod(self.worker.folder.name, 0o755)
+        self.finishes('test $(id -un) = nobody && test -S "$MESOS_DOMAIN_SOCKET" && test -w "$MESOS_DOMAIN_SOCKET"')
+
+    def test_the_socket_serves_only_executors_that_show_their_token(self) -> None:
+        self.begin("--http-executor-domain-sockets")
+        executor = self.running(self.framework)
+        file = executor.environment["MESOS_DOMAIN_SOCKET"]
+        *_, call = executor.envelope("MESSAGE", message={"data": "aGk="})
+        self.assertEqual(status_at_socket(file, EXECUTOR_API, call), 401)
+        self.assertEqual(status_at_socket(file, EXECUTOR_API, call, Authorization=executor.token), 202)
+        self.assertEqual(self.framework.next("MESSAGE")["data"], "aGk=")
+        registration = "/slave(1)/mesos.internal.RegisterExecutorMessage"
+        for path, body in (("/state", None), ("/api/v1", {"type": "GET_STATE"}), (registration, call)):
+            self.assertEqual(status_at_socket(file, path, body, Authorization=executor.token), 403, path)
+
+    def test_the_socket_is_refused_if_the_port_requires_certificates(self) -> None:
+        pem = certificate(self.folder)
+        pem.chmod(0o600)
+        ran = meseta("agent", "--master", f"127.0.0.1:{self.master().port}", "--port=0", f"--work-dir={self.folder}/work", "--ssl-enabled",
+                     *(f"--ssl-{kind}-file={pem}" for kind in ("cert", "key", "ca")), "--ssl-require-client-cert",
+                     "--http-executor-domain-sockets")
+        self.assertNotEqual(ran.returncode, 0)
+        self.assertIn("cannot enforce --ssl-require-client-cert", ran.stderr)
 
     @mesos("HTTPCommandExecutorTest.TerminateWithACK")
     def test_the_executor_of_a_finished_task_ends(self) -> None:

@@ -146,6 +146,10 @@ OptionFlags executor_options() {
                     "Time for executors to reregister after an agent restart. Then they are "
                     "killed.",
                     executor_time_again, {milliseconds(1), days(1)}),
+      bool_flag("http-executor-domain-sockets",
+                "Serve only executors, of all users, at --domain-socket-location, or else at "
+                "agent.sock in --work-dir.",
+                [](Daemon::Options& to) -> bool& { return to.executor_socket; }),
       duration_flag("executor-shutdown-grace-period",
                     "Time for executors to shut down when asked to. Then they are killed.",
                     executor_grace, {Duration{}, days(1)}),

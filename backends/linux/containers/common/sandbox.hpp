@@ -60,6 +60,10 @@ struct SandboxOptions {
   std::string hadoop_home;     // Empty: HADOOP_HOME, or else the PATH finds `hadoop`.
   // Environment variables for all tasks and executors, each as `NAME=VALUE`.
   std::vector<std::string> variables = {};
+  // The absolute path of the folder in which relative URIs start. If empty, they are refused.
+  std::string frameworks_home = {};
+  // The path of the socket at which the agent serves executors. If empty, there is no such socket.
+  std::string executor_socket = {};
 };
 
 // `work`: folder of the agent that runs the task.

@@ -25,6 +25,15 @@ SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
   return options;
 }
 
+// A container with an image cannot see the path of the socket, and a confined one may not see it.
+// Without the variable, their executors use the port of the agent.
+void add_socket_variable(ContainerLaunch& launch) {
+  const std::string& path = launch.sandboxes.executor_socket;
+  const api::Container& wants = launch.container.wants;
+  if (path.empty() || !wants.image.empty() || wants.confined) return;
+  launch.variables.push_back("MESOS_DOMAIN_SOCKET=" + path);
+}
+
 }  // namespace
 
 void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
@@ -93,7 +102,10 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
                          .sandboxes = with_cache(sandboxes_, host.work)};
   launch.container.work = host.work;
   launch.container.variables = launch.command.environment;
-  if (run.framework.valid()) add_operator_variables(launch);
+  if (run.framework.valid()) {
+    add_socket_variable(launch);
+    add_operator_variables(launch);
+  }
   drivers_.add_to(launch);
   if (run.checkpoint) {
     launch.survival = {.agent_lock = lock_of(host.work), .timeout = recovery_timeout_};

@@ -20,6 +20,7 @@
 #include "backends/linux/daemon/process/agent_reporter.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
 #include "backends/linux/daemon/process/departure.hpp"
+#include "backends/linux/daemon/process/executor_socket.hpp"
 #include "backends/linux/daemon/process/identity_keeper.hpp"
 #include "backends/linux/daemon/process/network_link.hpp"
 #include "backends/linux/daemon/process/path_answers.hpp"
@@ -166,6 +167,7 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   TRY(set_port_mapping(options));
   set_watched_ports(options);
   set_cgroup_home(options);
+  TRY(set_executor_socket(options));
   options.containers.private_network = std::make_shared<AgentNetwork>();
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
@@ -226,6 +228,7 @@ Result<void> Daemon::listen() {
   sites_ = sites_of(options_, *port, options_.master);
   if (!options_.socket_file.empty()) {
     TRY(http_.listen_at(options_.socket_file));
+    if (options_.executor_socket) TRY(open_socket_to_all_users(options_.socket_file));
   }
   log_.write(LogLevel::Info, "started",
              {{"ip", options_.ip}, {"port", std::to_string(*port)}, {"work_dir", options_.work}});
@@ -398,6 +401,10 @@ void Daemon::authenticate(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
   if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
   const accounts::Route* const route = &access_.route(head);
+  if (head.by_socket_file && options_.executor_socket) {
+    if (const auto refusal = restrict_to_executors(*route, head))
+      return admit(*route, head, tl::unexpected(*refusal), decided);
+  }
   if (const auto refusal = sites_.refusal(head))
     return admit(*route, head, tl::unexpected(*refusal), decided);
   if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));

@@ -98,6 +98,9 @@ struct DaemonOptions {
   std::string ip6;  // Agents report this address for tasks in their network. Empty: there is none.
 
   services::NetworkTerms private_network;  // Of the master here.
+
+  // If true, `socket_file` is open to all users and serves only executors. See executor_socket.hpp.
+  bool executor_socket = false;
 };
 
 }  // namespace meseta

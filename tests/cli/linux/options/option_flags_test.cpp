@@ -50,6 +50,7 @@ const std::vector<Bounds> kBounds{
      {"/a b", kLongestSocketPath.c_str()},
      {"", "a", kTooLongSocketPath.c_str()}},
     {"max-connections", {"1", "1000000"}, {"0", "1000001", "-1", ""}},
+    {"http-executor-domain-sockets", {"true", "false"}, {"maybe"}},
     {"v0-api", {"true", "false"}, {"maybe"}},
     {"v0-networks",
      {"0.0.0.0/0", "10.1.0.0/16,10.2.0.1,10.2.0.2/32"},
