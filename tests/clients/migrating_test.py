@@ -80,6 +80,7 @@ class Flags(ModuleCase):
             **{name: folder(name) for name in ("log_dir", "modules_dir", "docker_local_archives_dir", "docker_store_dir",
                                                "fetcher_cache_dir", "network_cni_config_dir", "network_cni_plugins_dir",
                                                "seccomp_config_dir", "hadoop_home")},
+            "frameworks_home": folder("frameworks_home"),
             "acls": '{"permissive": true}', "hostname": "localhost", "ip": "127.0.0.1", "ip_discovery_command": "echo 127.0.0.1",
             "domain": '{"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "a"}}}', "logging_level": "ERROR",
             "agent_removal_rate_limit": "1/10mins", "allocator": "HierarchicalDRF", "cluster": "demo", "weights": "eng=2,ops=1",

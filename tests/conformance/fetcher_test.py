@@ -17,7 +17,6 @@ from messages import Json, launch, task
 from rights import needs_other_users
 from task_case import TaskCase
 
-NO_FRAMEWORKS_HOME = Difference("`--frameworks_home`", "relative URIs start in this folder", "is refused", Cause.MISSING)
 OWN_WORDS = Difference("messages of the fetcher", "`Successfully fetched`, `Failed to fetch`, `Malformed URI`",
                        "`fetched`, `cannot fetch`, and the expected schemes", Cause.RELEASED)
 ARCHIVE_STAYS = Difference("a cached archive that is extracted", "only its content is in the sandbox", "the archive is there, too",
@@ -93,11 +92,28 @@ class Sources(FetcherCase):
         self.assert_fetches(succeeded=1, failed=0)
 
     @mesos(*suite("RelativeFilePath"))
-    @differs(NO_FRAMEWORKS_HOME)
-    def test_a_relative_path_is_not_found(self) -> None:
+    def test_a_relative_path_needs_a_folder_to_start_in(self) -> None:
+        self.original("notes")
         self.begin()
         self.assertIn("an absolute path", self.fails({"value": "notes"}))
-        self.assert_refuses_flag(NO_FRAMEWORKS_HOME, "agent", f"--frameworks_home={self.folder}", why="relative URIs would not be found")
+        self.assert_fetches(succeeded=0, failed=1)
+        self.begin(f"--frameworks_home={self.folder}")
+        self.assertEqual((self.fetches({"value": "notes"}) / "notes").read_text(), "text")
+        self.assert_fetches(succeeded=1, failed=0)
+
+    def test_a_relative_path_must_name_a_regular_file_without_going_up(self) -> None:
+        (self.folder / "home/inner").mkdir(parents=True)
+        self.original("notes")
+        self.begin(f"--frameworks-home={self.folder}/home")
+        self.assertIn("cannot have the part '..'", self.fails({"value": "../notes"}, "above"))
+        self.assertIn("not a regular file", self.fails({"value": "inner"}, "folder"))
+
+    @needs_other_users
+    def test_a_relative_path_is_read_as_the_user_of_the_task(self) -> None:
+        self.folder.chmod(0o755)
+        os.chmod(self.original("notes"), 0o600)
+        self.begin(f"--frameworks-home={self.folder}")
+        self.assertIn("Permission denied", self.fails({"value": "notes"}, user="nobody"))
 
 
 class Failures(FetcherCase):

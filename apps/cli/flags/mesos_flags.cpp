@@ -204,7 +204,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("fetcher_cache_dir"),
     applied("fetcher_cache_size"),
     ignored("fetcher_stall_timeout", "the time is fixed; a kill of the task ends its downloads"),
-    not_taken("frameworks_home", "relative URIs would not be found; use absolute ones"),
+    applied("frameworks_home"),
     applied("gc_delay"),
     applied("gc_disk_headroom"),
     ignored("gc_non_executor_container_sandboxes", "sandboxes of a group's ended tasks are removed anyway; see --gc-delay"),

@@ -1,4 +1,6 @@
 // The options of sandboxes and of the fetcher cache. They have the names of Mesos.
+#include <algorithm>
+#include <climits>
 #include <utility>
 
 #include "backends/linux/containers/launcher/sandbox_gc.hpp"
@@ -23,6 +25,16 @@ std::string& hadoop_home(Daemon::Options& o) { return o.sandboxes.hadoop_home; }
 std::uint32_t& executors_listed(Daemon::Options& o) { return o.completed_executors_max; }
 Duration& sandbox_delay(Daemon::Options& o) { return o.sandbox_gc.delay; }
 Duration& sandbox_pause(Daemon::Options& o) { return o.sandbox_gc.pause; }
+
+Result<void> read_frameworks_home(const std::string& text, Daemon::Options& to) {
+  const bool is_one_line = std::ranges::none_of(text, [](unsigned char c) { return c < ' '; });
+  if (!text.starts_with('/') || text.size() >= PATH_MAX || !is_one_line) {
+    return invalid_value("--frameworks-home", text,
+                         "an absolute path of at most 4095 bytes, without control characters");
+  }
+  to.sandboxes.frameworks_home = text;
+  return {};
+}
 
 Result<void> read_headroom(const std::string& text, Daemon::Options& to) {
   const auto milli = parse_thousandths(text);
@@ -87,6 +99,12 @@ OptionFlags sandbox_options() {
                      .help = "Folder with bin/hadoop, which fetches hdfs:// and s3a:// URIs.",
                      .standard = "HADOOP_HOME, or else the PATH finds the program"},
                     hadoop_home),
+          parsed_flag({.name = "frameworks-home",
+                       .value = "DIR",
+                       .help = "Absolute path of the folder in which relative URIs start.",
+                       .standard = "none"},
+                      read_frameworks_home,
+                      [](const Daemon::Options& o) { return o.sandboxes.frameworks_home; }),
           delay_flag(),
           parsed_flag({.name = "gc-disk-headroom",
                        .value = "FRACTION",

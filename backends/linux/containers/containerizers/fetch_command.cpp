@@ -29,6 +29,19 @@ void add_hadoop(std::string home, std::vector<std::string>& arguments) {
   }
 }
 
+// Returns the absolute path for a relative URI that stays below `home`. Any other URI is returned
+// unchanged, and the fetcher refuses it if it is relative.
+std::string resolve_relative_uri(const std::string& home, const std::string& uri) {
+  const std::size_t start = uri.find_first_not_of(" \t\r\n");  // The fetcher skips these, too.
+  if (home.empty() || start == std::string::npos) return uri;
+  const std::string path = uri.substr(start, uri.find("#sha256=") - start);
+  if (path.empty() || path.starts_with('/') || path.find("://") != std::string::npos ||
+      ("/" + path + "/").find("/../") != std::string::npos) {
+    return uri;
+  }
+  return home + (home.ends_with('/') ? "" : "/") + uri.substr(start);
+}
+
 }  // namespace
 
 std::vector<std::string> fetch_command(const std::string& programs,
@@ -50,7 +63,7 @@ std::vector<std::string> fetch_command(const std::string& programs,
   }
   add_hadoop(sandboxes.hadoop_home, arguments);
   for (const api::Command::File& file : files) {
-    add({"--uri", file.uri});
+    add({"--uri", resolve_relative_uri(sandboxes.frameworks_home, file.uri)});
     if (!file.name.empty()) add({"--output", file.name});
     if (file.executable) add({"--executable"});
     if (file.extract) add({"--extract"});

@@ -84,6 +84,8 @@ Result<Source> place_of(const std::string& uri) {
   curl_url_set(url.get(), CURLUPART_URL, uri.c_str(), 0);
   const std::string scheme = part(url.get(), CURLUPART_SCHEME);
   const bool is_ftp = uri.starts_with("ftp://") || uri.starts_with("ftps://");
+  if (uri.find("://") == std::string::npos && ("/" + uri + "/").find("/../") != std::string::npos)
+    return refuse("a relative path cannot have the part '..'; expected an absolute path");
   if (scheme != "http" && scheme != "https" && (!is_ftp || scheme.empty())) {
     return refuse(
         "expected http://, https://, ftp://, hdfs://, s3a://, file:/// or an absolute path");

@@ -208,6 +208,7 @@ const std::vector<Bounds> kBounds{
     {"max-stderr-size", {"4KB", "16TB"}, {"4095", "17TB"}},
     {"fetcher-cache-size", {"0B", "2GB", "16TB"}, {"17TB", "-1"}},
     {"fetcher-cache-dir", {"a b"}, {""}},
+    {"frameworks-home", {"/", "/a b/"}, {"", "a", "./a", "/a\nb"}},
     {"hadoop-home", {"a b"}, {""}},
     {"require-agent-domain", {"true", "false"}, {"maybe"}},
     {"ip6", {"::1", "fd00::1"}, {"", "10.0.0.1"}},
