@@ -96,6 +96,7 @@ class Flags(ModuleCase):
             "require_agent_domain": "true", "gc_delay": "1weeks", "perf_events": "cycles,task-clock",
             "http_executor_domain_sockets": "true",
             "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
+            "disallow_sharing_agent_pid_namespace": "true",
             "isolation": "posix/cpu,posix/mem,posix/disk,environment_secret,volume/secret",
             "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json", "webui_dir": page}
 

@@ -18,7 +18,6 @@ from module_case import loading
 from rights import needs_containers
 from task_case import TaskCase
 
-ALWAYS_SHARED = Difference("`--disallow_sharing_agent_pid_namespace`", "a task that asks to share it fails", "is refused", Cause.MISSING)
 NO_NET_CLS = Difference("the isolator `cgroups/net_cls`", "marks the packets of each container", "is refused", Cause.MISSING)
 NO_OWN_CGROUPS = Difference("the cgroups of a task that does not run as root", "its user can make cgroups below them",
                             "belong to root", Cause.BETTER,
@@ -112,10 +111,11 @@ class PidNamespaces(TaskCase):
         self.assertEqual(namespace, os.readlink("/proc/self/ns/pid"))
 
     @mesos("NamespacesIsolatorTest.ROOT_SharePidNamespaceWhenDisallow")
-    @differs(ALWAYS_SHARED)
-    def test_an_agent_cannot_forbid_tasks_to_share_its_namespace(self) -> None:
-        self.assert_refuses_flag(ALWAYS_SHARED, "agent", "--disallow_sharing_agent_pid_namespace=true",
-                                 why="tasks could still ask to share it")
+    def test_an_agent_can_forbid_tasks_to_share_its_namespace(self) -> None:
+        self.begin("--isolation", "filesystem/linux,namespaces/pid", "--disallow_sharing_agent_pid_namespace=true")
+        self.framework.launch("t", container={"type": "MESOS", "linux_info": {"share_pid_namespace": True}})
+        self.assertIn("--disallow-sharing-agent-pid-namespace", self.goes("t", "STARTING", "FAILED")["message"])
+        self.finishes("true", name="plain")
 
 
 class UsageCase(TaskCase):

@@ -164,7 +164,7 @@ constexpr MesosFlag kOfAgent[]{
     ignored("default_container_shm_size", "use linux_info.shm_size in --default-container-info"),
     applied("default_role"),
     not_taken("disallow_sharing_agent_ipc_namespace", "tasks could still ask to share it; leave this out if you trust your frameworks", "false"),
-    not_taken("disallow_sharing_agent_pid_namespace", "tasks could still ask to share it; leave this out if you trust your frameworks", "false"),
+    applied("disallow_sharing_agent_pid_namespace"),
     not_taken("disk_profile_adaptor", kNoProviders),
     applied("disk_watch_interval"),
     ignored("docker", "the agent talks to the engine itself; use --docker-socket"),

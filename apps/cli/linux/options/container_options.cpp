@@ -161,6 +161,16 @@ OptionFlags perf_flags() {
   };
 }
 
+OptionFlags namespace_flags() {
+  return {
+      bool_flag(
+          "disallow-sharing-agent-pid-namespace",
+          "Fail tasks that ask for the agent's PID namespace. Use it with the isolator "
+          "namespaces/pid.",
+          [](Daemon::Options& to) -> bool& { return to.containers.refuses_agent_pid_namespace; }),
+  };
+}
+
 OptionFlags container_flags() {
   return {
       text_flag({.name = "containerizers",
@@ -243,9 +253,9 @@ Result<void> check_default_container(const Daemon::Options& options) {
 }
 
 OptionFlags container_options() {
-  return in_group("Containers",
-                  joined({container_flags(), perf_flags(), image_flags(), named_volume_options(),
-                          gpu_flags(), container_network_options(), secret_options()}));
+  return in_group("Containers", joined({container_flags(), namespace_flags(), perf_flags(),
+                                        image_flags(), named_volume_options(), gpu_flags(),
+                                        container_network_options(), secret_options()}));
 }
 
 }  // namespace meseta::cli

@@ -118,6 +118,8 @@ struct IsolationOptions {
   CgroupHome cgroup_home;
   std::shared_ptr<AgentNetwork> private_network;  // Null: the process has none.
   PerfOptions perf;
+  // If true, a container that asks for the PID namespace of the agent is refused.
+  bool refuses_agent_pid_namespace = false;
 };
 
 }  // namespace meseta

@@ -69,6 +69,22 @@ Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig
   return preparation;
 }
 
+// A task of a group that sets the field asks for the namespace of its executor, not of the agent.
+Result<void> check_leaves_agent_pid_namespace(const ContainerConfig& container) {
+  const auto not_allowed = [](const std::string& field) {
+    return refuse(field +
+                  ": this agent does not share its PID namespace, as it has "
+                  "--disallow-sharing-agent-pid-namespace");
+  };
+  if (container.wants.share_pid_namespace && container.parent.empty())
+    return not_allowed("container.linux_info.share_pid_namespace");
+  for (const auto& [name, value] : container.wants.docker.parameters) {
+    // The value can also name another container, which can have the namespace of the agent.
+    if (name == "pid" && !value.empty()) return not_allowed("container.docker.parameters: 'pid'");
+  }
+  return {};
+}
+
 DockerOptions with_isolation(DockerOptions engine, std::string_view isolation,
                              const IsolationOptions& options) {
   if (("," + std::string(isolation) + ",").find(",disk/du,") != std::string::npos) {
@@ -128,6 +144,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
     made->of_mesos_ = isolations[0];
     made->of_process_ = isolations[1];
     made->default_container_ = options.otherwise;
+    made->refuses_agent_pid_namespace_ = options.refuses_agent_pid_namespace;
     made->named_volumes_ = options.named_volumes;
     for (std::size_t i = 0; i < isolations.size(); ++i) {
       made->all_.push_back(
@@ -161,6 +178,7 @@ Result<Containerizers::Accepted> Containerizers::prepare(
     const ContainerConfig& container, const api::fields::UnmetFields& fields) const {
   TRY(fields.check());
   if (!container.wants.impossible.empty()) return refuse(container.wants.impossible);
+  if (refuses_agent_pid_namespace_) TRY(check_leaves_agent_pid_namespace(container));
   std::string why;
   for (Containerizer* const each : tried_) {
     Preparation preparation = prepare_by(*each, container, fields);

@@ -81,6 +81,7 @@ class Containerizers {
   bool isolates_gpus_ = false;
   bool limits_disk_ = false;
   bool sweeps_ = false;
+  bool refuses_agent_pid_namespace_ = false;
 };
 
 }  // namespace meseta

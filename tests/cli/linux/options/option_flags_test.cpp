@@ -224,6 +224,7 @@ const std::vector<Bounds> kBounds{
     {"gc-delay", {"0secs", "365days"}, {"-1secs", "366days"}},
     {"gc-disk-headroom", {"0", "0.125", "1"}, {"1.001", "-0.1", "10%", ""}},
     {"disk-watch-interval", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"disallow-sharing-agent-pid-namespace", {"true", "false"}, {"maybe"}},
     {"seccomp-profile-name", {"default.json"}, {""}},
 };
 

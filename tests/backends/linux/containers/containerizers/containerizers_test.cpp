@@ -46,6 +46,22 @@ TEST(Containerizers, WhatOneForbidsTheNextDoesNotRunWithoutIsolation) {
               HasSubstr("SHARE_PARENT"));
 }
 
+TEST(Containerizers, AnAgentCanRefuseToShareItsPidNamespace) {
+  const auto why = [](const ContainerConfig& container, bool refuses = true) -> std::string {
+    Reactor reactor;
+    const auto make = Containerizers::make("process", "", {.refuses_agent_pid_namespace = refuses});
+    const auto accepted = (*make)(reactor, MESETA_INIT)->prepare(container);
+    return accepted ? "" : accepted.error().message;
+  };
+  const auto names_the_flag = HasSubstr("--disallow-sharing-agent-pid-namespace");
+  const api::Container sharing{.share_pid_namespace = true};
+  EXPECT_THAT(why({.wants = sharing}), names_the_flag);
+  EXPECT_THAT(why({.wants = {.docker = {.parameters = {{"pid", "host"}}}}}), names_the_flag);
+  EXPECT_EQ(why({.wants = sharing}, false), "");
+  EXPECT_EQ(why({.parent = "/srv/group", .wants = sharing}), "");
+  EXPECT_EQ(why({}), "");
+}
+
 TEST(Containerizers, ATaskThatAsksForNothingHasNoPlan) {
   const auto isolation = Isolation::make("", {.seccomp_profile = "strict"});
   ASSERT_TRUE(isolation.has_value());
