@@ -234,8 +234,11 @@ class Groups(Case):
         self.start()
         shared = {"ipc_mode": "SHARE_PARENT", "share_pid_namespace": True}
         self.assertEqual(self.member("echo runs", {}, linux_info=shared), "runs\n")
-        for field, value in ("ipc_mode", "PRIVATE"), ("share_pid_namespace", False):
-            self.assertIn(f"linux_info.{field}:", self.member("true", {"linux_info": {field: value}}, linux_info=shared))
+        self.assertIn("linux_info.ipc_mode:", self.member("true", {"linux_info": {"ipc_mode": "PRIVATE"}}, linux_info=shared))
+        for group in ({"linux_info": {"share_pid_namespace": False}}, IMAGE):
+            seen = self.member("cat /proc/[0-9]*/comm", group, linux_info={"share_pid_namespace": True}).split()
+            self.assertLessEqual(set(seen), {"meseta-init", "sh", "cat"})
+            self.assertEqual(seen[0], "meseta-init")
 
 
 class Limits(Case):

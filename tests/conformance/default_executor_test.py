@@ -1,21 +1,24 @@
 """Groups of tasks with the default executor: how they end together, their sandboxes, limits and volumes."""
 
+import contextlib
+import os
+import pathlib
 import unittest
+from typing import Any
 
 from case import until
 from marks import Cause, Difference, differs, mesos
-from messages import SLEEP, Json, default_executor, labels, resources, span, task, value
+from messages import SLEEP, Json, default_executor, labels, launch_group, resources, span, task, value
 from rights import needs_containers, needs_other_users
 from task_case import KILLING, RESERVED, ROLE, TaskCase, after, creation, health, volume
 
-NO_SHARED_PIDS = Difference("`share_pid_namespace` of a task of a group", "it has the PID namespace of its executor", "the task fails",
-                            Cause.MISSING)
 EARLY_KILL = Difference("a task of a group cannot start", "the others start, and are then killed",
                         "the others are killed at once, perhaps before `TASK_RUNNING`", Cause.BETTER,
                         "the resources are free without a wait for the files and images of the others")
 NO_GID_RANGE = Difference("several users write into a volume", "needs `--volume_gid_range`, which has the metrics `volume_gid_manager/...`",
                           "works with access lists, and has no such metrics", Cause.BETTER, "no group ids have to be set aside")
 
+SHARES_PIDS = {"type": "MESOS", "linux_info": {"share_pid_namespace": True}}
 FROM_EXECUTOR = {"type": "MESOS", "volumes": [{"container_path": "common", "mode": "RW", "source": {
     "type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "data"}}}]}
 
@@ -100,17 +103,90 @@ class Launches(Group):
         until(lambda: self.worker.metric("slave/registered"))
         self.assertEqual(self.worker.page("/containers"), [])
 
-    @needs_containers
+
+def processes_in(namespace: str) -> list[str]:
+    """Returns the names of the live processes in this PID namespace."""
+    names = []
+    for process in pathlib.Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if os.readlink(process / "ns/pid") == namespace and "State:\tZ" not in (process / "status").read_text():
+                names.append((process / "comm").read_text().strip())
+    return names
+
+
+@needs_containers
+class SharedPids(Group):
+    def setUp(self) -> None:
+        super().setUp()
+        self.begin("--isolation", "filesystem/linux,namespaces/pid", checkpoint=True)
+
+    def namespace_of(self, name: str, command: str = SLEEP, shares: bool = True, **fields: Any) -> str:
+        """Starts a group of one task, and returns the PID namespace of the process that the task sees as process 1."""
+        self.start(f"readlink /proc/1/ns/pid > {self.folder}/{name}; {command}", grouped=True, name=name,
+                   container={"type": "MESOS", "linux_info": {"share_pid_namespace": shares}}, **fields)
+        return until(lambda: (self.folder / name).exists() and (self.folder / name).read_text().strip() or None)
+
     @mesos("DefaultExecutorTest.ROOT_MultiTaskgroupSharePidNamespace")
-    @differs(NO_SHARED_PIDS)
-    def test_a_task_of_a_group_cannot_share_the_processes_of_its_executor(self) -> None:
-        self.begin("--isolation", "filesystem/linux,namespaces/pid")
+    def test_the_tasks_of_an_executor_that_ask_for_it_have_one_namespace(self) -> None:
+        shared = self.namespace_of("a")
+        self.assertEqual(self.namespace_of("b"), shared)
+        self.assertEqual(len({shared, self.namespace_of("c", shares=False), os.readlink("/proc/self/ns/pid")}), 3)
+
+    def test_tasks_that_start_at_the_same_time_have_one_namespace(self) -> None:
         offer = self.framework.offer()
-        self.framework.accept(offer, self.group(task(offer, container={"type": "MESOS", "linux_info": {"share_pid_namespace": True}})))
-        self.goes("t", "STARTING")
-        status = self.framework.update("t")
-        self.assert_differs(NO_SHARED_PIDS, status["state"], mesos="TASK_RUNNING", meseta="TASK_FAILED")
-        self.assertIn("containers of a group cannot share a PID namespace", status["message"])
+        names = "abcdef"
+        self.framework.accept(offer, self.group(*(
+            task(offer, name, f"readlink /proc/self/ns/pid >> {self.folder}/all; {SLEEP}", container=SHARES_PIDS) for name in names)))
+        for name in names:
+            self.runs(name)
+        found = self.folder / "all"
+        until(lambda: found.exists() and len(found.read_text().split()) == len(names))
+        self.assertEqual(len(set(found.read_text().split())), 1)
+
+    def test_a_task_that_ignores_the_signal_or_cannot_start_leaves_the_others_running(self) -> None:
+        shared = self.namespace_of("a")
+        self.namespace_of("b", "trap '' TERM; tail -f /dev/null", kill_policy={"grace_period": span(0.05)})
+        until(lambda: "tail" in processes_in(shared))
+        self.framework.kill("b")
+        self.framework.until("b", "TASK_KILLED")
+        self.assertNotIn("tail", processes_in(shared))
+        offer = self.framework.offer()
+        self.framework.accept(offer, self.group(task(offer, "c", command_info={"shell": False, "value": "/absent"}, container=SHARES_PIDS)))
+        self.assertIn("/absent", self.framework.until("c", "TASK_FAILED")["message"])
+        self.assert_goes_on("a")
+
+    def test_another_executor_has_another_namespace(self) -> None:
+        shared = self.namespace_of("a")
+        offer = self.framework.offer()
+        info = task(offer, "b", f'test "$(readlink /proc/self/ns/pid)" != "{shared}"', container=SHARES_PIDS)
+        self.framework.accept(offer, launch_group(default_executor(self.framework.id, "other"), info))
+        self.framework.until("b", "TASK_FINISHED")
+
+    def test_the_namespace_outlives_its_first_task_and_the_agent_and_ends_with_its_last_task(self) -> None:
+        shared = self.namespace_of("a", f"(setsid tail -f /dev/null &); {SLEEP}")
+        self.namespace_of("b")
+        until(lambda: "tail" in processes_in(shared))
+        self.framework.offer()  # The restart rescinds this offer.
+        self.worker.stop()
+        self.worker.restart()
+        self.worker.registered()
+        self.framework.kill("a")
+        self.framework.until("a", "TASK_KILLED")
+        self.assertNotIn("tail", processes_in(shared))
+        self.assertEqual(self.namespace_of("c"), shared)
+        for name in "bc":
+            self.framework.kill(name)
+            self.framework.until(name, "TASK_KILLED")
+        until(lambda: not processes_in(shared))
+
+    def test_process_1_leads_to_nothing_of_the_host(self) -> None:
+        self.namespace_of("a", 'cd /proc/1 && test -z "$({ ls -A root/; ls -A cwd/; cat environ; grep -v tmpfs mountinfo; } 2>&1)"')
+        self.goes("a", "FINISHED")
+
+    def test_a_check_runs_in_the_shared_namespace(self) -> None:
+        is_inside = f'test "$(readlink /proc/self/ns/pid)" = "$(cat {self.folder}/a)"'
+        self.namespace_of("a", health_check=health(is_inside, grace_period_seconds=600))
+        self.reports_health(True, name="a")
 
 
 class Ends(Group):

@@ -101,5 +101,6 @@ inline constexpr const char* kExecOlder = "beside";
 inline constexpr const char* kExecFile = "exec-file";
 inline constexpr const char* kNested = "nested";
 inline constexpr const char* kNestedKept = "nested-kept";  // See init/nested_keeper.hpp.
+inline constexpr const char* kKeepPids = "keep-pids";      // See init/shared_pids.hpp.
 
 }  // namespace meseta::init_protocol

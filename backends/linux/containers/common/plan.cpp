@@ -177,6 +177,8 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
     plan.replaces_command = true;
   } else if (name == "read_only_root") {
     plan.read_only_root = true;
+  } else if (name == "shared_pids") {
+    plan.shared_pids = words.text();
   } else {
     return false;
   }
@@ -329,6 +331,7 @@ std::string to_text(const ContainerPlan& plan) {
   if (plan.read_only_root) line("read_only_root", "");
   word("module_sandbox", plan.module_sandbox);
   word("shared_sandbox", plan.shared_sandbox);
+  word("shared_pids", plan.shared_pids);
   word("scratch", plan.scratch);
   line("namespaces", std::to_string(plan.namespaces));
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {

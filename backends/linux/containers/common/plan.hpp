@@ -169,6 +169,10 @@ struct ContainerPlan {
   // Only a plan with a cgroup can have one.
   std::optional<std::uint64_t> oom_score;
 
+  // The lock file by which the tasks of an executor find their common PID namespace (see
+  // init/shared_pids.hpp). If empty, CLONE_NEWPID gives the container a namespace of its own.
+  std::string shared_pids;
+
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };
 

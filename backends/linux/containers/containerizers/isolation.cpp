@@ -205,7 +205,17 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
   TRY(added);
   TRY(plan_restrictions(container, *added, cgroups_, plan));
   if (container.wants.confined) TRY(confine(plan, *added));
-  if (freezer_) static_cast<void>(cgroup_in(*freezer_, container.id, plan));
+  if (freezer_) {
+    static_cast<void>(cgroup_in(*freezer_, container.id, plan));
+  } else if (!plan.shared_pids.empty()) {
+    // The namespace outlives the task, so only a cgroup can end all processes of the task.
+    const auto freezer = cgroups_.enable("freezer");
+    if (!freezer) {
+      return refuse("container.linux_info.share_pid_namespace: a task of a group needs a cgroup: " +
+                    freezer.error().message);
+    }
+    static_cast<void>(cgroup_in(*freezer, container.id, plan));
+  }
   return plan;
 }
 

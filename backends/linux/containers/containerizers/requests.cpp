@@ -1,5 +1,6 @@
 #include "backends/linux/containers/containerizers/requests.hpp"
 
+#include <sched.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -90,7 +91,7 @@ Result<void> keep_rights(std::string_view isolator, const ContainerConfig& conta
   }
   // A new /proc would show the processes that the host hides with `hidepid`.
   if (isolator == "filesystem/linux" && !container.wants.image.empty() &&
-      container.wants.share_pid_namespace) {
+      (plan.namespaces & CLONE_NEWPID) == 0) {
     return not_granted("container.linux_info.share_pid_namespace: with an image it");
   }
   // A set-uid program must not run in surroundings that its caller has chosen.

@@ -48,7 +48,8 @@ std::vector<pid_t> children() {
 // device or a pipe of the task's choice.
 std::string text_of_process(pid_t process, const char* name) {
   const std::string path = std::to_string(process) + "/" + name;
-  if (getpid() != 1) return text_of("/proc/" + path);
+  // The parent of an inner init is outside of its PID namespace, and so has the id 0.
+  if (getpid() != 1 && getppid() != 0) return text_of("/proc/" + path);
   const Descriptor all(open("/proc", O_PATH | O_DIRECTORY | O_CLOEXEC));
   struct statfs about {};
   if (fstatfs(all.get(), &about) != 0 || about.f_type != PROC_SUPER_MAGIC) return {};

@@ -50,6 +50,7 @@
 #include "backends/linux/containers/init/progress.hpp"
 #include "backends/linux/containers/init/relay.hpp"
 #include "backends/linux/containers/init/restart_pause.hpp"
+#include "backends/linux/containers/init/shared_pids.hpp"
 #include "backends/linux/containers/init/sysctls.hpp"
 #include "backends/linux/containers/init/terminal.hpp"
 #include "backends/linux/containers/init/waiting.hpp"
@@ -71,6 +72,7 @@ struct Task {
   sigset_t signals;  // That this process waits for.
   Terminal* terminal = nullptr;
   Relay* relay = nullptr;
+  SharedPids* shared_pids = nullptr;
 };
 
 // Why the container's cgroups could not be made; empty if they are there.
@@ -146,7 +148,7 @@ bool has_inner_init(const ContainerPlan& plan) {
 }
 
 // Runs the program, and restarts it if the plan says so. It adopts orphaned processes, and is
-// process 1 if the container has a PID namespace.
+// process 1 if the container has a PID namespace of its own.
 [[noreturn]] void run_inner_init(const Task& task, const Membership& cgroups, int errors,
                                  int end_pipe, RestartPause pause) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -212,6 +214,8 @@ void set_oom_score(const ContainerPlan& plan) {
     const std::string why = prepare_volume(task.plan, volume, task.user, AT_FDCWD);
     if (!why.empty()) errors.fail(why);
   }
+  // The fetcher sees the files of the host, so other tasks must not find it in their /proc.
+  task.shared_pids->enter(errors);
   const RestartPause pause(task.folder, task.plan);
   set_oom_score(task.plan);
   task.relay->enter();
@@ -243,6 +247,12 @@ std::optional<std::string> await_launch(int errors) {
   return rest_of(errors);
 }
 
+// Returns the namespaces that are created together with the container's first process.
+std::uint64_t new_namespaces(const ContainerPlan& plan) {
+  return plan.shared_pids.empty() ? plan.namespaces
+                                  : plan.namespaces & ~std::uint64_t{CLONE_NEWPID};
+}
+
 // Returns the status of the container, when none of its processes is left.
 std::string run_container(Task task) {
   Terminal terminal;
@@ -261,7 +271,7 @@ std::string run_container(Task task) {
       pipe2(errors.data(), O_CLOEXEC) != 0 || pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
     return status_text(protocol::kUnlaunchable, std::string("pipe: ") + strerror(errno));
   }
-  const pid_t first = fork_with(task.plan.namespaces);
+  pid_t first = fork_with(new_namespaces(task.plan));
   if (first == 0) launch(task, errors[1], end_pipe[1]);
   const std::string no_fork = first < 0 ? std::string("fork: ") + strerror(errno) : "";
   close(errors[1]);
@@ -276,6 +286,7 @@ std::string run_container(Task task) {
     return error ? status_text(protocol::kUnlaunchable, why)
                  : status_text(protocol::kKilled, end_text(SIGKILL));
   }
+  first = task.shared_pids->successor_of(first);
   task.progress.enter(Progress::Step::Done);
   unlink((task.folder + protocol::kStartingLink).c_str());
   terminal.start(writers.output);
@@ -320,6 +331,12 @@ int main(char** arguments) {
   // Before the pid: the next agent looks for the cgroups as soon as it knows of this process.
   std::string why = make_cgroups(task.plan);
   if (why.empty()) why = lock_named_volumes(task.plan);
+  SharedPids shared_pids;
+  task.shared_pids = &shared_pids;
+  if (why.empty() && !task.plan.shared_pids.empty()) {
+    why = shared_pids.join(task.plan.shared_pids);
+    if (!why.empty()) why.insert(0, "shared PID namespace: ");
+  }
   if (why.empty() && !write_file(folder + protocol::kPidFile, std::to_string(getpid()))) {
     why = folder + protocol::kPidFile + ": " + strerror(errno);
   }
@@ -350,6 +367,8 @@ int main(int argc, char** argv) {
     return meseta::init::run_nested(argv + 3);
   }
   if (first == protocol::kNested && argc > 6) return meseta::init::run_nested(argv + 2);
+  if (argc == 2 && std::string_view(argv[1]) == protocol::kKeepPids)
+    return meseta::init::keep_shared_pids();
   if (argc < 6) {
     std::fprintf(stderr, "meseta-init: started by agents only; run `meseta agent`\n");
     return 2;

@@ -66,7 +66,6 @@ OwnFileSystem::OwnFileSystem(const ImageOptions& images) : images_(images) {
 Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   const api::Container& wants = container.wants;
   if (wants.image.empty()) return shared_.prepare(container, plan);
-  TRY(PidNamespace::check(container));
   auto layers = layers_of(wants.image);
   TRY(layers);
   if (*layers) {
@@ -76,7 +75,7 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   plan.scratch = container.sandbox + ".root";
   plan.namespaces |= CLONE_NEWNS | CLONE_NEWUTS;
   // Through the host's processes, /proc would lead to the host's root.
-  if (!wants.share_pid_namespace) plan.namespaces |= CLONE_NEWPID;
+  PidNamespace::plan_namespace(container, plan);
   mount_once({.kind = MountKind::Proc, .target = "/proc"}, plan);
   mount_once({.kind = MountKind::Sys, .target = "/sys"}, plan);
   // First, or it would hide the /dev/shm of `namespaces/ipc`.

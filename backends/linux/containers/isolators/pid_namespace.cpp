@@ -6,17 +6,19 @@
 
 namespace meseta {
 
-Result<void> PidNamespace::check(const ContainerConfig& container) {
-  if (!container.wants.share_pid_namespace || container.parent.empty()) return {};
-  return refuse(
-      "container.linux_info.share_pid_namespace: containers of a group cannot share a PID "
-      "namespace");
+bool PidNamespace::plan_namespace(const ContainerConfig& container, ContainerPlan& plan) {
+  if (container.wants.share_pid_namespace) {
+    if (container.parent.empty()) return false;
+    // The file is beside the sandbox of the executor, where no task can replace it.
+    plan.shared_pids = container.parent + ".pids";
+  }
+  plan.namespaces |= CLONE_NEWPID;
+  return true;
 }
 
 Result<void> PidNamespace::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  TRY(check(container));
-  if (container.wants.share_pid_namespace) return {};
-  plan.namespaces |= CLONE_NEWPID | CLONE_NEWNS;
+  if (!plan_namespace(container, plan)) return {};
+  plan.namespaces |= CLONE_NEWNS;
   mount_once({.kind = ContainerPlan::Mount::Kind::Proc, .target = "/proc"}, plan);
   return {};
 }

@@ -1,5 +1,8 @@
 // `namespaces/pid` lets a container see and signal only its own processes. When the first of them
 // ends, the kernel ends the others.
+//
+// The tasks of an executor that set `share_pid_namespace` have one namespace together, which is not
+// that of the agent. See init/shared_pids.hpp.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"
@@ -8,9 +11,9 @@ namespace meseta {
 
 class PidNamespace final : public Isolator {
  public:
-  // Refused: it cannot share what it asks for. The executor of a group has no namespaces, and
-  // those of the agent would show its tasks more than they asked for.
-  [[nodiscard]] static Result<void> check(const ContainerConfig& container);
+  // Plans the container's own namespace, or the one that it shares with other tasks of its
+  // executor. Returns false if the container stays in the namespace of the agent.
+  static bool plan_namespace(const ContainerConfig& container, ContainerPlan& plan);
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;

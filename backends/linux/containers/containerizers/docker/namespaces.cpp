@@ -1,13 +1,17 @@
 #include "backends/linux/containers/containerizers/docker/namespaces.hpp"
 
 #include "backends/linux/containers/isolators/ipc_namespace.hpp"
-#include "backends/linux/containers/isolators/pid_namespace.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::docker {
 
 Result<void> set_namespaces(const ContainerConfig& container, DockerBody& body) {
-  TRY(PidNamespace::check(container));
+  // The namespace of the host would show a task of a group more than it has asked for.
+  if (container.wants.share_pid_namespace && !container.parent.empty()) {
+    return refuse(
+        "container.linux_info.share_pid_namespace: Docker containers of a group cannot share a PID "
+        "namespace");
+  }
   TRY(IpcNamespace::check(container));
   const api::Container& wants = container.wants;
   if (wants.share_pid_namespace) body.host.set_text("PidMode", "host");

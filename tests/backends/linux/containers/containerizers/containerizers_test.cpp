@@ -40,8 +40,6 @@ TEST(Containerizers, WhatOneForbidsTheNextDoesNotRunWithoutIsolation) {
                           {.seccomp_folder = profiles.path(), .seccomp_profile = "gone"}),
               HasSubstr("mesos: linux/seccomp: cannot read profile"));
   NEEDS_ROOT();
-  EXPECT_THAT(why_refused("mesos,process", "namespaces/pid", {.share_pid_namespace = true}),
-              HasSubstr("share_pid_namespace"));
   EXPECT_THAT(why_refused("mesos,process", "namespaces/ipc", {.share_ipc_namespace = true}),
               HasSubstr("SHARE_PARENT"));
 }

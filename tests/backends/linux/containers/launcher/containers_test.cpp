@@ -376,22 +376,39 @@ TEST(Containers, AreRefusedWhatNoIsolatorGives) {
 }
 
 // The task uses the network of its group, which has none.
-TEST(Isolation, GivesNoTaskOfAGroupTheNamespacesOfTheAgent) {
+TEST(Isolation, GivesNoTaskOfAGroupTheIpcNamespaceOfTheAgent) {
   NEEDS_ROOT();
-  const auto apart = Isolation::make("namespaces/pid,namespaces/ipc", {});
+  const auto apart = Isolation::make("namespaces/ipc", {});
   const auto together = Isolation::make("", {});
   ASSERT_TRUE(apart.has_value() && together.has_value());
-  for (const auto& [wants, field] :
-       {std::pair(api::Container{.share_pid_namespace = true}, "share_pid_namespace"),
-        std::pair(api::Container{.share_ipc_namespace = true}, "ipc_mode")}) {
-    ContainerConfig container{.id = "c", .sandbox = "/srv/box", .wants = wants};
-    EXPECT_TRUE((*apart)->prepare(container).has_value()) << field;
-    container.parent = "/srv/parent";
-    const auto refused = (*apart)->prepare(container);
-    ASSERT_FALSE(refused.has_value()) << field;
-    EXPECT_THAT(refused.error().message, HasSubstr(field));
-    EXPECT_TRUE((*together)->prepare(container).has_value()) << field;
-  }
+  ContainerConfig container{
+      .id = "c", .sandbox = "/srv/box", .wants = {.share_ipc_namespace = true}};
+  EXPECT_TRUE((*apart)->prepare(container).has_value());
+  container.parent = "/srv/parent";
+  const auto refused = (*apart)->prepare(container);
+  ASSERT_FALSE(refused.has_value());
+  EXPECT_THAT(refused.error().message, HasSubstr("ipc_mode"));
+  EXPECT_TRUE((*together)->prepare(container).has_value());
+}
+
+TEST(Isolation, GivesATaskOfAGroupThePidNamespaceOfItsExecutorAndNotOfTheAgent) {
+  NEEDS_ROOT();
+  const auto isolation = Isolation::make("namespaces/pid", {});
+  ASSERT_TRUE(isolation.has_value());
+  ContainerConfig container{
+      .id = "c", .sandbox = "/srv/box", .wants = {.share_pid_namespace = true}};
+  EXPECT_EQ((*isolation)->prepare(container)->namespaces & CLONE_NEWPID, 0);
+
+  container.parent = "/srv/parent";
+  const auto plan = (*isolation)->prepare(container);
+  ASSERT_TRUE(plan.has_value()) << plan.error().message;
+  EXPECT_NE(plan->namespaces & CLONE_NEWPID, 0);
+  EXPECT_EQ(plan->shared_pids, "/srv/parent.pids");
+  EXPECT_FALSE(plan->cgroups.empty());
+  EXPECT_TRUE(parse_container_plan(to_text(*plan)) == *plan);
+
+  container.wants.share_pid_namespace = false;
+  EXPECT_EQ((*isolation)->prepare(container)->shared_pids, "");
 }
 
 TEST(Isolation, IsRefusedAtTheStartToWhoIsNotRoot) {
