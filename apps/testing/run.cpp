@@ -106,17 +106,25 @@ class TestRun {
     Recovery recovery(world, census, views_, goals_);
     recovery.wait(world.start() + *parsed->duration);
     recovery.hold(world.start() + *parsed->duration);
+    // The end of the run can fall between a launch and its update, so it only decides on outages.
+    const Look look{views_.disagreement(world), recovery.goals()};
     if (std::ranges::any_of(goals_, is_about_all_outages)) world.run();
-    Outcome outcome = judge(world, census, recovery);
+    Outcome outcome = judge(world, census, look);
     if (!outcome.passed() && !world.over()) {
       world.run();  // The replay of a failure cannot end early, and must have the same result.
-      outcome = judge(world, census, recovery);
+      outcome = judge(world, census, {views_.disagreement(world), recovery.goals()});
     }
     outcome.story = story_.story_with(scenario_.faults);
     return outcome;
   }
 
  private:
+  // The state of the cluster and of the goals at one moment.
+  struct Look {
+    std::string disagreement;
+    std::vector<Recovery::JudgedGoal> goals;
+  };
+
   static bool add_lent_policy() {
     add_policy(kLentPolicy, [] {
       CHECK(present != nullptr);
@@ -139,9 +147,9 @@ class TestRun {
   }
 
   [[nodiscard]] std::vector<Recovery::JudgedGoal> judge_goals(const World& world,
-                                                              const Recovery& recovery) const {
+                                                              const Look& look) const {
     using enum Recovery::JudgedGoal::Status;
-    std::vector<Recovery::JudgedGoal> judged = recovery.goals();
+    std::vector<Recovery::JudgedGoal> judged = look.goals;
     for (std::size_t i = 0; i < goals_.size(); ++i) {
       if (!is_about_all_outages(goals_[i])) continue;
       Summary summary;
@@ -157,11 +165,9 @@ class TestRun {
     return judged;
   }
 
-  [[nodiscard]] Outcome judge(const World& world, const Census& census,
-                              const Recovery& recovery) const {
+  [[nodiscard]] Outcome judge(const World& world, const Census& census, const Look& look) const {
     Outcome outcome = unjudged();
     outcome.digest = world.dispatcher().digest().hex();
-    const std::string disagreement = views_.disagreement(world);
     // All that follows an exception would only be its consequence.
     if (exception_) {
       outcome.broken_rules.push_back({Rule::NoException, *exception_});
@@ -174,9 +180,10 @@ class TestRun {
       outcome.untested.push_back(std::move(why));
       return outcome;
     }
-    if (!disagreement.empty()) outcome.broken_rules.push_back({Rule::Agreement, disagreement});
+    if (!look.disagreement.empty())
+      outcome.broken_rules.push_back({Rule::Agreement, look.disagreement});
     outcome.goals.clear();
-    for (const Recovery::JudgedGoal& goal : judge_goals(world, recovery)) {
+    for (const Recovery::JudgedGoal& goal : judge_goals(world, look)) {
       const bool judged = goal.why_not.empty();
       outcome.goals.push_back({goal.expr, status_of_goal(goal.status), judged ? goal.value : ""});
       if (judged) continue;

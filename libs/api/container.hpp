@@ -99,7 +99,7 @@ struct Container {
   // Bit N is capability N of Linux. Absent: the default of the agent.
   std::optional<std::uint64_t> capabilities;
   std::optional<std::uint64_t> bounding;
-  bool share_pid_namespace = false;  // With the agent.
+  bool share_pid_namespace = false;  // With the agent, or with the other tasks of an executor.
   bool share_ipc_namespace = false;  // With the agent.
   bool own_pid_namespace = false;    // It says that it shares none.
   bool own_ipc_namespace = false;

@@ -121,6 +121,16 @@ TEST(TestRun, OutagesAreJudgedOverTheWholeRun) {
   EXPECT_THAT(run_keeper(scenario, Mistake::NeverReplaces), Misses(scenario.goals[2]));
 }
 
+TEST(TestRun, APolicyWithShortTasksIsNotJudgedBetweenALaunchAndItsUpdate) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    Keeper keeper(Mistake::None, seconds(2));
+    const Scenario scenario{.cluster = {.latency = milliseconds(100)},
+                            .goals = {"outage.instance_seconds > 0"},
+                            .duration = seconds(60 + static_cast<std::int64_t>(seed))};
+    EXPECT_THAT(run(scenario, keeper), Passes());
+  }
+}
+
 TEST(TestRun, APolicyThatStopsTheClockIsStopped) {
   EXPECT_THAT(printed(run_keeper({}, Mistake::StopsTheClock)), HasSubstr("clock cannot advance"));
 }

@@ -186,7 +186,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("docker_store_dir"),
     ignored("docker_volume_checkpoint_dir", "the mounts of volume plugins are recorded in --work-dir"),
     applied("docker_volume_chown"),
-    applied("domain_socket_location", "alone, it serves all APIs, and only to the agent's user"),
+    applied("domain_socket_location", "by default it serves all APIs, and only to the agent's user"),
     applied("effective_capabilities", kCapabilityIsolator),
     ignored("egress_flow_classifier_parent", kNoFlows),
     applied("egress_rate_limit_per_container"),

@@ -58,25 +58,35 @@ void Recovery::wait(Time deadline) {
 
 void Recovery::hold(Time deadline) {
   if (!views_.disagreement(world_).empty() || waits_for_goal()) return;
-  const auto own_ends = [this] { return census_.total().finished + census_.total().failed; };
-  const std::uint64_t ends_before = own_ends();
   const Time end = std::min(world_.now() + kHoldTime, deadline);
-  std::vector<Time> met_at(goals_.size(), world_.now());
+  std::vector<Watch> watches;
+  watches.reserve(goals_.size());
+  for (const Goal& goal : goals_) watches.push_back({world_.now(), own_ends(goal)});
   while (world_.now() < end && !world_.over()) {
     world_.run_until(world_.now() + kRecoveryLookInterval);
-    if (own_ends() == ends_before) note_lapses(met_at);
+    note_lapses(watches);
   }
   wait(deadline);
 }
 
-// `met_at` has the latest look at which each goal was met.
-void Recovery::note_lapses(std::vector<Time>& met_at) {
+// Returns the number of tasks that the goal counts and that have finished or failed.
+std::uint64_t Recovery::own_ends(const Goal& goal) const {
+  std::uint64_t ends = 0;
+  for (std::uint32_t i = 0; i < world_.cast().count(Boot::Role::Scheduler); ++i) {
+    if (!goal.framework.empty() && world_.cast().framework(i)->name.view() != goal.framework)
+      continue;
+    ends += census_.of(i).finished + census_.of(i).failed;
+  }
+  return ends;
+}
+
+void Recovery::note_lapses(std::vector<Watch>& watches) {
   const std::vector<JudgedGoal> judged = goals();
   const Time now = world_.now();
   for (std::size_t i = 0; i < judged.size(); ++i) {
     if (judged[i].status != JudgedGoal::Status::Missed || !counts_present_tasks(goals_[i])) {
-      met_at[i] = now;
-    } else if (now - met_at[i] > kLapseMin) {
+      watches[i] = {now, own_ends(goals_[i])};
+    } else if (now - watches[i].met_at > kLapseMin && own_ends(goals_[i]) == watches[i].own_ends) {
       const std::string time = std::to_string((now - world_.start()) / seconds(1));
       lapses_.try_emplace(judged[i].expr,
                           judged[i].value + " at " + time + " s, after the goal had been met");

@@ -52,7 +52,7 @@ class Recovery {
   // can take until the end of the run, because its tasks stay until its failover timeout.
   void wait(Time deadline);
   // Runs a world that has recovered for eleven more minutes, and then waits as wait() does. A goal
-  // lapses if it is missed for a minute although no task has finished or failed.
+  // lapses if it is missed for a minute although none of its tasks has finished or failed.
   void hold(Time deadline);
   // Returns true if all views have agreed at some look of wait().
   [[nodiscard]] bool has_agreed() const { return has_agreed_; }
@@ -60,11 +60,18 @@ class Recovery {
   [[nodiscard]] std::vector<JudgedGoal> goals() const;
 
  private:
+  // The latest look at which a goal was met, and the result of own_ends() at that look.
+  struct Watch {
+    Time met_at;
+    std::uint64_t own_ends = 0;
+  };
+
   [[nodiscard]] JudgedGoal judge(const Goal& goal, const Summary& present) const;
   [[nodiscard]] Summary present_figures() const;
   [[nodiscard]] bool waits_for_goal() const;
   [[nodiscard]] bool any_framework_ended() const;
-  void note_lapses(std::vector<Time>& met_at);
+  [[nodiscard]] std::uint64_t own_ends(const Goal& goal) const;
+  void note_lapses(std::vector<Watch>& watches);
 
   World& world_;
   const Census& census_;

@@ -2,9 +2,9 @@
 //
 //     0 --- faults, drawn from the seed ---> the scenario's duration: all faults heal
 //       --- liveness ---> within liveness_bound() a master leads, all agree, no framework waits,
-//                         and the goals about the present tasks hold. A queue that moves gets
-//                         longer.
+//                         and the goals about the present tasks hold
 //
+// The wait is extended while queued tasks are still being launched.
 // Checkers run all the time. The result is plain data, which can be sent to another process.
 #pragma once
 

@@ -11,9 +11,9 @@
 //                                                +-- a violation from here on
 //
 // Nodes cannot agree while one of them is disconnected, or while a fault such as a hung disk stalls
-// it. So the time limit, `patience`, starts when no fault is active and all nodes that must know of
-// the task are connected, and starts over after each disconnection. It is as long as all timeouts
-// of the protocol together (patience_with): a disagreement that lasts longer would stay.
+// it. So the time limit, `patience`, starts when no fault is left to heal and all nodes that must
+// know of the task are connected, and starts over after each disconnection. It is as long as all
+// timeouts of the protocol together (patience_with): a disagreement that lasts longer would stay.
 #pragma once
 
 #include <map>

@@ -1,5 +1,6 @@
 #include "backends/sim/faults/fault_plan.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "backends/sim/faults/victims.hpp"
@@ -71,6 +72,7 @@ void FaultPlan::begin(Planned& planned, Time now) {
   if (fault_kind(fault.kind).heals != FaultKind::Heals::AtOnce) {
     ++active_;
     planned.active = true;
+    if (planned.until != kTimeMax) healed_ = std::max(healed_, planned.until);
     std::vector<Place> places;
     for (const std::uint32_t victim : fault.victims) {
       places.push_back(control_.seat(fault.role, victim).place);
@@ -93,7 +95,6 @@ void FaultPlan::due(std::uint64_t what, std::uint32_t mark, Time now) {
 void FaultPlan::heal(const Fault& fault, Time now) {
   if (listener_) listener_(fault, false);
   --active_;
-  healed_ = now;
   troubles_.end(fault.number);
   if (FaultGroup* const does = group(fault)) does->heal(fault, now);
 }

@@ -36,8 +36,9 @@ class FaultPlan final : private Agenda::Doer {
   // Faults that have begun and not healed.
   [[nodiscard]] std::uint32_t active() const { return active_; }
   [[nodiscard]] std::uint32_t begun() const { return begun_; }
-  // Returns the time at which the latest fault healed, or kTimeMax while a fault is active.
-  [[nodiscard]] Time calm_since() const { return active_ > 0 ? kTimeMax : healed_; }
+  // Returns the time at which all faults that have begun are healed, which can be in the future.
+  // Faults that never heal do not count.
+  [[nodiscard]] Time calm_since() const { return healed_; }
   // Faults that have not begun, or will still heal.
   [[nodiscard]] std::uint32_t pending() const { return pending_; }
 

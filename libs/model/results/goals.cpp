@@ -267,7 +267,7 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
   }
   if (path.text.ends_with("availability") && bound->bound > ten_to(bound->decimals)) {
     return problem(value,
-                   quote_input(value.text) + " is more than 100%; expected one such as 99.9%");
+                   quote_input(value.text) + " is more than 100%; expected a value such as 99.9%");
   }
   goal->expr = std::string(expr);
   goal->path = std::string(path.text);
@@ -320,7 +320,8 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
     const bool is_short = service.outage.wanted_unknown && service.running < service.wanted;
     if (is_short && outage.wanted_unknown && is_about_outages(goal) &&
         service.name != goal.framework)
-      return {goal.expr, *measure, false, service.name + " has `instances: all`, and lacks some"};
+      return {goal.expr, *measure, false,
+              service.name + " has `instances: all`, and not all of them run"};
   }
   GoalResult result = compare(goal, *measure);
   if (!measure->present) result.why_unmeasured = why_absent(goal, outage);

@@ -4,6 +4,7 @@
 #include "api/container_labels.hpp"
 #include "api/framework_file.hpp"
 #include "api/group_labels.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
 #include "backends/linux/containers/launcher/check_output.hpp"
 #include "backends/linux/containers/launcher/container_launcher.hpp"
@@ -25,12 +26,17 @@ SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
   return options;
 }
 
-// A container with an image cannot see the path of the socket, and a confined one may not see it.
-// Without the variable, their executors use the port of the agent.
+// A container with an image cannot see the path of the socket, a volume can cover it, and a
+// confined container may not see it. Without the variable, their executors use the port of the
+// agent.
 void add_socket_variable(ContainerLaunch& launch) {
   const std::string& path = launch.sandboxes.executor_socket;
   const api::Container& wants = launch.container.wants;
+  const auto covers_it = [&](const api::Container::Volume& volume) {
+    return volume.target.starts_with('/') && path_holds(volume.target, path);
+  };
   if (path.empty() || !wants.image.empty() || wants.confined) return;
+  if (std::ranges::any_of(wants.volumes, covers_it)) return;
   launch.variables.push_back("MESOS_DOMAIN_SOCKET=" + path);
 }
 
