@@ -227,6 +227,21 @@ std::string volumes_and_sysctls_text(const ContainerPlan& plan) {
 // with a new kind of line, but it ignores the settings of a container that already runs.
 constexpr const char* kOomScore = "oom_score_adj";
 
+std::string cgroups_text(const ContainerPlan& plan) {
+  std::string text;
+  for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {
+    if (!cgroup.folder.empty()) text += "cgroup " + percent_encoded(cgroup.folder) + "\n";
+    for (const auto& [file, value] : cgroup.settings) {
+      text += "set " + percent_encoded(file) + " " + percent_encoded(value) + "\n";
+    }
+    if (!cgroup.device_filter.empty()) {
+      text += "device_filter " + percent_encoded(cgroup.device_filter) + "\n";
+    }
+  }
+  if (!plan.oom_score) return text;
+  return text + "set " + kOomScore + " " + std::to_string(*plan.oom_score) + "\n";
+}
+
 void read_setting(Words& words, ContainerPlan& plan) {
   const std::string file = words.text();
   if (file == kOomScore) {
@@ -334,14 +349,7 @@ std::string to_text(const ContainerPlan& plan) {
   word("shared_pids", plan.shared_pids);
   word("scratch", plan.scratch);
   line("namespaces", std::to_string(plan.namespaces));
-  for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {
-    word("cgroup", cgroup.folder);
-    for (const auto& [file, value] : cgroup.settings) {
-      line("set", percent_encoded(file) + " " + percent_encoded(value));
-    }
-    word("device_filter", cgroup.device_filter);
-  }
-  if (plan.oom_score) line("set", kOomScore + (" " + std::to_string(*plan.oom_score)));
+  text += cgroups_text(plan);
   for (const Mount& mount : plan.mounts) {
     line(kMounts[static_cast<std::size_t>(mount.kind)],
          std::string(mount.read_only ? "ro " : "rw ") + std::to_string(mount.size) + " " +
