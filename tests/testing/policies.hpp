@@ -30,6 +30,7 @@ enum class Mistake : std::uint8_t {
   ViolatesAfterLoss,
   LaunchesOneMoreLate,
   StopsTheClock,
+  TearsDownEarly,
 };
 
 class Keeper final : public SchedulerPolicy, public Invariants, public WantsTasks {
@@ -74,6 +75,8 @@ class Keeper final : public SchedulerPolicy, public Invariants, public WantsTask
   }
 
   void update(const StatusUpdate& status, Time /*now*/, Calls& calls) override {
+    if (mistake_ == Mistake::TearsDownEarly && status.state == TaskState::Finished)
+      calls.teardown();
     if (mistake_ == Mistake::IgnoresFailed && status.state == TaskState::Failed) return;
     if (is_terminal(status.state) || status.state == TaskState::Unreachable ||
         status.state == TaskState::Unknown) {

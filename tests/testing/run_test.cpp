@@ -162,6 +162,14 @@ TEST(TestRun, ACorrectPolicyPassesFaultsThatLastForHours) {
   }
 }
 
+TEST(TestRun, AFrameworkThatHasTornItselfDownCanBeRestarted) {
+  const Fault fault{.kind = Fault::Kind::Restart, .at = minutes(2), .framework = "under-test"};
+  Keeper keeper(Mistake::TearsDownEarly, seconds(10));
+  const Outcome outcome = run({.faults = {fault}}, keeper);
+  EXPECT_THAT(outcome, Passes());
+  EXPECT_THAT(printed(outcome), HasSubstr("the master refuses the framework"));
+}
+
 TEST(TestRun, ARemovedFrameworkDoesNotPass) {
   const Scenario scenario{.framework = {.failover_timeout = seconds(1)},
                           .faults = {{.kind = Fault::Kind::Crash,
