@@ -17,7 +17,7 @@
 #include "tests/builders/framework.hpp"
 #include "tests/builders/offer.hpp"
 #include "tests/builders/subscription.hpp"
-#include "tests/oracles/best_fit.hpp"
+#include "tests/model/workload/best_fit.hpp"
 
 namespace meseta::packing_test {
 namespace {

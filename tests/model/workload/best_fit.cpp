@@ -1,4 +1,4 @@
-#include "tests/oracles/best_fit.hpp"
+#include "tests/model/workload/best_fit.hpp"
 
 #include <algorithm>
 #include <array>
