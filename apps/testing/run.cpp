@@ -60,7 +60,7 @@ class RunningTasks final : public Checker {
   Headcount headcount_;
 };
 
-// Such a goal is judged over the whole run, as it is in the replay.
+// Returns true for an outage goal without `from` or `to`, which is judged over the whole run.
 bool is_about_all_outages(const Goal& goal) { return is_about_outages(goal) && !goal.partial(); }
 
 // Returns the reason why no policy could pass in this state, or an empty string.

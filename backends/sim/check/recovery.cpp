@@ -7,9 +7,9 @@ namespace meseta {
 
 namespace {
 
-// A timer of ten minutes that a fault has started expires in this time, and shows its effect.
+// A recovered run is watched for this long, so that a policy's timer of ten minutes can expire.
 constexpr Duration kHoldTime = minutes(11);
-// A correct policy replaces a task sooner, if a healed fault ends it late.
+// A goal may be missed for this long, because a fault can end a task shortly after it has healed.
 constexpr Duration kLapseMin = minutes(1);
 
 // Returns true for the figures that faults change only until the cluster has recovered.

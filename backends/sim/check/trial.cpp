@@ -19,7 +19,7 @@ namespace {
 
 // The interval at which the tables of the components are checked.
 constexpr Duration kLookInterval = seconds(10);
-// A backlog has this many times the duration of the faults to be worked off.
+// The extra time for a queue that still moves is the scenario's duration times this factor.
 constexpr std::int64_t kCatchUpFactor = 4;
 
 class Memory final : public Sink {

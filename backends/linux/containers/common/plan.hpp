@@ -165,8 +165,8 @@ struct ContainerPlan {
   bool restarts = false;          // The same.
   bool replaces_command = false;  // With `by_image`: no word of the image's command stays.
   bool read_only_root = false;
-  // The `oom_score_adj` of the task, from 0 to 1000. Without a value it has that of the agent.
-  // Only a plan with a cgroup can have one.
+  // The `oom_score_adj` of the task, from 0 to 1000. Without a value the task inherits the agent's
+  // score. Only a plan with a cgroup can have one.
   std::optional<std::uint64_t> oom_score;
 
   // The lock file by which the tasks of an executor find their common PID namespace (see

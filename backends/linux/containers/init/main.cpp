@@ -188,8 +188,8 @@ void add_console(Task& task) {
                 {.kind = Kind::Agent, .source = task.terminal->path(), .target = "/dev/console"});
 }
 
-// This must happen while /proc is that of the host, as a volume can replace it. The kernel can
-// refuse a score below that of the agent, and the task then keeps the agent's score.
+// The score must be set before the volumes are mounted, because a volume can replace /proc. The
+// kernel can refuse a score below the agent's score, and the task then keeps the agent's score.
 void set_oom_score(const ContainerPlan& plan) {
   if (!plan.oom_score) return;
   const int file = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);

@@ -1,8 +1,8 @@
 // `namespaces/pid` lets a container see and signal only its own processes. When the first of them
 // ends, the kernel ends the others.
 //
-// The tasks of an executor that set `share_pid_namespace` have one namespace together, which is not
-// that of the agent. See init/shared_pids.hpp.
+// The tasks of an executor that set `share_pid_namespace` have one namespace together, which is
+// separate from the agent's namespace. See init/shared_pids.hpp.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"
@@ -11,8 +11,8 @@ namespace meseta {
 
 class PidNamespace final : public Isolator {
  public:
-  // Plans the container's own namespace, or the one that it shares with other tasks of its
-  // executor. Returns false if the container stays in the namespace of the agent.
+  // Plans the container's own namespace, or the namespace that it shares with other tasks
+  // of its executor. Returns false if the container stays in the namespace of the agent.
   static bool plan_namespace(const ContainerConfig& container, ContainerPlan& plan);
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,

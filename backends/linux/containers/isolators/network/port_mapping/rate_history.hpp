@@ -17,8 +17,8 @@ class RateHistory {
  public:
   RateHistory(Duration window, Duration interval) : window_(window), interval_(interval) {}
 
-  // Adds the rates since the previous call, and forgets those that have left the window. `veth` is
-  // the host's end of the container's link, so it sends what the container receives.
+  // Adds the rates since the previous call, and drops the rates that are older than the window.
+  // `veth` is the host's end of the container's link, so it sends what the container receives.
   void add(Time now, const netlink::Link& veth);
   [[nodiscard]] NetworkUsage::Rates percentiles() const;
 
