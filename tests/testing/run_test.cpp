@@ -150,7 +150,9 @@ TEST(TestRun, ACorrectPolicyPassesFaultsThatLastForHours) {
   const Fault drain{.kind = Drain, .at = seconds(10), .heal = minutes(1), .agents = "agent"};
   std::vector<std::vector<Fault>> cases{
       {{.kind = HungDisk, .heal = hours(2), .agents = "agent-0002"}},
-      {{.kind = Pause, .at = milliseconds(500), .heal = hours(2), .master = "leader"}}};
+      {{.kind = Pause, .at = milliseconds(500), .heal = hours(2), .master = "leader"}},
+      {{.kind = Drain, .heal = seconds(18), .agents = "agent"},
+       {.kind = Pause, .at = seconds(1), .heal = minutes(48), .master = "leader"}}};
   for (const Fault::Kind kind : {Crash, Pause, Deaf, Mute, CutOff, HungDisk}) {
     cases.push_back(
         {drain, {.kind = kind, .at = seconds(50), .heal = hours(2), .master = "leader"}});

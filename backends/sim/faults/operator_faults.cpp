@@ -15,6 +15,7 @@ namespace {
 // The pause grows while there is no difference: an earlier call may not be durable yet, and must be
 // reverted when it is.
 constexpr Duration kLookAgain = seconds(5);
+constexpr Duration kPauseMax = minutes(2);
 constexpr Duration kPatience = hours(1);  // A call that is refused is not repeated forever.
 
 Machine machine(const Text& host) {
@@ -106,9 +107,10 @@ void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
     hits_.clear();
     note_hits();
   }
-  // A fault can keep the calls from the master for any time, which must not use up the patience.
-  if (!satisfied && troubles_.any()) until_ = now + kPatience;
-  pause_ = satisfied ? pause_ * 2 : kLookAgain;
+  // A fault can hold back a call for any time, which must not use up the patience. That includes an
+  // earlier call that the registry does not show yet.
+  if (troubles_.any()) until_ = now + kPatience;
+  pause_ = satisfied ? std::min(pause_ * 2, kPauseMax) : kLookAgain;
   agenda_.add(doer_, now + pause_, 0, mark_);
 }
 
