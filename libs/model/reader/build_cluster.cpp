@@ -9,6 +9,7 @@
 #include "model/reader/build_rules.hpp"
 #include "model/reader/builders.hpp"
 #include "model/reader/resource_texts.hpp"
+#include "model/scenario/forms.hpp"
 #include "model/scenario/price.hpp"
 
 namespace meseta {
@@ -32,7 +33,14 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
     building.refuse(from, "price",
                     "price is " + quote_input(from.price()) +
                         "; expected a number with /h, /day, /month or /year, as in 0.384/h, and at "
-                        "most 10000000/month");
+                        "most 10000000/month. A price that is paid once is the purchase_price");
+  }
+  const std::optional<std::int64_t> purchase_price = parse_purchase_price(from.purchase_price());
+  if (!purchase_price && !from.purchase_price().empty()) {
+    building.refuse(from, "purchase_price",
+                    "purchase_price is " + quote_input(from.purchase_price()) +
+                        "; expected a number without a unit or separators, as in 4200, and at most "
+                        "10000000");
   }
   const auto named = std::min(from.names_size(), static_cast<int>(from.count()));
   return {.name = from.name(),
@@ -44,7 +52,8 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
           .agent_names = {from.names().begin(), from.names().begin() + named},
           .terms = build_agent_terms(from, building),
           .price = price,
-          .count_max = from.has_count_max() ? std::optional(from.count_max()) : std::nullopt};
+          .count_max = from.has_count_max() ? std::optional(from.count_max()) : std::nullopt,
+          .purchase_price = purchase_price};
 }
 
 // Whether `name` is that of a numbered agent, such as `rack-0007`.
@@ -157,6 +166,20 @@ std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
         "the cluster has " + std::to_string(agents) + " agents; expected at most 1000000");
   }
   return cluster;
+}
+
+std::vector<FreePlaces> build_free_places(const scenario::Scenario& from,
+                                          const Building& building) {
+  std::vector<FreePlaces> made;
+  for (const scenario::FreePlaces& places : from.free_places()) {
+    if (!is_domain(places.domain())) {
+      building.refuse(places, "domain",
+                      "free_places has the key " + quote_input(places.domain()) +
+                          "; expected a domain such as dc/rack-a");
+    }
+    made.push_back({places.domain(), places.count()});
+  }
+  return made;
 }
 
 }  // namespace meseta

@@ -61,6 +61,8 @@ struct LoadedTrace {
 [[nodiscard]] std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
                                                     const std::vector<LoadedTrace>& traces,
                                                     const Building& building);
+[[nodiscard]] std::vector<FreePlaces> build_free_places(const scenario::Scenario& from,
+                                                        const Building& building);
 // `within` must have its cluster, frameworks and policy.
 [[nodiscard]] std::vector<FaultSpec> build_faults(const scenario::Scenario& from,
                                                   const Scenario& within, const Building& building);

@@ -73,6 +73,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   std::vector<LoadedTrace> traces = load_traces(from, files, building);
   if (building.findings.any()) return made;
   made.cluster = build_cluster(from, traces, building);
+  made.free_places = build_free_places(from, building);
   made.frameworks = build_frameworks(from, traces, building);
   if (auto framework = build_services(from, building, made)) {
     made.frameworks.push_back(*std::move(framework));

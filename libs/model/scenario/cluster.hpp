@@ -24,6 +24,8 @@ struct AgentClass {
   placement::AgentTerms terms = {};
   std::optional<std::int64_t> price = {};       // Of one agent for kPriceHours, in millionths.
   std::optional<std::uint32_t> count_max = {};  // The most agents that can be had.
+  // What one more agent costs once, in millionths. It changes no run, and is not encoded.
+  std::optional<std::int64_t> purchase_price = {};
 
   friend bool operator==(const AgentClass&, const AgentClass&) = default;
   template <class Self, class V>
@@ -39,6 +41,14 @@ struct AgentClass {
     visit_since(13, v, "price", self.price);
     visit_since(13, v, "count_max", self.count_max);
   }
+};
+
+// The number of new agents that a domain can take.
+struct FreePlaces {
+  std::string domain;
+  std::uint32_t count = 0;
+
+  friend bool operator==(const FreePlaces&, const FreePlaces&) = default;
 };
 
 // `rack-a-0007`, or the name from the trace. `index` counts within the class, from 0.

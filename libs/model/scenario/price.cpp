@@ -1,6 +1,7 @@
 #include "model/scenario/price.hpp"
 
 #include <array>
+#include <string>
 #include <utility>
 
 #include "engine/base/int128.hpp"
@@ -25,6 +26,10 @@ std::optional<std::int64_t> parse_price(std::string_view text) {
     if (price <= kPriceMax) return static_cast<std::int64_t>(price);
   }
   return std::nullopt;
+}
+
+std::optional<std::int64_t> parse_purchase_price(std::string_view text) {
+  return parse_price(std::string(text) + "/month");
 }
 
 }  // namespace meseta

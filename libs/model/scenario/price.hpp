@@ -11,5 +11,7 @@ inline constexpr std::int64_t kPriceMax = 10'000'000'000'000;
 
 // As AgentClass::price, at most kPriceMax.
 [[nodiscard]] std::optional<std::int64_t> parse_price(std::string_view text);
+// Reads a plain number as AgentClass::purchase_price, at most kPriceMax.
+[[nodiscard]] std::optional<std::int64_t> parse_purchase_price(std::string_view text);
 
 }  // namespace meseta

@@ -119,6 +119,7 @@ struct Scenario {
   std::string imported_at = {};
   bool most_allocated = false;
   std::optional<SlurmPolicy> slurm = {};
+  std::vector<FreePlaces> free_places = {};  // Not encoded. Empty means that there is no limit.
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>
