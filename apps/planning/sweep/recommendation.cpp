@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <optional>
 #include <span>
 #include <utility>
@@ -28,13 +29,56 @@ bool more_is_better(const std::string& name) {
          name == kGoalsMet;
 }
 
-std::vector<CellGroup> good_cells(const SweepFindings& findings) {
-  const Grid& grid = findings.plan().grid;
-  std::vector<CellGroup> good;
+bool is_fault_axis(const Axis& axis) {
+  return axis.path == "faults" || axis.path.starts_with("faults.") ||
+         axis.path.starts_with("faults[");
+}
+
+bool has_fault_axis(const Grid& grid) { return std::ranges::any_of(grid.axes(), is_fault_axis); }
+
+// Returns the settings among which a user can choose. Each has the labels of the axes that are no
+// faults, and one cell for each combination of the faults.
+std::vector<CellGroup> choices_in(const Grid& grid) {
+  std::vector<CellGroup> choices;
+  std::map<std::vector<std::string>, std::size_t> positions;  // By the values of the choice.
   for (std::size_t cell = 0; cell < grid.cells(); ++cell) {
-    if (findings.meets_goals(cell)) good.push_back({grid.labels(cell), {cell}});
+    std::vector<std::string> values;
+    std::vector<std::string> labels;
+    for (std::size_t i = 0; i < grid.axes().size(); ++i) {
+      const Axis& axis = grid.axes()[i];
+      if (is_fault_axis(axis)) continue;
+      values.push_back(axis.values[grid.step(cell, i)]);
+      labels.push_back(axis.labels[grid.step(cell, i)]);
+    }
+    const auto [position, added] = positions.try_emplace(std::move(values), choices.size());
+    if (added) choices.push_back({.labels = std::move(labels)});
+    choices[position->second].cells.push_back(cell);
   }
+  return choices;
+}
+
+std::vector<CellGroup> good_choices(const SweepFindings& findings) {
+  std::vector<CellGroup> good = choices_in(findings.plan().grid);
+  const auto meets = [&](std::size_t cell) { return findings.meets_goals(cell); };
+  std::erase_if(good, [&](const CellGroup& one) { return !std::ranges::all_of(one.cells, meets); });
   return good;
+}
+
+// Returns the cell of the choice in which this figure is worst. Cells without the figure come last.
+std::size_t worst_cell(const SweepFindings& findings, const CellGroup& choice, std::size_t column) {
+  const double sign = more_is_better(findings.plan().columns[column].name) ? -1 : 1;
+  return std::ranges::max(choice.cells, {}, [&](std::size_t cell) {
+    const auto figure = findings.figure(cell, column);
+    return figure ? sign * figure->mean : -std::numeric_limits<double>::infinity();
+  });
+}
+
+// Returns all cells of the choice that has this cell.
+std::vector<std::size_t> with_all_faults(const Grid& grid, std::size_t cell) {
+  for (CellGroup& choice : choices_in(grid)) {
+    if (std::ranges::count(choice.cells, cell) > 0) return std::move(choice.cells);
+  }
+  return {};
 }
 
 // A cluster must not have the shortest waits because it leaves out the largest jobs.
@@ -42,8 +86,10 @@ void keep_most_complete(const SweepFindings& findings, std::vector<CellGroup>& c
   const std::size_t seeds = findings.plan().seeds.count();
   const auto left_out = [&](const CellGroup& one) {
     std::uint64_t jobs = 0;
-    for (const Row& row : std::span(findings.rows()).subspan(one.cells.front() * seeds, seeds))
-      jobs += row.jobs_too_large;
+    for (const std::size_t cell : one.cells) {
+      for (const Row& row : std::span(findings.rows()).subspan(cell * seeds, seeds))
+        jobs += row.jobs_too_large;
+    }
     return jobs;
   };
   std::uint64_t fewest = UINT64_MAX;
@@ -52,19 +98,21 @@ void keep_most_complete(const SweepFindings& findings, std::vector<CellGroup>& c
 }
 
 // With several axes the lines compete, if all are whole. Money is always that of single cells, and
-// an agent without a price must not make its cell the cheapest.
+// an agent without a price must not make its cell the cheapest. With faults, each choice competes
+// with its worst cell.
 std::vector<CellGroup> rivals_in(const SweepFindings& findings, std::size_t column) {
   const SweepPlan& plan = findings.plan();
-  std::vector<CellGroup> good = good_cells(findings);
+  std::vector<CellGroup> good = good_choices(findings);
   keep_most_complete(findings, good);
+  for (CellGroup& one : good) one.cells = {worst_cell(findings, one, column)};
   if (plan.columns[column].unit == Measure::Unit::Money) {
     const auto lacks = [&](const CellGroup& one) { return plan.cells[one.cells.front()].unpriced; };
     const auto alike = [&](const CellGroup& one) { return lacks(one) == lacks(good.front()); };
     return std::ranges::all_of(good, alike) ? good : std::vector<CellGroup>{};
   }
   const Grid& grid = plan.grid;
-  const bool lines =
-      good.size() == grid.cells() && grid.axes().size() > 1 && grid.lines().size() > 1;
+  const bool lines = !has_fault_axis(grid) && good.size() == grid.cells() &&
+                     grid.axes().size() > 1 && grid.lines().size() > 1;
   return lines ? grid.lines() : good;
 }
 
@@ -77,10 +125,16 @@ std::string name_of_rival(const CellGroup& rival) {
 std::string setting_of(const SweepPlan& plan, const std::vector<std::string>& labels,
                        bool in_words) {
   const Grid& grid = plan.grid;
-  const bool line = labels.size() < grid.axes().size();
+  const bool some = labels.size() < grid.axes().size();
+  std::vector<std::string> paths;
+  for (std::size_t i = 0; i < grid.axes().size(); ++i) {
+    const Axis& axis = grid.axes()[i];
+    const bool varies = has_fault_axis(grid) ? is_fault_axis(axis) : i == grid.main_axis();
+    if (!some || !varies) paths.push_back(axis.path);
+  }
   std::string text;
   for (std::size_t i = 0; i < labels.size(); ++i) {
-    const std::string& path = grid.axes()[line && i >= grid.main_axis() ? i + 1 : i].path;
+    const std::string& path = paths[i];
     text +=
         (i > 0 ? " and " : "") +
         (in_words ? setting_phrase(path, plan.cells.front().imported_from) + " = " : path + "=") +
@@ -143,29 +197,46 @@ std::string value_with_unit(const SweepPlan& plan, std::size_t column, double va
          (unit == Measure::Unit::Money && !currency.empty() ? " " + currency : "");
 }
 
-// Ends a sentence with the first figure of the cell.
-std::string figure_clause(const SweepFindings& findings, std::size_t cell) {
+// Ends a sentence with the first figure of the choice.
+std::string figure_clause(const SweepFindings& findings, const CellGroup& choice) {
   for (const std::size_t column : findings.shown()) {
-    const auto figure = findings.figure(cell, column);
+    const auto figure = findings.figure(worst_cell(findings, choice, column), column);
     if (!figure || column == kGoalsMetColumn) continue;
     return "; the " + figure_phrase(findings.plan().columns[column].name) + " is " +
-           value_with_unit(findings.plan(), column, figure->mean) + ".";
+           value_with_unit(findings.plan(), column, figure->mean) +
+           (choice.cells.size() > 1 ? " with the worst fault." : ".");
   }
   return ".";
 }
 
 std::string without_good_cell(const SweepFindings& findings, bool in_words) {
-  const Grid& grid = findings.plan().grid;
-  std::size_t closest = 0;
-  for (std::size_t cell = 1; cell < grid.cells(); ++cell) {
-    if (findings.seeds_that_meet_goals(cell) > findings.seeds_that_meet_goals(closest))
-      closest = cell;
+  const auto good_seeds = [&](std::size_t cell) { return findings.seeds_that_meet_goals(cell); };
+  const auto worst = [&](const CellGroup& one) {
+    return std::ranges::min(one.cells, {}, good_seeds);
+  };
+  const CellGroup closest = std::ranges::max(choices_in(findings.plan().grid), {},
+                                             [&](auto& one) { return good_seeds(worst(one)); });
+  const bool has_faults = closest.cells.size() > 1;
+  if (good_seeds(worst(closest)) == 0) {
+    return has_faults ? "No setting meets the goals with every fault."
+                      : "No setting meets the goals, in any seed.";
   }
-  if (findings.seeds_that_meet_goals(closest) == 0)
-    return "No setting meets the goals, in any seed.";
   return "No setting meets the goals reliably; with " +
-         setting_of(findings.plan(), grid.labels(closest), in_words) + " they are met " +
-         seeds_clause(findings, closest) + ".";
+         setting_of(findings.plan(), closest.labels, in_words) + " they are met " +
+         seeds_clause(findings, worst(closest)) + (has_faults ? " with the worst fault." : ".");
+}
+
+// Returns the sentence of a sweep that has nothing to choose from, as only its faults vary.
+std::string effect_of_faults(const SweepFindings& findings, bool in_words) {
+  const SweepPlan& plan = findings.plan();
+  CellGroup all = choices_in(plan.grid).front();
+  const std::string figure = figure_clause(findings, all);
+  if (plan.cells.front().goals.empty()) return "The scenario has no goals" + figure;
+  std::erase_if(all.cells, [&](std::size_t cell) { return findings.meets_goals(cell); });
+  if (all.cells.empty()) return "The goals are met with every fault" + figure;
+  return "The goals are missed with " + with_separators(all.cells.size()) + " of " +
+         counted(plan.cells.size(), "fault") + (all.cells.size() > 1 ? ", such as " : ", ") +
+         setting_of(plan, plan.grid.labels(all.cells.front()), in_words) + figure;
 }
 
 // Empty unless the figure is a wait, and the replay is off by more than the settings change of it.
@@ -173,11 +244,12 @@ std::string doubt_of_figure(const SweepFindings& findings, const std::string& na
   const SweepPlan& plan = findings.plan();
   const ReplayError* const replay = error_of_wait(plan.wait_errors, name);
   if (replay == nullptr) return "";
-  const auto column = std::ranges::find(plan.columns, name, &Column::name);
+  const auto found = std::ranges::find(plan.columns, name, &Column::name);
+  if (found == plan.columns.end()) return "";
+  const auto column = static_cast<std::size_t>(found - plan.columns.begin());
   std::vector<double> means;
-  for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
-    const auto wait =
-        findings.figure(cell, static_cast<std::size_t>(column - plan.columns.begin()));
+  for (const CellGroup& choice : choices_in(plan.grid)) {
+    const auto wait = findings.figure(worst_cell(findings, choice, column), column);
     if (wait) means.push_back(wait->mean);
   }
   if (means.size() < 2) return "";
@@ -191,7 +263,8 @@ std::string doubt_of_sweep(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   if (plan.wait_errors.empty()) return "";
   std::vector<std::string> names;
-  if (good_cells(findings).size() < plan.cells.size()) names = plan.cells.front().goal_figures;
+  if (good_choices(findings).size() < choices_in(plan.grid).size())
+    names = plan.cells.front().goal_figures;
   for (const std::size_t column : findings.shown()) names.push_back(plan.columns[column].name);
   for (const std::string& name : names) {
     if (error_of_wait(plan.wait_errors, name) != nullptr) return doubt_of_figure(findings, name);
@@ -201,6 +274,10 @@ std::string doubt_of_sweep(const SweepFindings& findings) {
 
 }  // namespace
 
+bool varies_only_faults(const Grid& grid) {
+  return grid.cells() > 1 && choices_in(grid).size() == 1;
+}
+
 Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   const SweepPlan& plan = findings.plan();
   const Grid& grid = plan.grid;
@@ -208,20 +285,24 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   if (grid.cells() == 1) {
     return {(has_goals ? "The goals are met " + seeds_clause(findings, 0)
                        : "The scenario has no goals") +
-            figure_clause(findings, 0)};
+            figure_clause(findings, {.cells = {0}})};
   }
+  if (varies_only_faults(grid)) return {effect_of_faults(findings, in_words)};
   if (std::string doubt = doubt_of_sweep(findings); !doubt.empty()) return {std::move(doubt)};
-  std::vector<CellGroup> good = good_cells(findings);
+  std::vector<CellGroup> good = good_choices(findings);
   if (good.empty()) return {without_good_cell(findings, in_words)};
+  const bool has_faults = good[0].cells.size() > 1;
+  const std::string goals = has_faults ? "the goals with every fault" : "the goals";
   if (good.size() == 1) {
-    return {"Only " + setting_of(plan, good[0].labels, in_words) + " meets the goals" +
-                figure_clause(findings, good[0].cells[0]),
+    return {"Only " + setting_of(plan, good[0].labels, in_words) + " meets " + goals +
+                figure_clause(findings, good[0]),
             good[0].cells};
   }
-  std::string text = has_goals ? "All settings meet the goals; " : "The scenario has no goals; ";
-  if (good.size() < grid.cells()) {
-    text = with_separators(good.size()) + " of " + counted(grid.cells(), "setting") +
-           " meet the goals; of these, ";
+  std::string text =
+      has_goals ? "All settings meet " + goals + "; " : "The scenario has no goals; ";
+  if (const std::size_t choices = choices_in(grid).size(); good.size() < choices) {
+    text = with_separators(good.size()) + " of " + counted(choices, "setting") + " meet " + goals +
+           "; of these, ";
   }
   const std::size_t before = good.size();
   keep_most_complete(findings, good);
@@ -240,12 +321,14 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
     if (ranking->best.cells.size() > 1)
       text += " over all values of " +
               (in_words ? setting_phrase(along, plan.cells.front().imported_from) : along);
+    if (has_faults) text += " with its worst fault";
     if (plan.seeds.count() == 1) text += ", with a single seed";
     const std::size_t close = plan.seeds.count() > 1 ? ranking->close.size() : 0;
     if (close > 0)
       text += ", but " + counted(close, "other") + (close == 1 ? " is" : " are") +
               " not clearly different";
-    return {text + ".", ranking->best.cells};
+    const std::vector<std::size_t>& best = ranking->best.cells;
+    return {text + ".", has_faults ? with_all_faults(grid, best.front()) : best};
   }
   return {text + setting_of(plan, good[0].labels, in_words) +
           " is the first, and the figures favour none."};
@@ -259,14 +342,16 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   if (rivals.size() < 2 || !doubt_of_sweep(findings).empty()) return "";
   if (!doubt_of_figure(findings, plan.columns[column].name).empty())
     return name + " differs by less than the error of the replay.";
+  const std::size_t choices = choices_in(plan.grid).size();
   std::string text = name;
   if (rivals.front().cells.size() > 1) {
     text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + name;
-  } else if (rivals.size() < good_cells(findings).size()) {
+  } else if (rivals.size() < good_choices(findings).size()) {
     text = "Where the most jobs have room, " + name;
-  } else if (rivals.size() < plan.cells.size()) {
+  } else if (rivals.size() < choices) {
     text = "Where the goals are met, " + name;
   }
+  if (choices < plan.cells.size()) text += " with the worst fault";
   const auto ranking = ranking_of(findings, rivals, column);
   if (!ranking) return text + " does not differ.";
   const std::vector<std::string>& close = ranking->close;

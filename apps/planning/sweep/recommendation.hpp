@@ -1,4 +1,7 @@
 // Recommendation is which cells of a sweep are best. Only cells that meet the goals compete.
+//
+// Nobody chooses a fault. So cells that differ only in `faults` compete as one setting, which must
+// meet the goals in all of them, and is ranked by the worst of them.
 #pragma once
 
 #include <cstddef>
@@ -11,8 +14,11 @@ namespace meseta::planning {
 
 struct Recommendation {
   std::string sentence;
-  std::vector<std::size_t> cells = {};  // Several: a line of the charts.
+  std::vector<std::size_t> cells = {};  // Several: a line of the charts, or all faults.
 };
+
+// Returns true if the grid has several cells, and they differ only in their faults.
+[[nodiscard]] bool varies_only_faults(const Grid& grid);
 
 // By the first shown figure in which the cells differ.
 // Without `in_words`, settings are named as for `--set`.

@@ -116,9 +116,11 @@ std::vector<std::string> assumptions_of_sweep(const SweepFindings& findings) {
 
 FigurePage sweep_page(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
+  const char* const comparison =
+      varies_only_faults(plan.grid) ? ": What does each fault do?" : ": Which setting is best?";
   FigurePage page{
-      .title = plan.cells.front().name + (plan.cells.size() > 1 ? ": Which setting is best?"
-                                                                : ": How certain is the result?"),
+      .title = plan.cells.front().name +
+               (plan.cells.size() > 1 ? comparison : ": How certain is the result?"),
       .command = plan.command,
       .notes = sweep_verdicts(findings, true),
       .tables = tables_of_sweep(findings),
