@@ -121,6 +121,44 @@ void write_namespace_head(const ShownNamespace& shown, JsonWriter& json) {
   json.close();
 }
 
+void write_placement(const std::string& service, const services::PlacementTerms& terms,
+                     JsonWriter& json) {
+  const auto write_needs = [&](std::string_view key, const std::vector<services::Ability>& all) {
+    json.key(key).open_array();
+    for (const services::Ability one : all) json.text(services::traits_of(one).word);
+    json.close();
+  };
+  json.key(service).open_object();
+  json.key("constraints").open_array();
+  for (const placement::Condition& one : terms.constraints) json.text(placement::to_string(one));
+  json.close();
+  json.key("spread").text(terms.spread);
+  json.key("spread_max").number(terms.spread_max);
+  json.key("everywhere").boolean(terms.everywhere);
+  json.key("stops_first").boolean(terms.stops_first);
+  json.key("bound").boolean(terms.bound);
+  json.key("mixed_versions").boolean(terms.mixed_versions);
+  json.key("fixed_ports").open_array();
+  for (const std::uint32_t port : terms.fixed_ports) json.number(port);
+  json.close();
+  write_needs("needs", terms.needs);
+  write_needs("needs_without_docker", terms.needs_without_docker);
+  json.key("user").text(terms.user);
+  write_texts(terms.unchecked, json.key("unchecked"));
+  json.close();
+}
+
+void add_placement_pieces(const ShownNamespace& shown, AnswerPieces& pieces) {
+  pieces.emplace_back([](JsonWriter& json) { json.key("placement").open_object(); });
+  auto write_next = [shown, next = shown.view->services.begin()](JsonWriter& json) mutable {
+    const ServiceView& one = **next++;
+    if (one.placement && (shown.service.empty() || one.status.name == shown.service))
+      write_placement(one.status.name, *one.placement, json);
+  };
+  pieces.emplace_back(std::move(write_next), shown.view->services.size());
+  pieces.emplace_back(&JsonWriter::close);
+}
+
 void add_namespace_pieces(const ShownNamespace& shown, AnswerPieces& pieces) {
   pieces.emplace_back([shown](JsonWriter& json) {
     write_namespace_head(shown, json);
@@ -135,6 +173,7 @@ void add_namespace_pieces(const ShownNamespace& shown, AnswerPieces& pieces) {
   };
   pieces.emplace_back(std::move(write_next), shown.view->services.size());
   pieces.emplace_back(&JsonWriter::close);
+  if (shown.placement) add_placement_pieces(shown, pieces);
 }
 
 }  // namespace

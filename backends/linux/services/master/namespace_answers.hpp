@@ -17,6 +17,7 @@ struct ShownNamespace {
   bool instances = true;
   std::string service;                // Empty: all.
   std::vector<std::string> stranded;  // Further problems. See stranded_data.hpp.
+  bool placement = false;             // True if the answer has the placement terms of the services.
 };
 
 [[nodiscard]] HttpResponse namespace_answer(const ShownNamespace& shown);

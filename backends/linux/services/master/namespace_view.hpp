@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "services/report/placement_terms.hpp"
 #include "services/status.hpp"
 
 namespace meseta {
@@ -35,6 +36,7 @@ struct ServiceView {
   std::shared_ptr<const services::NetworkEntry> network;  // Null: it is not in the private network.
   std::vector<DataPlace> places;
   bool needs_key = false;  // True if its present version or its logins are stored encrypted.
+  std::optional<services::PlacementTerms> placement = {};  // Absent if its version is unknown.
 };
 
 struct UnknownInstance {

@@ -20,14 +20,14 @@ constexpr unsigned kWaitSecondsMax = 60;
 constexpr Duration kReadersReview = milliseconds(200);
 
 Result<Duration> wait_of_query(const HttpRequest& request) {
-  const std::vector<std::string> known{"instances", "login", "revision", "wait"};
+  const std::vector<std::string> known{"instances", "login", "placement", "revision", "wait"};
   std::istringstream query(request.query);
   for (std::string name; std::getline(query, name, '&');) {
     name = name.substr(0, name.find('='));
     if (name.empty() || std::count(known.begin(), known.end(), name) > 0) continue;
     return refuse("unknown parameter " + quote_input(name) + known_names(name, known, ""));
   }
-  for (const std::string name : {"instances", "login"}) {
+  for (const std::string name : {"instances", "login", "placement"}) {
     const std::string value = request.parameter(name);
     if (value.empty() || value == "true" || value == "false") continue;
     return refuse(name + ": expected true or false");
@@ -47,7 +47,9 @@ std::optional<ShownNamespace> shown_to(const ReadRequests::Reader& reader,
   const NamespaceAccess access = caller.access(view->name, view->principal);
   if (!access.may_see()) return std::nullopt;
   const bool may_post = !caller.must_log_in || !caller.principal.empty();
-  return ShownNamespace{view, may_post && access.may_change(), reader.instances, reader.service};
+  ShownNamespace shown{view, may_post && access.may_change(), reader.instances, reader.service};
+  shown.placement = reader.placement;
+  return shown;
 }
 
 }  // namespace
@@ -62,6 +64,7 @@ void ReadRequests::add(Reader reader, const HttpRequest& request) {
         403, reader.caller.principal + " may not use the namespace '" + reader.space + "'"));
   }
   reader.instances = request.parameter("instances") != "false";
+  reader.placement = request.parameter("placement") == "true";
   reader.revision = request.parameter("revision");
   reader.until = reactor_.clock().now() + *wait;
   if (serve(reader)) return;

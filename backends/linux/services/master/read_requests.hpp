@@ -24,6 +24,7 @@ class ReadRequests {
     bool instances = true;
     std::string revision;
     Time until;
+    bool placement = false;  // True if the reader asks for the placement terms of the services.
   };
 
   ReadRequests(Reactor& reactor, const ClusterServices& cluster, const Master& master,

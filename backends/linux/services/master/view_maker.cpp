@@ -36,6 +36,7 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
     ServiceView view{services::status_of(state, service), services::listed_addresses(service),
                      service.target.task.image, service.target.image};
     view.places = places_of(service);
+    view.placement = services::placement_terms_of(service);
     view.needs_key = !service.logins.empty() || NamespaceHead().seals(service.target.task);
     for (services::Condition& one : network.conditions_of(service))
       view.status.conditions.push_back(services::status_of(std::move(one)));
@@ -45,6 +46,7 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
     const bool has_same_parts = known.view && before == view.status.conditions &&
                                 known.view->status.published == view.status.published &&
                                 known.view->places == view.places &&
+                                known.view->placement == view.placement &&
                                 known.view->needs_key == view.needs_key;
     std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
                         encoded_bytes(view.image_choice) + view.image;
