@@ -9,11 +9,11 @@ meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   COLD answers/* !answers/concerned_tasks !answers/drain_sample !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents
-       import/history_reader import/master_preemption import/price_table import/renamed_properties
+       import/history_reader import/master_preemption import/master_services import/price_table import/renamed_properties
        import/history_of_* import/kubernetes_budgets import/slurm_* !import/slurm_json !import/slurm_text !import/slurm_values
        import/kubernetes_fact_labels import/kubernetes_limit_range import/kubernetes_owners import/kubernetes_webhook
        import/offered_types search/architecture
-       manifests/* moves/rolling_update moves/wanted_workloads report/course_json report/run_layout
+       manifests/* moves/plan_budgets moves/rolling_update moves/wanted_workloads report/course_json report/run_layout
        run/replay_error run/cost_warning run/speed_hints run/critical_path run/large_jobs run/run_outcome
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
 

@@ -21,7 +21,7 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
   };
   std::vector<std::uint32_t> shapes(state.shapes.size(), kNowhere);
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::string_view>, std::uint32_t> stops;
-  std::vector<std::uint64_t> victims_of(state.scenario.budgets.size());
+  std::vector<std::uint64_t> victims_of(cluster.budgets().size());
   list.all.reserve(moves.all.size());
   for (const Move& move : moves.all) {
     const ClusterState::Task& task = state.tasks[move.task];
@@ -38,8 +38,8 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
       list.all.back().victims.push_back(state.tasks[victim].name);
     }
     for (const std::uint32_t index : cluster.budgets_of(move.task)) {
-      const placement::Budget& budget = state.scenario.budgets[index];
-      if (move.preempted && victims_of[index]++ == budget.away_max)
+      const PlanBudget& budget = cluster.budgets()[index];
+      if (move.preempted && !budget.is_at_least && victims_of[index]++ == budget.away_max)
         list.broken.push_back(budget.name);
     }
     if (move.to != kNowhere || !cluster.has_rules()) continue;

@@ -8,6 +8,7 @@
 
 #include "engine/resources/attributes.hpp"
 #include "planning/import/agent_conditions.hpp"
+#include "planning/import/master_services.hpp"
 
 namespace meseta::planning {
 
@@ -17,6 +18,7 @@ namespace {
 void note_unlike_constraints(ClusterSnapshot& snapshot) {
   std::set<std::string> compared;
   for (const placement::Rules& set : snapshot.rules) {
+    if (is_of_service(set)) continue;  // Its constraints mean the same as those of rules.
     each_agent_condition(set, [&](const placement::Condition& condition) {
       if (condition.kind != placement::Condition::Kind::Exists) compared.insert(condition.property);
     });
@@ -81,7 +83,7 @@ void settle_master_rules(ClusterSnapshot& snapshot) {
       if (task.agent.empty()) continue;
       const SeenAgent& agent = *agents.at(task.agent);
       if (!task.has_volume.value_or(may_have_volume(task, framework.role, agent))) {
-        ++movable;
+        if (!is_of_service(snapshot.rules[task.rules])) ++movable;
         continue;
       }
       if (!task.has_volume) {

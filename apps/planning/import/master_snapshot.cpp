@@ -10,6 +10,7 @@
 #include "planning/import/master_pages.hpp"
 #include "planning/import/master_preemption.hpp"
 #include "planning/import/master_rules.hpp"
+#include "services/instance.hpp"
 
 namespace meseta::planning {
 
@@ -17,7 +18,8 @@ namespace {
 
 class MasterSnapshot final : public MasterStateHandler {
  public:
-  explicit MasterSnapshot(ClusterSnapshot& into) : into_(into) {}
+  MasterSnapshot(MasterServices& services, ClusterSnapshot& into)
+      : services_(services), into_(into) {}
 
   void add_flags(MasterFlags flags) override {
     add_preemption_flags(flags, into_);
@@ -74,6 +76,7 @@ class MasterSnapshot final : public MasterStateHandler {
     if (task.state == MasterTask::State::Unreachable)
       return into_.lose("left out unreachable tasks", task.id, {Errs::Optimistic, 1});
     if (!task.live()) return into_.remark("left out tasks that have ended", task.id);
+    MasterServices::Service* const service = services_.find(task.framework, task.id);
     MasterResources& resources = task.resources;
     SeenTask made{.name = std::move(task.id),
                   .agent = std::move(task.agent),
@@ -90,13 +93,15 @@ class MasterSnapshot final : public MasterStateHandler {
       if (executor.mapped().has_volume.value_or(false)) made.has_volume = true;
       if (ports.empty()) ports = executor.mapped().ports;
       busy_executors_.insert(key);
-    } else if (busy_executors_.contains(key)) {
+    } else if (service == nullptr && busy_executors_.contains(key)) {
       into_.lose("tasks that share an executor move one by one, and without it", made.name,
                  {Errs::Optimistic, 1});
     }
     SeenFramework& part = part_of(task.framework, resources.role);
-    if (ports.size() > 2) add_fixed_ports(ports, part, made, into_);
+    if (ports.size() > 2) services_.add_ports(ports, service, made, into_);
     if (!made.priority) made.priority = frameworks_.at(task.framework).priority;
+    if (service != nullptr) return add_to_instance(*service, std::move(made), part);
+    if (ports.size() > 2) add_fixed_ports(ports, part, made, into_);
     part.tasks.push_back(std::move(made));
   }
 
@@ -111,6 +116,19 @@ class MasterSnapshot final : public MasterStateHandler {
 
  private:
   using ExecutorKey = std::array<std::string, 3>;  // The ids of framework, agent and executor.
+
+  // An instance moves with its sidecars, so they are one task.
+  void add_to_instance(MasterServices::Service& service, SeenTask task, SeenFramework& part) {
+    task.name = services::instance_of(Text(task.name)).str();
+    const auto [known, fresh] =
+        instances_.try_emplace({service.space, part.role, task.name}, part.tasks.size());
+    if (!fresh) {
+      part.tasks[known->second].needs += task.needs;
+      return;
+    }
+    services_.add_instance(service, task, into_);
+    part.tasks.push_back(std::move(task));
+  }
 
   void note_left_out(const MasterResources& resources, LossExtent extent) {
     if (resources.left_out.empty()) return;
@@ -133,7 +151,10 @@ class MasterSnapshot final : public MasterStateHandler {
     return part;
   }
 
+  MasterServices& services_;
   ClusterSnapshot& into_;
+  // The position of each instance among the tasks of its framework, by namespace, role and name.
+  std::map<std::array<std::string, 3>, std::size_t> instances_;
   std::map<std::string, MasterFramework> frameworks_;  // By id.
   std::map<ExecutorKey, MasterResources> executors_;   // Those without a task so far.
   std::set<ExecutorKey> busy_executors_;
@@ -151,8 +172,8 @@ void add_master_roles(const MasterRoles& roles, ClusterSnapshot& into) {
 
 }  // namespace
 
-bool add_master_page(Json page, ClusterSnapshot& into) {
-  MasterSnapshot handler(into);
+bool add_master_page(Json page, MasterServices& services, ClusterSnapshot& into) {
+  MasterSnapshot handler(services, into);
   const StateFound state = read_master_state(page, handler, into.error);
   handler.add_idle_executors();
   if (state == StateFound::WithTaskList) into.has_task_list = true;

@@ -2,11 +2,12 @@
 #pragma once
 
 #include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/master_services.hpp"
 #include "text/page_values.hpp"
 
 namespace meseta::planning {
 
 // Returns false, and changes nothing, if the JSON is none of those in master_pages.hpp.
-bool add_master_page(Json page, ClusterSnapshot& into);
+bool add_master_page(Json page, MasterServices& services, ClusterSnapshot& into);
 
 }  // namespace meseta::planning

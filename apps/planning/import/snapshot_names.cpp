@@ -21,6 +21,7 @@
 #include "planning/import/agent_conditions.hpp"
 #include "planning/import/kubernetes_webhook.hpp"
 #include "planning/import/renamed_properties.hpp"
+#include "planning/import/service_labels.hpp"
 #include "planning/import/single_labels.hpp"
 #include "text/page_values.hpp"
 
@@ -355,7 +356,8 @@ class SnapshotRenamer {
   void each_label(const Key& key, const Value& value) {
     const auto of_labels = [&](std::vector<placement::Label>& labels) {
       for (placement::Label& label : labels) {
-        if (label.name == placement::kKeptLabel) continue;  // Its value is a well-known mark.
+        // The values of these two labels are well-known words.
+        if (label.name == placement::kKeptLabel || label.name == kOrderLabel) continue;
         key(label.name);
         value(label.value);
       }

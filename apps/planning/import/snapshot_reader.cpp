@@ -30,8 +30,12 @@ Result<void> SnapshotReader::add(const std::string& content, const std::string& 
 }
 
 Result<void> SnapshotReader::add(Json document, const std::string& source) {
-  if (add_master_page(document, snapshot_)) return added(SeenSystem::Mesos, source);
+  if (add_master_page(document, services_, snapshot_)) return added(SeenSystem::Mesos, source);
   return added(slurm_.read_json(document) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
+}
+
+void SnapshotReader::add_services(Json page, std::optional<std::vector<AbilityGroup>> groups) {
+  services_.read(page, std::move(groups), snapshot_);
 }
 
 Result<void> SnapshotReader::add_file(const std::string& path) {
@@ -80,6 +84,7 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
 ClusterSnapshot SnapshotReader::finish() {
   history_.empty() ? slurm_.finish() : history_.finish(slurm_, snapshot_);
   if (snapshot_.system == SeenSystem::Kubernetes) kubernetes_.finish();
+  services_.finish(snapshot_);
   return std::move(snapshot_);
 }
 

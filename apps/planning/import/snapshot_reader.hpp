@@ -6,6 +6,7 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "planning/import/history_reader.hpp"
 #include "planning/import/kubernetes_objects.hpp"
+#include "planning/import/master_services.hpp"
 #include "planning/import/slurm_cluster.hpp"
 #include "text/page_values.hpp"
 
@@ -20,6 +21,9 @@ class SnapshotReader {
   // Errors begin with `source`. The reader must not be used after one.
   [[nodiscard]] Result<void> add(const std::string& content, const std::string& source);
   [[nodiscard]] Result<void> add(Json document, const std::string& source);
+  // Adds the services of a master, as MasterServices::read() does. Call it before the state is
+  // added.
+  void add_services(Json page, std::optional<std::vector<AbilityGroup>> groups);
   // `-` is the standard input. A file of Kubernetes can have any size.
   [[nodiscard]] Result<void> add_file(const std::string& path);
   // A file, or a folder with the usage of a master or with objects of Kubernetes.
@@ -33,6 +37,7 @@ class SnapshotReader {
   [[nodiscard]] Result<void> added(SeenSystem system, const std::string& source);
 
   ClusterSnapshot snapshot_;
+  MasterServices services_;
   SlurmCluster slurm_{snapshot_};
   HistoryReader history_;
   KubernetesCluster kubernetes_{snapshot_};

@@ -20,6 +20,7 @@
 #include "planning/import/single_labels.hpp"
 #include "planning/import/unlisted_use.hpp"
 #include "text/known_names.hpp"
+#include "text/page_values.hpp"
 
 namespace meseta::planning {
 
@@ -133,6 +134,8 @@ Result<void> take_domains(ClusterSnapshot& snapshot, const std::vector<std::stri
       const char* const name = level == 0 ? "region" : "zone";
       if (asked.contains(name)) agent.terms.labels.push_back({name, agent.domain[level]});
     }
+    if (snapshot.system == SeenSystem::Mesos && !agent.domain.empty() && asked.contains("domain"))
+      agent.terms.labels.push_back({"domain", separated(agent.domain, "/")});
     agent.domain.clear();
     for (const auto& [name, value] : agent.attributes) known.insert(name);
     for (const std::string& name : attributes) {

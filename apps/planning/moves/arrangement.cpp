@@ -66,12 +66,14 @@ Arrangement::Arrangement(const ClusterState& state)
       books_(state),
       max_offer_(unwrap(parse_max_offer(state.scenario.policy.max_offer))),
       totals_(state.scenario.cluster.size()),
-      budgets_(rule_index_.layout().kinds.size()) {
-  for (const placement::Budget& budget : state.scenario.budgets) {
-    for (const std::uint32_t kind : rule_index_.kinds_of(budget.tasks)) {
+      budgets_(rule_index_.layout().kinds.size()),
+      all_budgets_(plan_budgets(state, rule_index_)) {
+  for (const PlanBudget& budget : all_budgets_) {
+    for (const std::uint32_t kind : budget.kinds) {
       budgets_[kind].push_back(static_cast<std::uint32_t>(left_.size()));
     }
-    left_.push_back(budget.away_max);
+    left_.push_back(budget.away_max + budget.surge);
+    has_at_least_ = has_at_least_ || budget.is_at_least;
   }
   if (has_rules_) everywhere_ = shapes_for_every_agent(state);
   add_agents();
@@ -114,6 +116,14 @@ void Arrangement::add_tasks() {
     agents_[task.agent].tasks.push_back(index);
     if (has_rules_) rule_index_.add(state_.shapes[task.shape].kind, task.agent);
   }
+}
+
+std::uint32_t Arrangement::at_least_of(std::uint32_t task) const {
+  if (!has_at_least_) return kNowhere;
+  for (const std::uint32_t budget : budgets_of(task)) {
+    if (all_budgets_[budget].is_at_least) return budget;
+  }
+  return kNowhere;
 }
 
 Resources Arrangement::usable(std::uint32_t agent, const std::string& role) const {
@@ -252,7 +262,9 @@ void Arrangement::set_task(std::uint32_t task, const Task& now) {
   if (!enters) finder_->start_over();
   if (!has_rules_) return;
   enters ? rule_index_.add(shape.kind, placed.agent) : rule_index_.remove(shape.kind, placed.agent);
-  if (old.origin == now.origin) return;
+  // A task with `every_agent` has no origin when it ends with its agent, but `at_least` counts it.
+  if (old.origin == now.origin && (at_least_of(task) == kNowhere || !rules_of(task).every_agent))
+    return;
   for (const std::uint32_t budget : budgets_[shape.kind]) left_[budget] += enters ? 1 : -1;
 }
 

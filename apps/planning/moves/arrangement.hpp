@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "placement/rule_index.hpp"
+#include "planning/moves/plan_budgets.hpp"
 #include "planning/questions/cluster_state.hpp"
 #include "planning/questions/quota_books.hpp"
 
@@ -76,12 +77,17 @@ class Arrangement {
   [[nodiscard]] const placement::Rules& rules_of(std::uint32_t task) const {
     return state_.rules(state_.shapes[shape_of(task)].kind);
   }
-  // Indices in Scenario::budgets.
+  [[nodiscard]] const std::vector<PlanBudget>& budgets() const { return all_budgets_; }
+  // Indices in budgets().
   [[nodiscard]] std::span<const std::uint32_t> budgets_of(std::uint32_t task) const {
     return budgets_[state_.shapes[shape_of(task)].kind];
   }
   // How many more of its tasks may be evicted. Each that has no new agent yet counts.
   [[nodiscard]] std::int64_t budget_left(std::uint32_t budget) const { return left_[budget]; }
+  // Returns the budget that is the `at_least` of the task's service, or kNowhere.
+  [[nodiscard]] std::uint32_t at_least_of(std::uint32_t task) const;
+  // Returns true if any budget is the `at_least` of a service.
+  [[nodiscard]] bool has_at_least() const { return has_at_least_; }
   // One shape for each kind of task with `every_agent`.
   [[nodiscard]] std::span<const std::uint32_t> every_agent_shapes() const { return everywhere_; }
 
@@ -168,6 +174,7 @@ class Arrangement {
   const ClusterState& state_;
   bool has_rules_;
   bool has_replacements_ = false;
+  bool has_at_least_ = false;
   placement::RuleIndex rule_index_;
   QuotaBooks books_;
   Limits max_offer_;
@@ -177,6 +184,7 @@ class Arrangement {
   std::vector<Resources> held_;                      // By task.
   std::vector<std::vector<std::uint32_t>> budgets_;  // By kind.
   std::vector<std::int64_t> left_;                   // By budget.
+  std::vector<PlanBudget> all_budgets_;
   std::vector<std::uint32_t> everywhere_;
   std::vector<Change> journal_;
   std::vector<Resources> saved_;  // For each change of the kinds Free and Held.

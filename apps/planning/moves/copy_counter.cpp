@@ -50,7 +50,7 @@ Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
   constexpr std::size_t kComparedMax = 100;
   const ClusterState& state = cluster.state();
   const bool choice_matters =
-      scheduler != nullptr || !state.away_max.empty() ||
+      scheduler != nullptr || !state.away_max.empty() || cluster.has_at_least() ||
       std::ranges::any_of(state.tenants, [](const auto& one) { return !one.guaranteed.empty(); });
   const bool compares = choice_matters && state.agents.size() <= kComparedMax;
   VictimChoice choice(cluster, compares ? kComparedMax : 1, scheduler);
@@ -65,7 +65,8 @@ Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
       room = choice.make_room(shape);
     if (room.agent == kNowhere) break;
     std::ranges::copy_if(room.tasks, std::back_inserter(away), [&](std::uint32_t victim) {
-      return victim < state.tasks.size() && state.tasks[victim].group != kNowhere;
+      return victim < state.tasks.size() &&
+             (state.tasks[victim].group != kNowhere || cluster.at_least_of(victim) != kNowhere);
     });
     cluster.put_admitted(task, room.agent);
     if (made.steps.empty() || made.steps.back().agent != room.agent || !room.tasks.empty()) {
@@ -90,7 +91,8 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
       large_enough_(state_.scenario.cluster.size()) {
   const ClusterState& state = state_;
   const bool far = rules_reach_far();
-  const bool limited = cluster.books().any() || (preempt_ && !state.away_max.empty());
+  const bool limited =
+      cluster.books().any() || (preempt_ && (!state.away_max.empty() || cluster.has_at_least()));
   sums_agents_ = !far && !(limited && (preempt_ || repels_itself_));
   order_decides_ =
       preempt_ ? far || limited : far && cluster.rule_index().selects_itself(shape_.kind);

@@ -71,6 +71,9 @@ void MasterVictims::add_candidate(std::uint32_t task, const Quantities& lacking)
     const auto away = std::ranges::count(victims_[group], kNowhere,
                                          [&](std::uint32_t one) { return cluster_.agent_of(one); });
     take(std::to_string(group), state_.away_max[group] - away, 1);
+  } else if (const std::uint32_t budget = cluster_.at_least_of(task); budget != kNowhere) {
+    take("at_least " + std::to_string(budget),
+         cluster_.budget_left(budget) - cluster_.budgets()[budget].surge, 1);
   }
   made.effect.takes_end = static_cast<std::uint32_t>(problem_.takes.size());
   problem_.candidates.push_back(std::move(made));

@@ -298,6 +298,21 @@ Moves place(Arrangement& cluster, std::span<const std::uint32_t> tasks,
   return best_moves(cluster, tasks, options);
 }
 
+std::vector<std::uint32_t> held_by_at_least(const Arrangement& cluster,
+                                            std::span<const std::uint32_t> agents) {
+  std::vector<std::uint32_t> held;
+  if (!cluster.has_at_least()) return held;
+  std::map<std::uint32_t, std::int64_t> ended;  // By budget.
+  for (const std::uint32_t agent : agents) {
+    for (const std::uint32_t task : cluster.tasks_on(agent)) {
+      const std::uint32_t budget = cluster.at_least_of(task);
+      if (budget == kNowhere || !cluster.rules_of(task).every_agent) continue;
+      if (++ended[budget] > cluster.budget_left(budget)) held.push_back(task);
+    }
+  }
+  return held;
+}
+
 Moves drain(Arrangement& cluster, std::span<const std::uint32_t> agents,
             const MoveOptions& options) {
   std::vector<std::uint32_t> tasks;
@@ -308,7 +323,11 @@ Moves drain(Arrangement& cluster, std::span<const std::uint32_t> agents,
   const std::size_t ended =
       std::erase_if(tasks, [&](std::uint32_t task) { return cluster.rules_of(task).every_agent; });
   Moves moves = best_moves(cluster, tasks, options);
-  moves.ended = ended;
+  const std::vector<std::uint32_t> held = held_by_at_least(cluster, agents);
+  for (const std::uint32_t task : held)
+    moves.all.push_back({.task = task, .from = cluster.agent_of(task), .why = "budget"});
+  moves.unplaced += held.size();
+  moves.ended = ended - held.size();
   return moves;
 }
 
@@ -357,12 +376,14 @@ std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster, const Moves&
     const std::string& cause = cluster.rules_of(move.task).why_not_replaced;
     return {{why, "nothing starts it again" + (cause.empty() ? "" : ": " + cause)}};
   }
-  const auto budget = [&](std::size_t i) -> const placement::Budget& {
-    return cluster.state().scenario.budgets[cluster.budgets_of(move.task)[i]];
+  const auto budget = [&](std::size_t i) -> const PlanBudget& {
+    return cluster.budgets()[cluster.budgets_of(move.task)[i]];
   };
   if (why == "budgets") {
     return {{why, "both budgets " + budget(0).name + " and " + budget(1).name + " select it"}};
   }
+  if (why == "budget" && budget(0).is_at_least)
+    return {{why, "at_least of " + budget(0).name + " lets no further instance stop"}};
   if (why == "budget") {
     return {{why, "the budget " + budget(0).name +
                       (budget(0).away_max == 0 ? " allows no eviction"

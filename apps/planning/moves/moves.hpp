@@ -54,8 +54,13 @@ struct MoveOptions {
 // The tasks must have no agent.
 Moves place(Arrangement& cluster, std::span<const std::uint32_t> tasks,
             const MoveOptions& options = {});
+// Returns the tasks with `every_agent` on these agents that cannot end, because too few would be
+// left for the `at_least` of their service.
+[[nodiscard]] std::vector<std::uint32_t> held_by_at_least(const Arrangement& cluster,
+                                                          std::span<const std::uint32_t> agents);
 // Cordons the agents, and evicts at once all tasks that the budgets allow, and the others when
-// replacements run. Tasks with `every_agent` stay. It is safe if no task is unplaced.
+// replacements run. Tasks with `every_agent` stay, and count as unplaced if `at_least` needs them.
+// It is safe if no task is unplaced.
 Moves drain(Arrangement& cluster, std::span<const std::uint32_t> agents,
             const MoveOptions& options = {});
 // The agents fail, so budgets do not count, and tasks that are not `replaced` end. The tasks `more`

@@ -25,6 +25,13 @@ std::vector<std::uint32_t> tasks_to_move(const Arrangement& cluster, std::uint32
   return tasks;
 }
 
+// Returns the words for a task that its only budget holds on its agent.
+std::string forbidden_eviction(const Arrangement& cluster, std::uint32_t task) {
+  const PlanBudget& budget = cluster.budgets()[cluster.budgets_of(task).front()];
+  return (budget.is_at_least ? "at_least of " : "the budget ") + budget.name +
+         " forbids the eviction of " + task_words(cluster.state(), task);
+}
+
 // What keeps an agent in each plan.
 std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach& reach,
                                          std::uint32_t agent) {
@@ -38,6 +45,8 @@ std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach
           autoscaler_mark(state.scenario.cluster[state.agents[agent].of_class]);
       !mark.empty())
     return Stay{agent, "marked", "it has the mark " + mark};
+  if (const auto held = held_by_at_least(cluster, {&agent, 1}); !held.empty())
+    return Stay{agent, "budget", forbidden_eviction(cluster, held.front())};
   for (const std::uint32_t task : tasks_to_move(cluster, agent)) {
     const std::string name = task_words(state, task);
     const placement::Rules& rules = cluster.rules_of(task);
@@ -52,9 +61,7 @@ std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach
     if (budgets.size() > 1)
       return Stay{agent, "budget", name + " has several budgets, which forbids its eviction"};
     if (!budgets.empty() && cluster.budget_left(budgets[0]) <= 0) {
-      return Stay{agent, "budget",
-                  "the budget " + state.scenario.budgets[budgets[0]].name +
-                      " forbids the eviction of " + name};
+      return Stay{agent, "budget", forbidden_eviction(cluster, task)};
     }
     if (std::ranges::all_of(reach.agents_of(cluster.shape_of(task)),
                             [&](std::uint32_t other) { return other == agent; })) {
@@ -116,6 +123,7 @@ class DrainTests {
 
   bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
     const std::vector<std::uint32_t> leaving = cordon_others(chosen);
+    if (!held_by_at_least(cluster_, leaving).empty()) return false;
     std::size_t tasks = 0;
     for (const std::uint32_t agent : leaving) tasks += tasks_to_move(cluster_, agent).size();
     if (leaving.size() > kExhaustedDrainsMax || tasks > Exhaustion::kTasksMax) {
@@ -140,13 +148,14 @@ class DrainTests {
   std::vector<Move> take_step(PackingAttempt& attempt, std::uint32_t agent) {
     const Arrangement::Mark mark = cluster_.mark();
     const std::vector<std::uint32_t> tasks = tasks_to_move(cluster_, agent);
-    Moves moves = attempt.pack(tasks);
-    if (moves.unplaced == 0) {
+    if (const auto held = held_by_at_least(cluster_, {&agent, 1}); !held.empty()) {
+      attempt.fail(forbidden_eviction(cluster_, held.front()));
+    } else if (Moves moves = attempt.pack(tasks); moves.unplaced == 0) {
       cluster_.remove(agent);
       return std::move(moves.all);
+    } else {
+      attempt.fail(unplaced_tasks(moves).front());
     }
-    const std::vector<std::uint32_t> left = unplaced_tasks(moves);
-    attempt.fail(left.front());
     cluster_.roll_back(mark);
     // It comes back with its tasks, so that later steps can use its room.
     attempt.want(agent);

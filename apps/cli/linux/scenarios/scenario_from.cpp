@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "backends/linux/services/common/ability_json.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
@@ -75,11 +76,28 @@ Result<planning::ImportOptions> import_options(const Flags& flags) {
   return options;
 }
 
+// Mesos and earlier releases refuse these pages. The import then names the rules as a loss.
+Result<void> read_services_of_master(MasterQuery& master, planning::SnapshotReader& reader) {
+  std::optional<std::vector<planning::AbilityGroup>> groups;
+  const auto abilities = master.get("/abilities");
+  if (master.status() == 0) TRY(abilities);
+  if (abilities) {
+    groups.emplace();
+    for (const Json group : list_in(*abilities, "groups"))
+      groups->push_back({abilities_from(group), texts_in(group, "agents")});
+  }
+  const auto services = master.get("/services", "instances=false&placement=true");
+  if (master.status() == 0) TRY(services);
+  if (services) reader.add_services(*services, std::move(groups));
+  return {};
+}
+
 Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& reader) {
   const std::vector<std::string> files = source_files(flags);
   if (files.empty()) {
     auto master = MasterQuery::of(flags);
     TRY(master);
+    TRY(read_services_of_master(*master, reader));
     TRY(planning::for_each_state_part(
         [&](const std::string& path, const std::string& query) { return master->get(path, query); },
         [&](Json part) { return reader.add(part, "/state"); }));

@@ -1,0 +1,32 @@
+// A PlanBudget is a limit on the evictions in a plan: a budget of the scenario, or the `at_least`
+// of a service.
+//
+// `at_least` differs from a budget of Kubernetes in three ways:
+//
+//  1. It also holds tasks with `every_agent`, which get no replacement.
+//  2. A preemption cannot exceed it.
+//  3. If replacements start first, an instance that has a place can always move.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "placement/rule_index.hpp"
+#include "planning/questions/cluster_state.hpp"
+
+namespace meseta::planning {
+
+struct PlanBudget {
+  std::string name;
+  std::vector<std::uint32_t> kinds;  // The kinds of the tasks that it protects.
+  std::uint32_t away_max = 0;
+  bool is_at_least = false;
+  std::uint32_t surge = 0;  // It is 1 if only rule 3 lets an instance move, and 0 otherwise.
+};
+
+// Returns the budgets of the scenario in their order, and then those of its simulated services.
+[[nodiscard]] std::vector<PlanBudget> plan_budgets(const ClusterState& state,
+                                                   const placement::RuleIndex& rule_index);
+
+}  // namespace meseta::planning
