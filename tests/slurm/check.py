@@ -13,11 +13,12 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from comparison import MESETA, RECORDS, Files, judge
+from comparison import MESETA, PARTITION_RECORDS, RECORDS, Files, judge
 from lab import Accounting, Cluster
-from workload import Workload
+from workload import TwoPartitions, Workload
 
 SEEDS_MAX = 24
+PARTITIONS = "partitions"  # The name of the workload with two partitions.
 
 
 def commands_in(page: str, first: str) -> str:
@@ -38,37 +39,47 @@ def check_sweep(cluster: Cluster) -> None:
     print("The sweep under srun has the results of a single process.")
 
 
-def record(seeds: range, file: Path) -> dict[str, Files]:
+def save(records: dict[str, Files], file: str) -> None:
+    Path(file).write_bytes(lzma.compress(json.dumps(records, indent=1).encode()))
+
+
+def record(workloads: dict[str, Workload]) -> dict[str, Files]:
     commands = commands_in("docs/planning/slurm.md", "sacct ")
     with tempfile.TemporaryDirectory(prefix="meseta-slurm-", ignore_cleanup_errors=True) as folder:
         os.chmod(folder, 0o755)  # Jobs run as other users.
         accounting = Accounting(Path(folder) / "accounting")
         clusters, runs = [], []
-        with ThreadPoolExecutor(len(seeds)) as threads:
-            for number, seed in enumerate(seeds):
-                clusters.append(Cluster(accounting, number, Workload(seed)))
+        with ThreadPoolExecutor(len(workloads)) as threads:
+            for number, workload in enumerate(workloads.values()):
+                clusters.append(Cluster(accounting, number, workload))
                 runs.append(threads.submit(clusters[-1].record, commands))
                 time.sleep(12)  # Waves of all clusters at once would overload a small machine.
-        records = {str(seed): {name: text.replace(folder, "/lab") for name, text in run.result().items()} for seed, run in zip(seeds, runs)}
-        file.write_bytes(lzma.compress(json.dumps(records, indent=1).encode()))  # First, so that a failure does not lose them.
-        check_sweep(clusters[0])
+        records = {seed: {name: text.replace(folder, "/lab") for name, text in run.result().items()} for seed, run in zip(workloads, runs)}
+        save(records, "build/slurm-records.json.xz")  # First, so that a failure does not lose them.
+        if len(clusters) > 1:  # The cluster with two partitions comes last, and is too small for the sweep.
+            check_sweep(clusters[0])
     return records
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("seeds", help=f"number of workloads, or seeds such as 7..9; at most {SEEDS_MAX}")
-    parser.add_argument("--record", action="store_true", help=f"replace {RECORDS}")
+    parser.add_argument("seeds", help=f"number of random workloads, or seeds such as 7..9; at most {SEEDS_MAX}. "
+                                      "The workload with two partitions always runs")
+    parser.add_argument("--record", action="store_true", help=f"replace {PARTITION_RECORDS} and, with seeds, {RECORDS}")
     flags = parser.parse_args()
     given = re.fullmatch(r"(?:(\d+)\.\.)?(\d+)", flags.seeds)
     seeds = range(int(given[1] or 1), int(given[2]) + 1) if given else range(0)
-    if not 0 < len(seeds) <= SEEDS_MAX:
-        parser.error(f"seeds is '{flags.seeds}'; expected 1 to {SEEDS_MAX} of them")
+    if flags.seeds != "0" and not 0 < len(seeds) <= SEEDS_MAX:
+        parser.error(f"seeds is '{flags.seeds}'; expected 0 to {SEEDS_MAX} of them")
     if "MESETA_SLURM_LAB" not in os.environ:
         reaper = ["bash", "-c", '"$@"; exit', "-"]  # Each job leaves an orphan to the first process.
         return subprocess.call(["unshare", "--net", "--uts", "--pid", "--kill-child", "--mount-proc", *reaper, sys.executable, *sys.argv],
                                env=os.environ | {"MESETA_SLURM_LAB": "1"})
-    records = record(seeds, Path(RECORDS if flags.record else "build/slurm-records.json.xz"))
+    records = record({str(seed): Workload(seed) for seed in seeds} | {PARTITIONS: TwoPartitions()})
+    if flags.record:
+        save({PARTITIONS: records[PARTITIONS]}, PARTITION_RECORDS)
+    if flags.record and seeds:
+        save({str(seed): records[str(seed)] for seed in seeds}, RECORDS)
     holds, report = judge(records)
     print(report)
     return 0 if holds else 1

@@ -11,6 +11,7 @@ from pathlib import Path
 
 MESETA = os.path.abspath(os.environ.get("MESETA", "build/meseta"))
 RECORDS = "tests/slurm/records.json.xz"
+PARTITION_RECORDS = "tests/slurm/partition_records.json.xz"
 Files = dict[str, str]
 
 

@@ -71,14 +71,16 @@ class Cluster(Folder):
         name = f"lab{number}"
         super().__init__(accounting.path.parent / name)
         self.workload = workload
-        path, port = self.path, 10000 + (NODES + 1) * number
+        path, port, nodes = self.path, 10000 + (NODES + 1) * number, workload.nodes
         self.configure(
             "slurm.conf", **accounting.settings, **workload.settings, ClusterName=name, SlurmctldPort=port, StateSaveLocation=path,
             SlurmdSpoolDir=path / "%n", SlurmctldPidFile=path / "slurmctld.pid", SlurmdPidFile=path / "%n.pid",
             ProctrackType="proctrack/pgid", MailProg="/bin/true", SlurmdParameters="config_overrides", ReturnToService=2,
             SelectType="select/cons_tres", SelectTypeParameters="CR_CPU_Memory", DefMemPerCPU=100, PriorityType="priority/multifactor",
-            PriorityCalcPeriod=1, AccountingStorageEnforce="associations,limits,qos", PartitionName="batch Nodes=ALL Default=YES",
-            NodeName=f"n[1-{NODES}] NodeHostname=localhost NodeAddr=127.0.0.1 Port=[{port + 1}-{port + NODES}] CPUs={CPUS} RealMemory=8000")
+            PriorityCalcPeriod=1, AccountingStorageEnforce="associations,limits,qos",
+            NodeName=f"n[1-{nodes}] NodeHostname=localhost NodeAddr=127.0.0.1 Port=[{port + 1}-{port + nodes}] CPUs={CPUS} RealMemory=8000")
+        with open(path / "slurm.conf", "a", encoding="utf-8") as file:
+            file.writelines(f"PartitionName={partition}\n" for partition in workload.partitions)
         here = f"cluster={name}"
         orders = [f"add cluster {name}", f"add account science,guests {here}", f"add account physics,biology parent=science {here}"]
         orders += [f"add user {','.join(users)} account={account} qos=normal,high {here}" for account, users in USERS.items()]
@@ -96,16 +98,17 @@ class Cluster(Folder):
         time.sleep(6)  # Until slurmdbd has the last end.
 
     def record(self, commands: str) -> dict[str, str]:
-        """Runs the workload, and returns the files that the commands write."""
+        """Runs the workload, and returns slurm.conf and the files that the commands write."""
         self.start("slurmctld", "-D")
         # Its timers begin when it is ready, and a replay takes BOOT_TIME for that. So nothing else should slow its start.
         wait_until("slurmctld", lambda: "UP" in self.run("scontrol", "ping", check=False))
-        for node in range(1, NODES + 1):
+        for node in range(1, self.workload.nodes + 1):
             self.start("slurmd", "-D", "-N", f"n{node}")
-        wait_until("the nodes", lambda: self.run("sinfo", "-hN", "-o%T", check=False).split() == ["idle"] * NODES, pause=3)
+        wait_until("the nodes", lambda: self.run("sinfo", "-hN", "-o%T", check=False).split() == ["idle"] * self.workload.nodes, pause=3)
         self.submit(self.workload.earlier)
         self.environment["FROM"] = time.strftime("%FT%T", time.gmtime())
-        self.run("scontrol", "create", "reservation", "reservation=repair", "users=root", "flags=maint", *self.workload.reservation)
+        if self.workload.reservation:
+            self.run("scontrol", "create", "reservation", "reservation=repair", "users=root", "flags=maint", *self.workload.reservation)
         self.submit(self.workload.jobs)
         self.run("sh", "-ec", commands)
-        return {file.name: file.read_text(encoding="utf-8") for file in sorted(self.path.glob("*.txt"))}
+        return {file.name: file.read_text(encoding="utf-8") for file in [*sorted(self.path.glob("*.txt")), self.path / "slurm.conf"]}

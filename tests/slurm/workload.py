@@ -1,4 +1,4 @@
-"""A random site of Slurm: its settings, its limits, a reservation, and about 1,000 jobs in 24 minutes."""
+"""The sites of the real Slurm: their settings, limits, reservations and jobs."""
 
 import random
 from dataclasses import dataclass
@@ -34,6 +34,11 @@ def submissions(draw: random.Random) -> list[float]:
 
 
 class Workload:
+    """A random site with one partition, and about 1,000 jobs in 24 minutes."""
+
+    nodes = NODES
+    partitions: tuple[str, ...] = ("batch Nodes=ALL Default=YES",)
+
     def __init__(self, seed: int) -> None:
         draw = random.Random(seed)
         self.settings = {
@@ -58,3 +63,27 @@ class Workload:
             qos = "high" if draw.random() < 0.2 else "normal"
             self.jobs.append(Job(at, seconds, draw.choice(USERS[account]),
                                  ["-A", account, "-q", qos, f"-t{draw.choice([1, 1, 2])}", *shape]))
+
+
+class TwoPartitions(Workload):
+    """A site with two partitions that have no node in common, and four rounds of jobs.
+
+    In each round, a wide job of physics waits for a job that can run for four minutes. A later job of biology finds a free node, but
+    would delay the wide job. The guests run jobs with limits of one and five minutes in the other partition. If their ends counted,
+    the wide job would be planned for minute five, and the later job would pass it. The partitions change roles after each round.
+    """
+
+    nodes = 4
+    partitions = ("left Nodes=n[1-2] Default=YES", "right Nodes=n[3-4]")
+
+    def __init__(self) -> None:
+        super().__init__(0)
+        self.settings = {"SchedulerParameters": "bf_interval=5,bf_resolution=1"}
+        self.changes, self.reservation, self.earlier, self.jobs = [], [], [], []
+        for turn in range(4):
+            own, other = ("left", "right") if turn % 2 == 0 else ("right", "left")
+            for at, seconds, account, partition, minutes, nodes in (
+                    (0, 45, "guests", other, 1, 1), (0, 45, "guests", other, 5, 1), (0, 45, "guests", own, 4, 1),
+                    (5, 5, "physics", own, 1, 2), (12, 55, "biology", own, 4, 1)):
+                flags = ["-A", account, "-p", partition, f"-t{minutes}", f"-N{nodes}", f"-n{nodes}", f"-c{CPUS}"]
+                self.jobs.append(Job(120 * turn + at, seconds, USERS[account][0], flags))

@@ -110,6 +110,13 @@ Result<Replayed> run_again(const ReplayPlan& plan, const Scenario& scenario, His
   return replayed;
 }
 
+// Returns the change since a release that can explain another digest of this scenario, if any.
+const char* known_change(const Scenario& scenario) {
+  if (!scenario.slurm) return "";
+  return " Since 0.4.0, Slurm's backfilling ignores running jobs on nodes that the waiting job "
+         "cannot use, so a history of 0.3.0 with several partitions can differ.";
+}
+
 int replay_one(const ReplayPlan& plan, std::string_view bytes) {
   const auto about = [&](const std::string& message) { return plan.path + ": " + message; };
   HistoryReader reader(bytes);
@@ -143,10 +150,10 @@ int replay_one(const ReplayPlan& plan, std::string_view bytes) {
     std::fprintf(
         stderr,
         "meseta: %s: the digests differ: %s after %llu events in the history, %s after "
-        "%llu events in the replay; was the history written by another version of meseta?\n",
+        "%llu events in the replay; was the history written by another version of meseta?%s\n",
         plan.path.c_str(), reader.end()->digest.hex().c_str(),
         static_cast<unsigned long long>(reader.end()->events), replayed->digest.hex().c_str(),
-        static_cast<unsigned long long>(replayed->events));
+        static_cast<unsigned long long>(replayed->events), known_change(*scenario));
     return print_out("digest " + replayed->digest.hex() + "\n", Violated);
   }
   return print_out(outcome, Met);

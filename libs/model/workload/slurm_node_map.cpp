@@ -1,6 +1,7 @@
 #include "model/workload/slurm_node_map.hpp"
 
 #include <algorithm>
+#include <bit>
 
 #include "model/workload/rule_book.hpp"
 
@@ -36,6 +37,7 @@ void SlurmNodeMap::begin(std::span<JobQueue::Agent> agents, Duration now) {
   }
   open_.clear();
   later_.clear();
+  end_groups_.clear();
   for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
     Node& one = nodes_[node];
     one.planned.clear();
@@ -51,20 +53,18 @@ void SlurmNodeMap::close(const Mask& nodes) {
 
 void SlurmNodeMap::add(std::uint32_t job, const Shares& shares, Duration end) {
   later_.clear();
+  end_groups_.clear();
   for (const JobQueue::Share& share : shares) {
     agents_[share.agent].free.subtract(share.room);
     std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
     jobs.insert(std::ranges::upper_bound(jobs, end, {}, &Tenant::end), {end, job, share.room});
-    if (end < kNever) ends_.insert(end);
   }
 }
 
 void SlurmNodeMap::remove(std::uint32_t job, const Shares& shares) {
   for (const JobQueue::Share& share : shares) {
     std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
-    const auto tenant = std::ranges::find(jobs, job, &Tenant::job);
-    if (tenant->end < kNever) ends_.erase(ends_.find(tenant->end));
-    jobs.erase(tenant);
+    jobs.erase(std::ranges::find(jobs, job, &Tenant::job));
   }
 }
 
@@ -116,7 +116,7 @@ bool SlurmNodeMap::fits_without_jobs(const Request& request) const {
   std::uint32_t tasks = 0;
   for (std::uint32_t node = 0; node < nodes_.size() && tasks < request.tasks; ++node) {
     if (suits(node, request) && first_gap(node, request, now_) == now_)
-      tasks += later_room(node, request).tasks;
+      tasks += later_room(node, request, {}).tasks;
   }
   return tasks >= request.tasks;
 }
@@ -155,11 +155,11 @@ std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> roo
   return chosen;
 }
 
-std::uint32_t SlurmNodeMap::space_at(std::uint32_t node, const Request& request,
-                                     Duration at) const {
+std::uint32_t SlurmNodeMap::space_at(std::uint32_t node, const Request& request, Duration at,
+                                     EndGroups groups) const {
   std::int64_t cpus = agents_[nodes_[node].agent].free.cpus;
   for (const Tenant& job : nodes_[node].jobs) {
-    if (expected_end(job) > at) break;
+    if (expected_end(job, groups) > at) break;
     cpus += job.room.cpus;
   }
   const std::int64_t tasks = cpus / std::max<std::int64_t>(request.need->cpus, 1);
@@ -170,7 +170,7 @@ SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
   std::vector<Room> rooms;
   for (const std::uint32_t node : open_) {
     if (const std::uint32_t tasks = tasks_now(node, request))
-      rooms.push_back({now_, node, tasks, space_at(node, request, now_)});
+      rooms.push_back({now_, node, tasks, space_at(node, request, now_, {})});
   }
   Shares shares;
   for (const Room& room : best_fit(rooms, request.tasks)) {
@@ -184,23 +184,39 @@ SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
 
 // Slurm does not try a job after each end, but after all ends in a window, which doubles each time.
 // The windows count from the next half minute of its clock, which is 15 s away on average.
-void SlurmNodeMap::group_ends() {
+// Slurm skips running jobs that have no node in common with the waiting job.
+SlurmNodeMap::EndGroups SlurmNodeMap::end_groups(const Request& request) {
   constexpr Duration kFirstWindow = seconds(30);
-  group_ends_.clear();
-  for (Duration window = kFirstWindow; !ends_.empty(); window = window * 2) {
-    const auto after = ends_.upper_bound(*ends_.begin() + kFirstWindow / 2 + window);
-    group_ends_.push_back(*std::prev(after));
-    if (after == ends_.end()) break;
+  const auto [known, fresh] = end_groups_.try_emplace(request.shape);
+  std::vector<Duration>& groups = known->second;
+  if (!fresh) return groups;
+  Duration first = kNever;
+  for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
+    const std::vector<Tenant>& jobs = nodes_[node].jobs;
+    if (!jobs.empty() && jobs.front().end < first && suits(node, request)) first = jobs.front().end;
   }
+  for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
+    if (!suits(node, request)) continue;
+    for (const Tenant& job : nodes_[node].jobs) {
+      if (job.end >= kNever) break;
+      const Duration after = std::max(job.end - first - kFirstWindow / 2 - Duration{1}, Duration{});
+      const std::size_t window = std::bit_width(static_cast<std::uint64_t>(after / kFirstWindow));
+      if (window >= groups.size()) groups.resize(window + 1, kNever);
+      if (groups[window] == kNever || groups[window] < job.end) groups[window] = job.end;
+    }
+  }
+  std::erase(groups, kNever);
+  return groups;
 }
 
 // A job that is overdue is expected to end in a second.
-Duration SlurmNodeMap::expected_end(const Tenant& job) const {
-  const auto group = std::ranges::lower_bound(group_ends_, job.end);
-  return std::max(group == group_ends_.end() ? job.end : *group, now_ + seconds(1));
+Duration SlurmNodeMap::expected_end(const Tenant& job, EndGroups groups) const {
+  const auto group = std::ranges::lower_bound(groups, job.end);
+  return std::max(group == groups.end() ? job.end : *group, now_ + seconds(1));
 }
 
-SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& request) const {
+SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& request,
+                                            EndGroups groups) const {
   const JobQueue::Agent& agent = agents_[nodes_[node].agent];
   NodeCapacity free = agent.free;
   free.add(agent.spare);
@@ -209,18 +225,19 @@ SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& r
     if (room.tasks == request.tasks_per_node_max) break;
     free.add(job.room);
     const std::uint32_t tasks = free.copies(*request.need, request.tasks_per_node_max);
-    if (tasks > room.tasks) room = {expected_end(job), node, tasks};
+    if (tasks > room.tasks) room = {expected_end(job, groups), node, tasks};
   }
   return room;
 }
 
 SlurmNodeMap::Rooms& SlurmNodeMap::later_rooms(const Request& request) {
-  if (later_.empty()) group_ends();
+  const EndGroups groups = end_groups(request);
   auto& known = later_[{request.shape, request.tasks_per_node_max}];
   const auto [plain, fresh] = known.try_emplace({Duration{-1}, Text()});
   for (std::uint32_t node = 0; fresh && node < nodes_.size(); ++node) {
     if (!suits(node, request)) continue;
-    if (const Room room = later_room(node, request); room.tasks > 0) plain->second.push(room);
+    const Room room = later_room(node, request, groups);
+    if (room.tasks > 0) plain->second.push(room);
   }
   return known.try_emplace({request.length, request.reservation}, plain->second).first->second;
 }
@@ -264,7 +281,8 @@ SlurmNodeMap::Slot SlurmNodeMap::find_slot(const Request& request) {
   for (const Room& room : seen) unseen.push(room);
   if (tasks < request.tasks) return {};
   std::ranges::sort(ready, {}, &Room::node);
-  for (Room& room : ready) room.space = space_at(room.node, request, slot.from);
+  const EndGroups groups = end_groups(request);
+  for (Room& room : ready) room.space = space_at(room.node, request, slot.from, groups);
   for (const Room& room : best_fit(ready, request.tasks)) {
     slot.shares.push_back({.agent = nodes_[room.node].agent});
   }

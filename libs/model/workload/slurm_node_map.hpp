@@ -8,7 +8,6 @@
 #include <functional>
 #include <map>
 #include <queue>
-#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -87,17 +86,21 @@ class SlurmNodeMap {
     friend bool operator>(const Room& a, const Room& b) { return a.from > b.from; }
   };
   using Rooms = std::priority_queue<Room, std::vector<Room>, std::greater<>>;
+  // The last end of each window in which running jobs end, in ascending order.
+  using EndGroups = std::span<const Duration>;
 
   [[nodiscard]] bool suits(std::uint32_t node, const Request& request) const;
   // The first time from this one on at which no reservation and no plan is in the way.
   [[nodiscard]] Duration first_gap(std::uint32_t node, const Request& request, Duration from) const;
   [[nodiscard]] std::uint32_t tasks_now(std::uint32_t node, const Request& request) const;
   // For how many tasks the node has free CPUs, however many the job has. At least 1.
-  [[nodiscard]] std::uint32_t space_at(std::uint32_t node, const Request& request,
-                                       Duration at) const;
-  void group_ends();
-  [[nodiscard]] Duration expected_end(const Tenant& job) const;
-  [[nodiscard]] Room later_room(std::uint32_t node, const Request& request) const;
+  [[nodiscard]] std::uint32_t space_at(std::uint32_t node, const Request& request, Duration at,
+                                       EndGroups groups) const;
+  // Groups the ends of the jobs that run on the nodes which the request can use. The result is
+  // valid until a job starts or a pass begins.
+  [[nodiscard]] EndGroups end_groups(const Request& request);
+  [[nodiscard]] Duration expected_end(const Tenant& job, EndGroups groups) const;
+  [[nodiscard]] Room later_room(std::uint32_t node, const Request& request, EndGroups groups) const;
   // Their times are not after their first gaps, which plans can only put off.
   [[nodiscard]] Rooms& later_rooms(const Request& request);
   // `rooms` are in the order of their nodes, and have enough.
@@ -110,9 +113,8 @@ class SlurmNodeMap {
   std::map<std::uint32_t, Mask> allowed_;  // By kind.
   std::span<JobQueue::Agent> agents_;
   Duration now_;
-  std::multiset<Duration> ends_;      // Of the tenants with a time limit.
-  std::vector<Duration> group_ends_;  // Ascending. Valid as long as `later_`.
-  std::vector<std::uint32_t> open_;   // Nodes with a free CPU.
+  std::vector<std::uint32_t> open_;                            // Nodes with a free CPU.
+  std::map<std::uint32_t, std::vector<Duration>> end_groups_;  // By shape.
   // By shape and tasks on a node, and then by length and reservation. Valid until a job starts.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::map<std::pair<Duration, Text>, Rooms>>
       later_;
