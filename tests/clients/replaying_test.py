@@ -46,13 +46,26 @@ class Sacct(UsageTest):
                 ("with steps, on two nodes", "1", "0,1,20,,2,4,2000,0,,0"), ("of an array", "2_2", "1,20,10,,1,2,1000,0,,0"),
                 ("requeued", "3", "0,1,7,,1,1,2048,2,a100,0"), ("its next attempt", "3-2", "13,6,15,,1,1,2048,2,a100,0"),
                 ("failed, on any GPU", "4", "0,8,10,,1,1,500,1,,1"), ("eligible later", "5", "30,2,5,,1,1,500,0,,0"),
-                ("cancelled", "6", "0,,0,8,8,1,500,0,,0"), ("on unequal nodes", "8", "21,11,10,,5,1,500,0,,0"),
-                ("running", "13", "58,0,12,,2,4,2000,0,,0"), ("of a waiting array", "14-3", "59,,0,70,6,1,500,0,,0")):
+                ("on unequal nodes", "8", "21,11,10,,5,1,500,0,,0"), ("running", "13", "58,0,12,,2,4,2000,0,,0")):
             self.assertEqual(jobs[name], expected, kind)
         summary = self.summary()
-        self.assertEqual((len(jobs), summary["recorded"]["jobs"], summary["tasks"]["pending"]), (19, 11, 0))
+        self.assertEqual((len(jobs), summary["recorded"]["jobs"], summary["tasks"]["pending"]), (11, 11, 0))
         self.assertAlmostEqual(summary["recorded"]["waiting_ms"]["mean"], 97_000 / 11, places=3)
         self.assertIn("jobs that still run", json.dumps(summary["losses"]))
+
+    def test_jobs_that_never_ran_are_left_out_and_counted(self) -> None:
+        head = "JobID|Submit|Eligible|Start|End|State|ReqTRES|AllocTRES\n1|T0|T0|T0|T9|FAILED|cpu=1|cpu=1\n"
+        head += "2|T0|T0|T5|T5|FAILED|cpu=1|cpu=1\n"
+        expected = self.jobs(head.replace("|T", "|190000000"))
+        self.assertEqual(list(expected), ["1", "2"])
+        for kind, text, count in (
+                ("rejected", "3|T1|T1|T1|T1|FAILED|cpu=80|", 1), ("rejected, with an allocation", "3|T1|T1|T1|T1|FAILED|cpu=80|cpu=80", 1),
+                ("failed while it waited", "3|T1|T1|T4|T4|FAILED|cpu=80|", 1), ("cancelled", "3|T1|T1|None|T4|CANCELLED by 5|cpu=80|", 1),
+                ("held", "3|T1|Unknown|Unknown|Unknown|PENDING|cpu=1|", 1),
+                ("an array", "3_[1-7]|T1|T1|Unknown|Unknown|PENDING|cpu=1|", 7)):
+            table = (head + text).replace("|T", "|190000000")
+            self.assertEqual(self.jobs(table), expected, kind)
+            self.assertEqual([loss["tasks"] for loss in self.summary()["losses"] if "never ran" in loss["what"]], [count], kind)
 
     def test_all_forms_give_the_same_jobs(self) -> None:
         expected = self.jobs(TABLE)
@@ -85,7 +98,7 @@ class Sacct(UsageTest):
                                    "1|1900000000|1900000000|1900000005|1900000009|TIMEOUT|2|4|100Mc|gpu:1\n"
                                    "2|1900000000|1900000000|1900000007|1900000007|CANCELLED by 5|1|1|2Gn|\n"
                                    "3|1900000000|Unknown|Unknown|Unknown|PENDING|1|1|2Gn|\n"),
-                         {"1": "0,5,4,,2,2,200,1,,1", "2": "0,,0,7,1,1,2048,0,,0"})
+                         {"1": "0,5,4,,2,2,200,1,,1"})
 
     def test_partitions_and_features_keep_jobs_from_free_nodes(self) -> None:
         for more, seconds in (({}, 0), ({"partition": "gpu", "name": "a|b"}, 100), ({"features": "fast|new"}, 100)):

@@ -22,7 +22,6 @@ SeenTask task_of_sacct(const TraceJob& job) {
                            .duration = job.duration.value_or(Duration{}),
                            .wait = job.recorded_wait,
                            .estimate = job.estimate,
-                           .deadline = job.deadline,
                            .failed = job.outcome == TraceOutcome::Failed,
                            .accounting = job.accounting}};
 }
@@ -52,10 +51,10 @@ std::map<std::string, std::string> queues_of(
 
 // Scripts that give only sacct and scontrol rely on frameworks with the names of partitions.
 void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jobs) {
-  if (!listings_.any_table()) {
+  if (!listings_.any_table() && !conf_.has_settings()) {
     into_.lose(
         "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; "
-        "these need `sacctmgr -P show qos` and `scontrol show config`",
+        "these need `sacctmgr -P show qos` and `scontrol show config`, or slurm.conf",
         "", {Errs::Either, jobs.size()});
   } else if (config_.has("PriorityType")) {
     add_slurm_policy(
@@ -63,16 +62,18 @@ void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jo
   } else {
     into_.fail(
         "sacctmgr and sshare do not say which weights and limits hold; expected also a file of "
-        "`scontrol show config`");
+        "`scontrol show config`, or slurm.conf");
   }
 }
 
 void SlurmCluster::replay(SacctLog& log) {
   const auto jobs = log.finish();
   if (!jobs) return into_.fail("sacct: " + jobs.error().message);
+  apply_conf();
   if (nodes_.empty()) {
     return into_.fail(
-        "sacct lists no nodes; expected also a file of `scontrol show node` or sinfo");
+        "sacct lists no nodes; expected also a file of `scontrol show node` or sinfo, or "
+        "slurm.conf");
   }
   for (SeenAgent& agent : into_.agents) {
     agent.used = {};
@@ -111,7 +112,7 @@ void SlurmCluster::replay(SacctLog& log) {
       into_.rules[known].name = separated(slurm_items(row->partition), ".") +
                                 (row->constraints.empty() ? "" : "-" + std::to_string(known));
     }
-    if (row->start && row->nodes > 1 && !into_.slurm) {
+    if (row->nodes > 1 && !into_.slurm) {
       into_.lose("jobs of several nodes can run on fewer", row->id, {Errs::Optimistic, 1});
     }
     if (!row->reservation.empty() &&

@@ -256,6 +256,7 @@ void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>
 }
 
 void SlurmCluster::finish() {
+  apply_conf();
   if (nodes_.empty()) return;
   apply_partitions();
   apply_reservations();

@@ -17,6 +17,7 @@
 
 #include "model/traces/sacct.hpp"
 #include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/slurm_conf.hpp"
 #include "planning/import/slurm_listing.hpp"
 #include "planning/import/slurm_values.hpp"
 #include "text/page_values.hpp"
@@ -115,7 +116,10 @@ class SlurmCluster {
     SeenAmounts unexplained;  // Of what it reports as used.
   };
 
-  bool read_records(std::string_view text);  // slurm_records.cpp
+  // slurm_records.cpp
+  bool read_records(std::string_view text);
+  // Takes from slurm.conf the settings, nodes and partitions that no command has listed.
+  void apply_conf();
 
   void read_policy(const SacctLog& log, std::span<const SacctJob> jobs);  // history_of_slurm.cpp
 
@@ -141,6 +145,7 @@ class SlurmCluster {
   SlurmListing config_{"scontrol show config", into_};
   std::int64_t listed_at_ = 0;  // Its time, in seconds since 1970.
   SlurmListings listings_;
+  SlurmConf conf_{into_};
   std::set<std::string> reserved_;  // Nodes, like the next two.
   std::set<std::string> maybe_busy_;
   std::set<std::string> with_known_use_;

@@ -72,6 +72,10 @@ void SlurmListing::set(std::string_view name, std::string_view value) {
   values_[listing_key(name)] = value == "(null)" || value == "N/A" ? "" : value;
 }
 
+void SlurmListing::add(const SlurmListing& other) {
+  for (const auto& [key, value] : other.values_) values_[key] = value;
+}
+
 bool SlurmListing::has(std::string_view name) const { return values_.contains(listing_key(name)); }
 
 std::string SlurmListing::text(std::string_view name) const {

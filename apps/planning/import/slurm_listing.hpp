@@ -22,6 +22,8 @@ class SlurmListing {
       : place_(std::move(place)), snapshot_(&snapshot) {}
 
   void set(std::string_view name, std::string_view value);
+  // Sets all values that `other` has.
+  void add(const SlurmListing& other);
   [[nodiscard]] bool has(std::string_view name) const;
   // Each is empty if the value is missing.
   [[nodiscard]] std::string text(std::string_view name) const;

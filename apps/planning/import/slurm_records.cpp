@@ -1,6 +1,6 @@
 // The part of SlurmCluster that reads `scontrol show node`, `partition`, `reservation` and
 // `config`, also with --oneliner. One file can have them all, and then tables of sacctmgr and
-// sshare.
+// sshare. It also takes from slurm.conf what these lack.
 #include <algorithm>
 #include <utility>
 
@@ -36,9 +36,6 @@ class SlurmRecord {
   [[nodiscard]] std::string text(std::string_view key) const {
     const std::string_view found = has(key) ? fields_.at(key) : "";
     return std::string(found == "(null)" || found == "N/A" ? "" : found);
-  }
-  [[nodiscard]] bool differs(std::string_view key, std::string_view usual) const {
-    return !text(key).empty() && text(key) != usual;
   }
 
   [[nodiscard]] SlurmListing listing() const {
@@ -99,7 +96,32 @@ SlurmNodes nodes_of_record(const SlurmRecord& record) {
       .instance_type = record.text("InstanceType")};
 }
 
-void describe_partition(const SlurmRecord& record, SlurmPartition& to) {
+SlurmNodes nodes_of_conf(const SlurmConf& conf, const SlurmListing& line) {
+  constexpr std::int64_t kPartsMax = 10'000;
+  const auto parts = [&](std::string_view key) { return line.number(key, kPartsMax).value_or(1); };
+  const std::int64_t sockets =
+      line.has("SocketsPerBoard") ? parts("Boards") * parts("SocketsPerBoard") : parts("Sockets");
+  const std::int64_t threads = parts("ThreadsPerCore");
+  const std::int64_t cpus =
+      line.number("CPUs", 1'000'000).value_or(sockets * parts("CoresPerSocket") * threads);
+  if (cpus > 1'000'000) line.fail("CPUs", "at most 1000000 in all sockets");
+  if (!line.has("RealMemory"))
+    line.fail("RealMemory", "the memory in MiB, or also a file of `scontrol show node`");
+  const std::int64_t mem = line.number("RealMemory", 1'000'000'000).value_or(0);
+  const bool unknown = line.lists("State", "UNKNOWN") || line.lists("State", "CLOUD");
+  return {.names = conf.hosts(line, "NodeName"),
+          .state = unknown ? "" : line.text("State"),
+          .cpus = std::clamp<std::int64_t>(cpus - line.count("CoreSpecCount", 0) * threads, 0,
+                                           1'000'000),
+          .mem_milli = (mem - std::min(mem, line.number("MemSpecLimit").value_or(0))) * 1000,
+          .gres = line.text("Gres"),
+          .features = slurm_items(line.text("Features")),
+          .threads = threads};
+}
+
+// A setting that the listing lacks has its default.
+void describe_partition(const SlurmListing& listing, const std::vector<std::string>& nodes,
+                        SlurmPartition& to) {
   static constexpr std::pair<std::string_view, std::string_view> kWithoutLimits[] = {
       {"AllowGroups", "ALL"},
       {"AllowAccounts", "ALL"},
@@ -116,16 +138,17 @@ void describe_partition(const SlurmRecord& record, SlurmPartition& to) {
       {"MaxCPUsPerSocket", "UNLIMITED"},
       {"MaxMemPerNode", "UNLIMITED"},
       {"MaxMemPerCPU", "UNLIMITED"}};
-  for (std::string& node : record.hosts("Nodes")) to.nodes.insert(std::move(node));
+  const auto differs = [&](std::string_view key, std::string_view usual) {
+    return !listing.text(key).empty() && !same_word(listing.text(key), usual);
+  };
+  to.nodes.insert(nodes.begin(), nodes.end());
   to.described = true;
-  to.has_time_limit = record.differs("MaxTime", "UNLIMITED");
-  to.limited = record.differs("MinNodes", "0") && record.differs("MinNodes", "1");
-  to.up = record.text("State") == "UP";
-  to.exclusive = record.text("OverSubscribe") == "EXCLUSIVE";
-  to.shares = (!to.exclusive && record.differs("OverSubscribe", "NO")) ||
-              record.differs("PreemptMode", "OFF");
-  for (const auto& [key, usual] : kWithoutLimits)
-    to.limited = to.limited || record.differs(key, usual);
+  to.has_time_limit = differs("MaxTime", "UNLIMITED");
+  to.limited = differs("MinNodes", "0") && differs("MinNodes", "1");
+  to.up = !differs("State", "UP");
+  to.exclusive = listing.lists("OverSubscribe", "EXCLUSIVE");
+  to.shares = (!to.exclusive && differs("OverSubscribe", "NO")) || differs("PreemptMode", "OFF");
+  for (const auto& [key, usual] : kWithoutLimits) to.limited = to.limited || differs(key, usual);
 }
 
 }  // namespace
@@ -139,7 +162,7 @@ bool SlurmCluster::read_records(std::string_view text) {
     if (record->kind() == "NodeName") return add(nodes_of_record(*record));
     if (record->kind() == "PartitionName") {
       listings_.partitions.insert_or_assign(name, record->listing());
-      return describe_partition(*record, partitions_[name]);
+      return describe_partition(record->listing(), record->hosts("Nodes"), partitions_[name]);
     }
     listings_.present_reservations.push_back(record->listing());
     has_reservation_list_ = true;
@@ -182,6 +205,18 @@ bool SlurmCluster::read_records(std::string_view text) {
   }
   close();
   return record || has_other_rows;
+}
+
+void SlurmCluster::apply_conf() {
+  if (conf_.has_settings() && !config_.has("PriorityType")) config_ = conf_.settings();
+  if (nodes_.empty()) {
+    for (const SlurmListing& line : conf_.nodes()) add(nodes_of_conf(conf_, line));
+  }
+  for (const SlurmListing& line : conf_.partitions()) {
+    const std::string name = line.text("PartitionName");
+    if (listings_.partitions.try_emplace(name, line).second)
+      describe_partition(line, conf_.hosts(line, "Nodes"), partitions_[name]);
+  }
 }
 
 }  // namespace meseta::planning

@@ -198,6 +198,7 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
 }  // namespace
 
 bool SlurmCluster::read_text(std::string_view text) {
+  if (conf_.read(text)) return true;
   SlurmTable table(text, into_);
   if (!table.find_headings()) return read_records(text);
   if (!table.has({"JOBID"})) {

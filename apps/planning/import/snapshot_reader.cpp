@@ -71,7 +71,8 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
     return refuse(
         source +
         ": unknown content; expected /state or /roles of a master, the JSON or YAML of `kubectl "
-        "get nodes,pods`, or the output of sinfo, squeue or sacct, as JSON or with its headings");
+        "get nodes,pods`, or the output of sinfo, squeue or sacct, as JSON or with its headings, "
+        "or slurm.conf");
   }
   if (snapshot_.system != SeenSystem::Unknown && snapshot_.system != system) {
     return refuse(source + ": the file is from " + system_name(system) + ", an earlier one from " +

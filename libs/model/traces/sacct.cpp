@@ -12,8 +12,6 @@ namespace meseta {
 
 namespace {
 
-constexpr std::uint64_t kSacctCopiesMax = 1'000'000;  // Of all arrays that have not started.
-
 bool sacct_is_json(std::string_view bytes) {
   const std::size_t first = bytes.find_first_not_of(" \t\r\n[\xEF\xBB\xBF");
   return first < bytes.size() && bytes[first] == '{';
@@ -30,9 +28,8 @@ std::int64_t last_seen(const SacctRow& row) {
   return std::max({row.submit, start, row.end.value_or(start + row.elapsed.value_or(0))});
 }
 
-// The nodes of a job that has not started are only the fewest that it would take.
 bool has_equal_nodes(const SacctRow& row) {
-  return row.start && row.nodes > 0 && row.cpus % row.nodes == 0 && row.gpus % row.nodes == 0;
+  return row.nodes > 0 && row.cpus % row.nodes == 0 && row.gpus % row.nodes == 0;
 }
 
 std::int64_t sacct_tasks(const SacctRow& row) {
@@ -119,14 +116,9 @@ TraceJob SacctLog::job_of(const SacctRow& row, std::int64_t first, std::int64_t 
                     .nodes = static_cast<std::uint32_t>(row.nodes),
                     .billing = row.billing};
   if (row.limit > 0) job.estimate = seconds(row.limit.value_or(0));
-  if (!row.start) {
-    job.deadline = seconds(row.end.value_or(last) - first);
-    note("jobs that never started wait, but have no running time", row.id, true, row.copies);
-    return job;
-  }
-  job.recorded_wait = seconds(*row.start - queued_at(row));
-  job.duration =
-      seconds(row.elapsed.value_or(std::max(row.end.value_or(last), *row.start) - *row.start));
+  const std::int64_t start = row.start.value_or(row.submit);
+  job.recorded_wait = seconds(start - queued_at(row));
+  job.duration = seconds(row.elapsed.value_or(std::max(row.end.value_or(last), start) - start));
   if (!row.end) note("jobs that still run end with the log", row.id, true);
   if (!row.eligible) note("without Eligible, holds and dependencies count as waits", row.id, false);
   if (!row.has_tres) note("without AllocTRES, memory and GPUs can be missing", row.id, true);
@@ -145,12 +137,13 @@ Result<std::vector<SacctJob>> SacctLog::finish() {
   std::int64_t last = 0;
   for (const SacctRow& row : rows_) last = std::max(last, last_seen(row));
   std::erase_if(rows_, [&](const SacctRow& row) {
-    if (row.held || (!row.start && queued_at(row) > row.end.value_or(last))) return true;
-    if (fits_into_trace(row)) return false;
-    note("left out jobs whose size is unknown or too large", row.id, true, row.copies);
+    if (row.start && fits_into_trace(row)) return false;
+    note(row.start ? "left out jobs whose size is unknown or too large"
+                   : "left out jobs that never ran",
+         row.id, true, row.copies);
     return true;
   });
-  if (rows_.empty()) return refuse("no job has CPUs and was eligible; expected at least one");
+  if (rows_.empty()) return refuse("no job has run with CPUs; expected at least one");
   std::stable_sort(rows_.begin(), rows_.end(),
                    [](auto& a, auto& b) { return queued_at(a) < queued_at(b); });
   const std::int64_t first = queued_at(rows_.front());
@@ -161,15 +154,8 @@ Result<std::vector<SacctJob>> SacctLog::finish() {
   std::vector<SacctJob> jobs;
   std::map<std::string_view, std::uint32_t> seen;
   for (const SacctRow& row : rows_) {
-    if (jobs.size() + row.copies > rows_.size() + kSacctCopiesMax) {
-      return refuse("arrays have too many jobs that never started; expected at most 1000000");
-    }
-    const TraceJob job = job_of(row, first, last);
-    for (std::uint32_t i = 0; i < row.copies; ++i) {
-      jobs.push_back({job, &row});
-      if (const auto nth = ++seen[row.id]; nth > 1)
-        jobs.back().job.name += "-" + std::to_string(nth);
-    }
+    jobs.push_back({job_of(row, first, last), &row});
+    if (const auto nth = ++seen[row.id]; nth > 1) jobs.back().job.name += "-" + std::to_string(nth);
   }
   return jobs;
 }
@@ -181,7 +167,6 @@ Result<Recording> read_sacct(std::string_view bytes, std::string_view file) {
   if (!jobs) return refuse(std::string(file) + ":1: " + jobs.error().message);
   Recording made = Recording::with_labels({"partition", "account", "user", "qos"});
   for (auto& [job, row] : *jobs) {
-    // A job that has not started can name several partitions.
     const std::string partition = row->partition.substr(0, row->partition.find(','));
     made.add(std::move(job), {partition, row->account, row->user, row->qos});
   }

@@ -113,11 +113,14 @@ class SacctValues {
     if (text(End).empty() && !runs && row_.start && row_.elapsed) {
       row_.end = *row_.start + *row_.elapsed;
     }
-    // Before version 22.05, a job that is cancelled while it waits has its end as its start.
+    // Slurm gives a start time to a job that it rejects, and before version 22.05 also to a job
+    // that is cancelled while it waits. Such a job ends in the same second.
+    const bool ended_at_once = row_.start == row_.end;
     const bool withdrawn = is_sacct_word(state, {"CANCELLED", "DEADLINE", "REVOKED"}) &&
-                           row_.start == row_.end && blank(AllocTres);
-    if (withdrawn || row_.copies > 1 || same_word(state, "PENDING")) row_.start.reset();
-    row_.held = !row_.start && !row_.eligible && !text(Eligible).empty();
+                           ended_at_once && blank(AllocTres);
+    const bool rejected =
+        row_.failed && ended_at_once && (blank(AllocTres) || row_.start == row_.submit);
+    if (withdrawn || rejected || row_.copies > 1 || same_word(state, "PENDING")) row_.start.reset();
   }
 
   // Large counts have a unit, as in `2K`.

@@ -49,11 +49,10 @@ struct SacctRow {
   std::string constraints;
   std::string reservation;
   bool failed = false;
-  bool held = false;  // It has never been eligible.
 
   std::int64_t submit = 0;
   std::optional<std::int64_t> eligible;
-  std::optional<std::int64_t> start;
+  std::optional<std::int64_t> start;  // Empty if the job never ran.
   std::optional<std::int64_t> end;
   std::optional<std::int64_t> elapsed;  // Without the time for which it was suspended.
   std::optional<std::int64_t> limit;

@@ -387,7 +387,10 @@ TraceJob job_of(const SwfJob& job, const SwfProcessor& processor) {
   if (job.time_requested > 0) made.estimate = seconds(job.time_requested);
   const bool failed = job.status == 0 || job.status == 4 || is_exit_code(job.status);
   made.outcome = failed ? TraceOutcome::Failed : TraceOutcome::Finished;
-  const bool never_ran = job.run_time < 0 || (job.status == 5 && made.duration == Duration{});
+  // A job that fails in the moment of its submission was rejected.
+  const bool rejected = failed && job.wait <= 0 && job.wait_fraction == Duration{};
+  const bool never_ran =
+      job.run_time < 0 || ((job.status == 5 || rejected) && made.duration == Duration{});
   if (never_ran) {
     made.deadline = made.submit + seconds(std::max<std::int64_t>(job.wait, 0)) + job.wait_fraction;
   } else if (job.wait >= 0) {

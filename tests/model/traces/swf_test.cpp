@@ -67,6 +67,13 @@ TEST(Swf, AJobThatNeverRanIsWithdrawnWhenItWas) {
   EXPECT_EQ(job_of(SwfJob{.run_time = 1, .status = 0}, {}).outcome, TraceOutcome::Failed);
 }
 
+TEST(Swf, AJobThatFailsWhenItIsSubmittedNeverRan) {
+  EXPECT_EQ(job_of(SwfJob{.submit = 7, .wait = 0, .run_time = 0, .status = 0}, {}).deadline,
+            seconds(7));
+  EXPECT_FALSE(job_of(SwfJob{.wait = 5, .run_time = 0, .status = 0}, {}).deadline);
+  EXPECT_FALSE(job_of(SwfJob{.wait = 0, .run_time = 0, .status = 1}, {}).deadline);
+}
+
 TEST(Swf, ErrorsNameRowAndColumn) {
   EXPECT_EQ(swf_error(";\n1 0 0 60\n"),
             "log.swf:2: the row has 4 fields; expected 18, or a comment that begins with ';'");
