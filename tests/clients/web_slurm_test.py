@@ -20,7 +20,8 @@ class Slurm(BrowserCase):
         meseta("scenario", "from", *map(str, Path("scenarios/examples/slurm").resolve().iterdir()), cwd=folder)
         meseta("run", "cluster.yaml", "--out", "out", cwd=folder)
         self.driver.get(Path(folder, "out/report.html").as_uri())
-        self.assertRegex(self.text("#answer"), "(?s)In the simulation, 1,020 jobs.*recorded mean wait is 1m 8s.*24 nodes.*2027-01-01")
+        self.assertRegex(self.text("#answer"),
+                         "(?s)In the simulation, 1,020 jobs.*error is 3.8 s.*recorded mean wait of 1m 8s.*24 nodes.*2027-01-01")
         for part, text in (("job-queue", "Waiting, recorded"), ("job-waits", "Median, recorded"), ("utilization", "CPUs, recorded"),
                            ("agents", "Nodes"), ("accounts", "physics"), ("limits", "cpus of account guests")):
             self.script("document.getElementById(arguments[0]).scrollIntoView()", part)

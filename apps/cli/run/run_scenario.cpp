@@ -68,11 +68,13 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
                 .recorder = *std::move(recorder)};
   Summary& summary = report.summary;
   if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
-  if (planning::replays_imported_log(plan.scenario) && !report.interrupted) {
-    const bool changed =
-        plan.again.find(" --set ") != std::string::npos || summary.recorded.jobs == 0;
-    summary.replay = changed ? planning::measure_replay(plan.scenario_path).mean
-                             : planning::replay_error_of(summary);
+  const bool changed =
+      plan.again.find(" --set ") != std::string::npos || summary.recorded.jobs == 0;
+  if (!report.interrupted && !changed) {
+    summary.replay = planning::replay_error_of(summary);
+  } else if (!report.interrupted && planning::replays_imported_log(plan.scenario)) {
+    // Only an import is worth a second simulation, as a single run recommends nothing.
+    summary.replay = planning::measure_replay(plan.scenario_path, plan.scenario).mean;
   }
   if (screen.out || plan.chart) {
     report.chart = run_chart(outcome->points, outcome->capacity,

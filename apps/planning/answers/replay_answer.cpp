@@ -59,10 +59,12 @@ std::string doubt_of_need(const std::vector<WaitGoal>& goals, const GoalRun& giv
   return unexplained == 0 ? doubt : "";
 }
 
-// The proposal changes no wait of a goal by more than its error. Without such a goal, the mean
-// counts.
+// Returns a doubt if the proposal changes no wait of a goal by more than its error. Without such a
+// goal, the mean wait counts. If the given cluster meets these goals, no effect is needed.
 std::string doubt_of_change(const std::vector<WaitGoal>& goals, const ReplayError& mean,
                             const GoalRun& given, const GoalRuns& proposed) {
+  const auto met = [&](const WaitGoal& one) { return given.goals[one.index].met; };
+  if (!goals.empty() && std::ranges::all_of(goals, met)) return "";
   const auto same_seed = std::ranges::find(proposed.all, given.seed, &GoalRun::seed);
   const GoalRun& run = same_seed == proposed.all.end() ? proposed.all.front() : *same_seed;
   std::string doubt = doubt_of_effect("job_waiting.mean", mean, run.job_wait - given.job_wait);
@@ -105,8 +107,9 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
                                           const std::function<void(JsonWriter&)>& figures,
                                           const AskAgain& again) {
   const RunPlan& plan = question.plan;
-  const MeasuredReplay measured =
-      replays_imported_log(plan.scenario) ? measure_replay(plan.scenario_path) : MeasuredReplay{};
+  const MeasuredReplay measured = has_recorded_waits(plan.scenario)
+                                      ? measure_replay(plan.scenario_path, plan.scenario)
+                                      : MeasuredReplay{};
   const ReplayError& replay = measured.mean;
   if (replay.jobs == 0) return render_answer(question, std::move(answer), figures);
   answer.certainty =
@@ -135,6 +138,7 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
       answer.headlines.clear();
     }
   }
+  answer.sentence += error_of_answer(replay);
   answer.headlines.push_back({"Error of the replay", to_text(replay.error),
                               "recorded mean wait: " + to_text(replay.recorded)});
   return render_answer(question, std::move(answer), [&](JsonWriter& json) {

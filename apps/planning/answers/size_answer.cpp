@@ -47,6 +47,18 @@ struct SizeFigures {
   }
 };
 
+// Returns the end of a sentence about a miss, if the figure of the goal does not explain the miss.
+std::string because_of_miss(const GoalRuns& runs, std::size_t goal) {
+  const std::string reason = runs.miss_reason(goal);
+  return reason.empty() ? "" : ", because " + reason;
+}
+
+// Returns the mean of the goal's figure for a table, with the reason if the figure does not decide.
+std::string mean_with_reason(const GoalRuns& runs, std::size_t goal) {
+  const std::string reason = runs.miss_reason(goal);
+  return runs.value_text(goal) + (reason.empty() ? "" : " (" + reason + ")");
+}
+
 std::string sentence_of_size(const SizeFigures& figures) {
   const Setting& setting = figures.setting;
   const ValueRange& range = setting.range();
@@ -55,7 +67,8 @@ std::string sentence_of_size(const SizeFigures& figures) {
   if (!figures.found) {
     return "No value of " + setting.name() + " from " + range.text(range.min) + " to " +
            range.text(range.max) + " is enough: with " + setting.text(figures.shown()) + ", " +
-           seeds + ", and '" + figures.goals[figures.deciding_goal()].expr + "' is missed most.";
+           seeds + ", and '" + figures.goals[figures.deciding_goal()].expr + "' is missed most" +
+           because_of_miss(runs, figures.deciding_goal()) + ".";
   }
   std::string text = "The " + std::string(setting.largest() ? "largest" : "smallest") +
                      (figures.proven() ? " value" : " value found") + " that meets the goals is " +
@@ -69,17 +82,20 @@ std::string sentence_of_size(const SizeFigures& figures) {
   text += seeds;
   if (const GoalRuns* const before = figures.before()) {
     text += "; with " + setting.text(*figures.found - 1) + ", only " +
-            before->of_all(before->good()) + " do";
+            before->of_all(before->good()) + " do" +
+            because_of_miss(*before, figures.deciding_goal());
   }
   return text + ".";
 }
 
 std::string certainty_of_size(const SizeFigures& figures) {
   const GoalRuns& runs = figures.runs();
-  std::string text = "With " + figures.setting.text(figures.shown()) +
-                     ", the chance that a seed meets the goals is " + runs.share_interval() +
-                     ", with 95 % confidence.";
-  if (figures.found && figures.share < 1 && runs.share().low < figures.share) {
+  std::string text = runs.gives_confidence() ? "With " + figures.setting.text(figures.shown()) +
+                                                   ", the chance that a seed meets the goals is " +
+                                                   runs.share_interval() + ", with 95 % confidence."
+                                             : runs.confidence_text();
+  if (figures.found && runs.gives_confidence() && figures.share < 1 &&
+      runs.share().low < figures.share) {
     // The lower end of Clopper and Pearson for n of n is the n-th root of 2.5 %.
     const auto seeds =
         static_cast<std::uint64_t>(std::ceil(std::log(0.025) / std::log(figures.share)));
@@ -95,6 +111,16 @@ std::string certainty_of_size(const SizeFigures& figures) {
          " value never makes the goals harder to meet. Without that, the " +
          (largest ? "upper" : "lower") + " bound is " + figures.setting.text(figures.bound) +
          "; --prove tries each value from there.";
+}
+
+// A warning can name what has made a goal fail, such as a job that is too large.
+void add_warning_of_miss(const SizeFigures& figures, Answer& answer) {
+  const std::int64_t index = figures.before() != nullptr ? figures.shown() - 1 : figures.shown();
+  for (const GoalRun& run : figures.tried.at(index).runs.all) {
+    if (run.goals[figures.deciding_goal()].reason.empty() || run.warning.empty()) continue;
+    answer.notes.push_back("With " + figures.setting.text(index) + ": " + run.warning + ".");
+    return;
+  }
 }
 
 void add_size_notes(const SizeFigures& figures, Answer& answer) {
@@ -170,18 +196,21 @@ Answer answer_of_size(const SizeFigures& figures) {
                 .status = figures.found ? Met : Missed};
   answer.headlines = {
       {setting.name(), figures.found ? setting.text(*figures.found) : "none is enough", ""},
-      {"Seeds that meet the goals", runs.of_all(runs.good()), "chance: " + runs.share_interval()}};
+      {"Seeds that meet the goals", runs.of_all(runs.good()),
+       runs.gives_confidence() ? "chance: " + runs.share_interval() : "no confidence is claimed"}};
   if (setting.counts_agents() && figures.found) {
     answer.headlines[0].note =
         counted(figures.tried.at(*figures.found).agents, "agent") + " in total";
   }
+  add_warning_of_miss(figures, answer);
   add_size_notes(figures, answer);
 
   const std::size_t deciding = figures.deciding_goal();
   Answer::Table goals{.title = "Goals with " + setting.text(figures.shown()),
                       .rows = {{"goal", "mean", "met"}}};
   for (std::size_t i = 0; i < figures.goals.size(); ++i) {
-    goals.rows.push_back({figures.goals[i].expr, runs.value_text(i), runs.of_all(runs.met(i))});
+    goals.rows.push_back(
+        {figures.goals[i].expr, mean_with_reason(runs, i), runs.of_all(runs.met(i))});
     (i == deciding ? answer.charts : answer.more_charts).push_back(chart_of_goal(figures, i));
   }
   Answer::Table values{.title = "Values that were tried",
@@ -195,7 +224,7 @@ Answer answer_of_size(const SizeFigures& figures) {
   for (const std::int64_t index : indices_by_value(figures)) {
     const GoalRuns& some = figures.tried.at(index).runs;
     values.rows.push_back(
-        {setting.text(index), some.of_all(some.good()), some.value_text(deciding)});
+        {setting.text(index), some.of_all(some.good()), mean_with_reason(some, deciding)});
     // The share of a part of the seeds says little, as the search chooses the hardest.
     if (some.all.size() < runs.all.size()) continue;
     shares.steps.push_back(setting.text(index));

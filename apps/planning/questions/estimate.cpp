@@ -36,7 +36,8 @@ Estimate Estimate::of_outcomes(std::vector<double> values) {
 
 std::string Estimate::text() const {
   if (likely && varies()) return with_tenths(*likely) + range_in_brackets(*this);
-  return with_tenths(mean) + (varies() ? " ± " + with_tenths(interval->high - mean) : "");
+  return with_tenths(mean) +
+         (varies() && interval ? " ± " + with_tenths(interval->high - mean) : "");
 }
 
 std::string Estimate::words(const std::string& noun) const {
@@ -49,6 +50,7 @@ std::string Estimate::words(const std::string& noun) const {
 PageChart::Point Estimate::point() const {
   if (!varies()) return {.value = mean};
   if (likely) return {likely, min, max};
+  if (!interval) return {.value = mean};
   return {mean, interval->low, interval->high};
 }
 

@@ -8,6 +8,7 @@
 #include "engine/base/try.hpp"
 #include "planning/questions/question.hpp"
 #include "planning/trials/run_count.hpp"
+#include "planning/trials/same_jobs.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::planning {
@@ -18,12 +19,20 @@ double steps_per_unit(const Measure& measure) {
   return measure.is_span() ? 1e9 : std::pow(10.0, measure.decimals());
 }
 
+Interval chance_of_good_seed(const GoalRuns& runs) {
+  return runs.gives_confidence() ? chance_of_success(runs.good(), runs.all.size()) : Interval{0, 1};
+}
+
 }  // namespace
 
 GoalRun GoalRun::of(const RunPlan& plan, std::uint64_t seed) {
   const Summary summary = run_trial(plan, seed).summary;
-  GoalRun run{.seed = seed, .job_wait = summary.jobs.waiting.mean};
-  for (const GoalResult& goal : summary.goals) run.goals.push_back({goal.met, goal.value});
+  GoalRun run{.seed = seed,
+              .job_wait = summary.jobs.waiting.mean,
+              .same_jobs = replays_same_jobs(plan.scenario)};
+  for (const GoalResult& goal : summary.goals)
+    run.goals.push_back({goal.met, goal.value, goal.why_unmeasured});
+  if (!summary.warnings.empty()) run.warning = summary.warnings.front();
   if (!summary.violations.empty()) run.violation = summary.violations.front();
   return run;
 }
@@ -80,7 +89,9 @@ std::optional<Estimate> GoalRuns::value(std::size_t goal) const {
     if (one.present) values.push_back(static_cast<double>(one.value) / steps_per_unit(one));
   }
   if (values.empty()) return std::nullopt;
-  return Estimate::of(values);
+  Estimate estimate = Estimate::of(values);
+  if (!gives_confidence()) estimate.interval.reset();
+  return estimate;
 }
 
 std::string GoalRuns::value_text(std::size_t goal) const {
@@ -91,22 +102,53 @@ std::string GoalRuns::value_text(std::size_t goal) const {
   const auto text = [&](double number) {
     return to_text(Measure{unit.unit, std::llround(number * steps_per_unit(unit))});
   };
-  return text(found->mean) +
-         (found->varies() ? " ± " + text(found->interval->high - found->mean) : "");
+  if (!found->varies() || !found->interval) return text(found->mean);
+  return text(found->mean) + " ± " + text(found->interval->high - found->mean);
 }
 
 std::string GoalRuns::of_all(std::uint64_t some) const {
   return with_separators(some) + " of " + with_separators(all.size());
 }
 
+bool GoalRuns::gives_confidence() const {
+  if (all.empty() || !all.front().same_jobs) return true;
+  const auto differ = [](const Measure& one, const Measure& other) {
+    return differ_clearly(static_cast<double>(one.value) / steps_per_unit(one),
+                          static_cast<double>(other.value) / steps_per_unit(other), one.is_span());
+  };
+  const GoalRun& first = all.front();
+  for (const GoalRun& run : all) {
+    if (differ(Measure::seconds(run.job_wait), Measure::seconds(first.job_wait))) return true;
+    for (std::size_t i = 0; i < run.goals.size(); ++i) {
+      if (differ(run.goals[i].measure, first.goals[i].measure)) return true;
+    }
+  }
+  return false;
+}
+
 PageChart::Point GoalRuns::share() const {
-  const Interval chance = chance_of_success(good(), all.size());
-  return {static_cast<double>(good()) / static_cast<double>(all.size()), chance.low, chance.high};
+  const double share = static_cast<double>(good()) / static_cast<double>(all.size());
+  if (!gives_confidence()) return {.value = share};
+  const Interval chance = chance_of_good_seed(*this);
+  return {share, chance.low, chance.high};
 }
 
 std::string GoalRuns::share_interval() const {
-  const Interval chance = chance_of_success(good(), all.size());
+  const Interval chance = chance_of_good_seed(*this);
   return percent_text(chance.low) + " to " + percent_text(chance.high);
+}
+
+std::string GoalRuns::confidence_text() const {
+  if (!gives_confidence()) return std::string(kNoConfidenceText);
+  return "The chance that a seed meets the goals is " + share_interval() +
+         ", with 95 % confidence.";
+}
+
+std::string GoalRuns::miss_reason(std::size_t goal) const {
+  for (const GoalRun& run : all) {
+    if (!run.goals[goal].reason.empty()) return run.goals[goal].reason;
+  }
+  return "";
 }
 
 std::string GoalRuns::violation_note() const {
@@ -121,7 +163,7 @@ std::string GoalRuns::violation_note() const {
 void GoalRuns::write(JsonWriter& json, const std::vector<Goal>& goals) const {
   json.key("runs").number(all.size());
   json.key("good").number(good());
-  const Interval chance = chance_of_success(good(), all.size());
+  const Interval chance = chance_of_good_seed(*this);
   json.key("chance").open_object(JsonWriter::Shape::Flat);
   write_decimal(json.key("low"), chance.low);
   write_decimal(json.key("high"), chance.high);
@@ -136,6 +178,7 @@ void GoalRuns::write(JsonWriter& json, const std::vector<Goal>& goals) const {
     json.open_object(JsonWriter::Shape::Flat);
     json.key("goal").text(goals[i].expr);
     json.key("met").number(met(i));
+    if (const std::string why = miss_reason(i); !why.empty()) json.key("why").text(why);
     json.key("value");
     const auto found = value(i);
     found ? found->write(json) : json.null();

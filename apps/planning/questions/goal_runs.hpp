@@ -17,6 +17,7 @@ struct GoalRun {
   struct Value {
     bool met = false;
     Measure measure;
+    std::string reason = {};  // Why the goal is missed. Empty if the measure decides.
 
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
@@ -24,13 +25,16 @@ struct GoalRun {
       v("unit", self.measure.unit);
       v("value", self.measure.value);
       v("present", self.measure.present);
+      v("reason", self.reason);
     }
   };
 
   std::uint64_t seed = 0;
   std::vector<Value> goals;
-  std::string violation;   // The first invariant that was violated. Empty: none.
-  Duration job_wait = {};  // The mean.
+  std::string violation;     // The first invariant that was violated. Empty: none.
+  Duration job_wait = {};    // The mean.
+  bool same_jobs = false;    // True if each seed replays the same jobs at the same times.
+  std::string warning = {};  // The first warning of the run. Empty if it had none.
 
   [[nodiscard]] static GoalRun of(const RunPlan& plan, std::uint64_t seed);
   // It has met all goals and violated nothing.
@@ -42,6 +46,8 @@ struct GoalRun {
     v("goals", self.goals);
     v("violation", self.violation);
     v("job_wait", self.job_wait);
+    v("same_jobs", self.same_jobs);
+    v("warning", self.warning);
   }
 };
 
@@ -62,10 +68,19 @@ struct GoalRuns {
   [[nodiscard]] std::string value_text(std::size_t goal) const;
   // `19 of 20`
   [[nodiscard]] std::string of_all(std::uint64_t some) const;
-  // The share of good runs, with its confidence interval. There must be a run.
+  // Returns false if the runs replay the same jobs and hardly differ. They then count as one
+  // observation, however many they are.
+  [[nodiscard]] bool gives_confidence() const;
+  // The share of good runs, with its confidence interval if there is one. There must be a run.
   [[nodiscard]] PageChart::Point share() const;
-  // `75.1 % to 99.9 %`
+  // Returns a text such as `75.1 % to 99.9 %`. Without confidence, the range is 0 % to 100 %.
   [[nodiscard]] std::string share_interval() const;
+  // Returns the sentence about the chance that another seed meets the goals, or sentences that
+  // claim no confidence. There must be a run.
+  [[nodiscard]] std::string confidence_text() const;
+  // Returns a clause such as `some jobs are too large for the cluster` if a run has missed the goal
+  // for another reason than its figure. Otherwise the result is empty.
+  [[nodiscard]] std::string miss_reason(std::size_t goal) const;
   // Empty if no run has violated an invariant.
   [[nodiscard]] std::string violation_note() const;
   // Adds keys to the open object.

@@ -54,9 +54,8 @@ std::string run_answer(const Summary& summary, const RunLayout& layout) {
     text += (money.unpriced_agents > 0 ? ", for at least " : ", for ") +
             money_text(money.monthly, money.currency) + " a month";
   }
-  if (summary.replay.jobs > 0)
-    text += ". The recorded mean wait is " + to_text(summary.replay.recorded);
-  return with_capital(text) + "." + doubt_of_answer(summary.losses);
+  return with_capital(text) + "." + error_of_answer(summary.replay) +
+         doubt_of_answer(summary.losses);
 }
 
 std::vector<std::string> scenario_assumptions(const Summary& summary) {
@@ -87,7 +86,7 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
         "What never started counts with its wait until it was withdrawn or the run ended.");
   }
   if (!layout.imported_at.empty()) lines.push_back("The data are from " + layout.imported_at + ".");
-  if (summary.replay.jobs > 0) {
+  if (summary.replay.jobs > 0 && !layout.imported_from.empty()) {
     lines.push_back(replay_sentence(summary.replay));
   } else if (const RecordedFigures& recorded = summary.recorded; recorded.jobs > 0) {
     lines.push_back("In the trace, " + counted(recorded.jobs, "job") + " waited " +

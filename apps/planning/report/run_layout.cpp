@@ -62,11 +62,14 @@ std::vector<RunLayout::RecordedJob> layout_recorded_jobs(const Scenario& scenari
 
 }  // namespace
 
-bool replays_imported_log(const Scenario& scenario) {
-  const auto has_waits = [](const TraceSpec& trace) {
+bool has_recorded_waits(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.traces, [](const TraceSpec& trace) {
     return std::ranges::any_of(trace.jobs, [](auto& job) { return job.recorded_wait.has_value(); });
-  };
-  return !scenario.imported_from.empty() && std::ranges::any_of(scenario.traces, has_waits);
+  });
+}
+
+bool replays_imported_log(const Scenario& scenario) {
+  return !scenario.imported_from.empty() && has_recorded_waits(scenario);
 }
 
 bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework) {

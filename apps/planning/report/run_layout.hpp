@@ -55,6 +55,8 @@ RunLayout layout_of(const Scenario& scenario);
 
 // Whether its load is a log of parallel jobs, which readers count by jobs and not by tasks.
 bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework);
+// Returns true if a job of a trace has the wait that it had in the real cluster.
+bool has_recorded_waits(const Scenario& scenario);
 // Whether it has the recorded waits of a real cluster, and that cluster.
 bool replays_imported_log(const Scenario& scenario);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "model/reader/reader.hpp"
 #include "model/results/account_text.hpp"
@@ -46,6 +47,16 @@ MeasuredReplay replay_of_outcome(const RunOutcome& outcome) {
   return made;
 }
 
+// An override such as `traces.jobs=FILE` replaces the log, and the error of one log says nothing
+// about another.
+bool has_other_log(const Scenario& given, const Scenario& file) {
+  const auto same_waits = [](const TraceSpec& one, const TraceSpec& other) {
+    return std::ranges::equal(one.jobs, other.jobs, {}, &TraceJob::recorded_wait,
+                              &TraceJob::recorded_wait);
+  };
+  return has_recorded_waits(given) && !std::ranges::equal(given.traces, file.traces, same_waits);
+}
+
 }  // namespace
 
 // Errors of accounts in opposite directions must not cancel.
@@ -64,18 +75,18 @@ ReplayError replay_error_of(const Summary& summary) {
                                  std::abs((all.simulated_waiting.mean - all.waiting.mean).ns))}};
 }
 
-MeasuredReplay measure_replay(const std::string& path) {
-  auto scenario = read_scenario(path, {});
-  if (!scenario || !replays_imported_log(*scenario) ||
-      !process_modules().check_policy(scenario->policy.allocator)) {
+MeasuredReplay measure_replay(const std::string& path, const Scenario& given) {
+  auto file = read_scenario(path, {});
+  const bool replaced = !file || has_other_log(given, *file);
+  Scenario scenario = replaced ? Scenario(given) : *std::move(file);
+  if (!has_recorded_waits(scenario) || !process_modules().check_policy(scenario.policy.allocator))
     return {};
-  }
-  for (TraceSpec& trace : scenario->traces) {
+  for (TraceSpec& trace : scenario.traces) {
     trace.use = TraceSpec::Use::Recorded;
     trace.scale_milli.reset();
   }
   Progress silent(false, 0);
-  Simulation simulation(*scenario, {}, silent);
+  Simulation simulation(scenario, {}, silent);
   simulation.run();
   return replay_of_outcome(simulation.outcome());
 }

@@ -1,5 +1,5 @@
-// The replay error of an imported log is how far its scenario, as the file has it, is from the
-// recorded waits. A smaller effect of a change says nothing about the real cluster.
+// The replay error of a log is how far its scenario, as the file has it, is from the recorded
+// waits. A smaller effect of a change says nothing about the real cluster.
 #pragma once
 
 #include <map>
@@ -20,8 +20,10 @@ struct MeasuredReplay {
 
 // `summary` is that of a run without changes.
 [[nodiscard]] ReplayError replay_error_of(const Summary& summary);
-// Simulates the file. Not measured if it replays no imported log, or is valid only with overrides.
-[[nodiscard]] MeasuredReplay measure_replay(const std::string& path);
+// Simulates the file without overrides. `given` is the scenario with them. It is simulated instead
+// if it has another log than the file, or if the file is invalid alone. Nothing is measured without
+// recorded waits.
+[[nodiscard]] MeasuredReplay measure_replay(const std::string& path, const Scenario& given);
 
 [[nodiscard]] std::string wait_of_account(const std::string& account);
 // Null if the figure is no recorded wait. Tasks have the error of their jobs, and a part of a run

@@ -15,6 +15,7 @@
 #include "planning/run/speed_hints.hpp"
 #include "planning/sweep/program_id.hpp"
 #include "planning/trials/in_parallel.hpp"
+#include "planning/trials/same_jobs.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::planning {
@@ -60,7 +61,8 @@ Result<std::string> encoded_cell(const std::string& path,
     cell.goal_figures.push_back(figure_of_goal(goal));
   }
   cell.losses = plan->scenario.losses;
-  cell.replays_log = replays_imported_log(plan->scenario);
+  cell.replays_log = has_recorded_waits(plan->scenario);
+  cell.same_jobs = replays_same_jobs(plan->scenario);
   cell.imported_from = plan->scenario.imported_from;
   cell.imported_at = plan->scenario.imported_at;
   cell.currency = plan->scenario.currency;

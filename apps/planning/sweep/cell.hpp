@@ -28,6 +28,7 @@ struct Cell {
   std::string imported_from = {};
   std::string imported_at = {};
   std::vector<std::string> goal_figures = {};  // Names of columns.
+  bool same_jobs = false;  // True if each seed replays the same jobs at the same times.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -46,6 +47,7 @@ struct Cell {
     v("imported_from", self.imported_from);
     v("imported_at", self.imported_at);
     v("goal_figures", self.goal_figures);
+    v("same_jobs", self.same_jobs);
   }
 };
 

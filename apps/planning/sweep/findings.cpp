@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planning/run/replay_error.hpp"
+#include "planning/trials/same_jobs.hpp"
 
 namespace meseta::planning {
 
@@ -27,6 +28,26 @@ SweepFindings::SweepFindings(const SweepPlan& plan, std::vector<Row> rows)
     if (!rows_[run].error.empty()) values[kGoalsMetColumn] = 0;
     rows_[run].values = std::move(values);
   }
+  const std::vector<std::size_t> columns = shown();
+  confident_.assign(plan.cells.size(), true);
+  for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
+    if (!plan.cells[cell].same_jobs) continue;
+    std::vector<std::size_t> judged = columns;
+    for (const std::string& name : plan.cells[cell].goal_figures) judged.push_back(index[name]);
+    confident_[cell] = seeds_differ(cell, judged);
+  }
+}
+
+bool SweepFindings::seeds_differ(std::size_t cell, std::span<const std::size_t> columns) const {
+  return std::ranges::any_of(columns, [&](std::size_t column) {
+    const auto one = figure(cell, column);
+    const bool durations = Measure{.unit = plan_.columns[column].unit}.is_span();
+    return one && differ_clearly(one->min, one->max, durations);
+  });
+}
+
+bool SweepFindings::gives_confidence() const {
+  return std::find(confident_.begin(), confident_.end(), true) != confident_.end();
 }
 
 std::optional<double> SweepFindings::value(std::size_t run, std::size_t column) const {
@@ -53,6 +74,7 @@ std::optional<CellFigure> SweepFindings::figure(std::size_t cell, std::size_t co
     const auto met = static_cast<std::uint64_t>(std::count(values.begin(), values.end(), 1.0));
     figure.interval = chance_of_success(met, values.size());
   }
+  if (!confident_[cell]) figure.interval.reset();
   return figure;
 }
 

@@ -51,9 +51,18 @@ class SweepFindings {
   // Whether it differs between any two runs.
   [[nodiscard]] bool varies(std::size_t column) const;
 
+  // Returns false if the runs of the cell replay the same jobs and hardly differ. Its figures then
+  // have no intervals.
+  [[nodiscard]] bool gives_confidence(std::size_t cell) const { return confident_[cell]; }
+  // Returns true if any cell gives confidence.
+  [[nodiscard]] bool gives_confidence() const;
+
  private:
+  [[nodiscard]] bool seeds_differ(std::size_t cell, std::span<const std::size_t> columns) const;
+
   const SweepPlan& plan_;
-  std::vector<Row> rows_;  // With a value for each column of the plan.
+  std::vector<Row> rows_;        // With a value for each column of the plan.
+  std::vector<bool> confident_;  // By cell.
 };
 
 inline constexpr std::size_t kGoalsMetColumn = 0;

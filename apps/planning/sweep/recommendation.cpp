@@ -358,7 +358,7 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   text += (more_is_better(plan.columns[column].name) ? " is highest with " : " is lowest with ") +
           name_of_rival(ranking->best);
   if (plan.seeds.count() == 1) return text + ".";
-  if (close.empty()) return text + ", clearly.";
+  if (close.empty()) return text + (findings.gives_confidence() ? ", clearly." : ".");
   if (close.size() == ranking->others) return text + ", but no difference is clear.";
   if (close.size() > kNamedMax) {
     return text + ". " + with_separators(close.size()) + " others are not clearly different.";

@@ -5,7 +5,6 @@
 
 #include "model/results/loss_text.hpp"
 #include "planning/report/figure_words.hpp"
-#include "planning/sweep/recommendation.hpp"
 #include "planning/sweep/sweep_text.hpp"
 #include "text/readable.hpp"
 
@@ -100,7 +99,7 @@ std::vector<FigurePage::Table> tables_of_sweep(const SweepFindings& findings) {
 
 std::vector<std::string> assumptions_of_sweep(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
-  std::vector<std::string> lines = sweep_assumptions(plan);
+  std::vector<std::string> lines = sweep_assumptions(findings);
   lines.front().insert(0, counted(plan.cells.size(), "setting") + ", simulated with " +
                               counted(plan.seeds.count(), "seed") + ". ");
   const auto same = [&](const Cell& cell) { return cell.goals == plan.cells.front().goals; };
@@ -124,7 +123,7 @@ FigurePage sweep_page(const SweepFindings& findings) {
       .command = plan.command,
       .notes = sweep_verdicts(findings, true),
       .tables = tables_of_sweep(findings),
-      .answer = recommendation_of(findings, true).sentence + doubt_of_answer(sweep_losses(plan)),
+      .answer = sweep_headline(findings, true),
       .doubts = doubts_of(sweep_losses(plan)),
       .assumptions = assumptions_of_sweep(findings)};
   const std::vector<std::size_t> shown = findings.shown();

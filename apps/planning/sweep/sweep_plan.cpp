@@ -100,7 +100,11 @@ Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given) {
   }
   TRY(choose_columns(plan));
   if (plan.cells.front().replays_log) {
-    MeasuredReplay replay = measure_replay(plan.scenario_path);
+    // A scenario can be valid only with the values of a cell.
+    auto scenario = read_scenario(plan.scenario_path, given.set);
+    if (!scenario) scenario = read_scenario(plan.scenario_path, plan.overrides.front());
+    TRY(scenario);
+    MeasuredReplay replay = measure_replay(plan.scenario_path, *scenario);
     plan.replay = replay.mean;
     plan.wait_errors = std::move(replay.waits);
   }

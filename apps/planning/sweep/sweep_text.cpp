@@ -10,6 +10,7 @@
 #include "model/results/loss_text.hpp"
 #include "planning/report/figure_words.hpp"
 #include "planning/sweep/recommendation.hpp"
+#include "planning/trials/same_jobs.hpp"
 #include "text/numbers.hpp"
 #include "text/readable.hpp"
 #include "text/table.hpp"
@@ -169,6 +170,27 @@ std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
   return lines;
 }
 
+std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  std::vector<std::string> lines = sweep_assumptions(plan);
+  if (!findings.gives_confidence()) {
+    lines.front() = kNoConfidenceText;
+    return lines;
+  }
+  for (std::size_t cell = 0; cell < plan.cells.size() && plan.seeds.count() > 1; ++cell) {
+    if (findings.gives_confidence(cell)) continue;
+    lines.front() += " Settings whose seeds replay the same jobs and hardly differ have none.";
+    break;
+  }
+  return lines;
+}
+
+std::string sweep_headline(const SweepFindings& findings, bool in_words) {
+  const SweepPlan& plan = findings.plan();
+  return recommendation_of(findings, in_words).sentence + error_of_answer(plan.replay) +
+         doubt_of_answer(sweep_losses(plan));
+}
+
 std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_words) {
   const SweepPlan& plan = findings.plan();
   std::vector<std::string> notes;
@@ -183,7 +205,7 @@ std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_w
                       figure_text(figure->interval->low, Measure::Unit::Fraction) + " to " +
                       figure_text(figure->interval->high, Measure::Unit::Fraction) +
                       ", with 95 % confidence.");
-    } else if (figure && figure->min < figure->max) {
+    } else if (findings.gives_confidence() && figure && figure->min < figure->max) {
       notes.push_back(name + " is between " + figure_text(figure->min, unit) + " and " +
                       figure_text(figure->max, unit) + " in single runs.");
     }
@@ -194,7 +216,7 @@ std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_w
 }
 
 std::vector<std::string> sweep_notes(const SweepFindings& findings) {
-  std::vector<std::string> notes = sweep_assumptions(findings.plan());
+  std::vector<std::string> notes = sweep_assumptions(findings);
   for (std::string& note : sweep_verdicts(findings, false)) notes.push_back(std::move(note));
   note_troubles(findings, notes);
   return notes;
@@ -203,9 +225,9 @@ std::vector<std::string> sweep_notes(const SweepFindings& findings) {
 std::string sweep_text(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   const std::size_t axes = plan.grid.axes().size();
-  std::string text = sweep_title(plan) + "\n\n" + recommendation_of(findings).sentence +
-                     doubt_of_answer(sweep_losses(plan)) + "\n" + doubts_text(sweep_losses(plan)) +
-                     "\n" + table(sweep_table(findings), axes, 2) + "\n";
+  std::string text = sweep_title(plan) + "\n\n" + sweep_headline(findings, false) + "\n" +
+                     doubts_text(sweep_losses(plan)) + "\n" +
+                     table(sweep_table(findings), axes, 2) + "\n";
   if (const auto money = sweep_money_table(findings); !money.empty())
     text += table(money, axes, 2) + "\n";
   for (const std::string& note : sweep_notes(findings)) (text += note) += '\n';

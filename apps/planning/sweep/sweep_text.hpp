@@ -19,6 +19,10 @@ std::vector<LossSummary> sweep_losses(const SweepPlan& plan);
 
 // What the numbers mean.
 std::vector<std::string> sweep_assumptions(const SweepPlan& plan);
+// Returns the assumptions of the plan, but claims no confidence where the seeds hardly differ.
+std::vector<std::string> sweep_assumptions(const SweepFindings& findings);
+// Returns the recommendation, followed by the error of the replay and the doubt from its losses.
+std::string sweep_headline(const SweepFindings& findings, bool in_words);
 // A sentence for each shown figure, which is named in words or by its path.
 std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_words);
 // Adds the first few runs that have something to tell, each with the command that repeats it.

@@ -63,6 +63,16 @@ std::string replay_sentence(const ReplayError& replay) {
          to_text(replay.error) + ".";
 }
 
+std::string error_of_answer(const ReplayError& replay) {
+  if (replay.jobs == 0) return "";
+  const std::string error = " The replay's error is " + to_text(replay.error);
+  if (replay.recorded <= Duration{}) return error + "; the recorded jobs did not wait.";
+  const Fraction share =
+      fraction_of(static_cast<Uint128>(replay.error.ns), static_cast<Uint128>(replay.recorded.ns));
+  return error + ", or " + to_text(Measure::fraction(share)) + " of the recorded mean wait of " +
+         to_text(replay.recorded) + ".";
+}
+
 bool hides_effect(const ReplayError& replay, Duration effect) {
   return replay.jobs > 0 && replay.error > size_of_effect(effect);
 }

@@ -20,6 +20,9 @@ struct AccountTable {
 [[nodiscard]] std::vector<AccountTable> account_tables(const Summary& summary);
 // It must have been measured.
 [[nodiscard]] std::string replay_sentence(const ReplayError& replay);
+// Returns a blank and the sentence with which the headline of an answer states the error. The
+// result is empty if the error was not measured.
+[[nodiscard]] std::string error_of_answer(const ReplayError& replay);
 // Whether the replay is off by more than this change of the mean wait.
 [[nodiscard]] bool hides_effect(const ReplayError& replay, Duration effect);
 // `No recommendation: ...`

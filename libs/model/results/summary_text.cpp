@@ -361,13 +361,13 @@ std::string summary_text(const Summary& summary, const TextOptions& options) {
   if (summary.recorded.jobs > 0) {
     text += table(recorded_rows(summary.recorded), 1, 2);
   }
-  if (summary.replay.jobs > 0) {
-    text += "  " + replay_sentence(summary.replay) + "\n\n";
-  } else if (summary.recorded.jobs > 0) {
+  if (summary.replay.jobs > 0) text += "  " + replay_sentence(summary.replay) + "\n";
+  if (summary.recorded.jobs > 0 && options.imported_from.empty()) {
     text +=
         "  This tests the model only with a real trace and its cluster. Those in "
-        "scenarios/traces are made up.\n\n";
+        "scenarios/traces are made up.\n";
   }
+  if (summary.replay.jobs > 0 || summary.recorded.jobs > 0) text += "\n";
   for (AccountTable& one : account_tables(summary)) {
     const std::size_t more =
         one.rows.size() - 1 - std::min(one.rows.size() - 1, options.frameworks_max);
