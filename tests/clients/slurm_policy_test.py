@@ -5,13 +5,14 @@ import csv
 import json
 import lzma
 import os
+import random
 import sys
 import unittest
 from pathlib import Path
 
 sys.path[:0] = [os.path.dirname(__file__), "tests/slurm"]
 
-from comparison import RECORDS, compare, judge
+from comparison import PARTITION_RECORDS, RECORDS, compare, judge
 from manual_page import check_page
 from import_case import ImportTest
 
@@ -147,6 +148,105 @@ class Backfilling(SlurmTest):
             self.assertEqual(self.meseta("replay", "h").returncode, 0)
 
 
+class Partitions(SlurmTest):
+    SITE = ("NodeName=n[1-6] CPUTot=4 RealMemory=8000 State=IDLE\nPartitionName=own Nodes=n[1-3] State=UP\n"
+            "PartitionName=other Nodes=n[4-6] State=UP\nPriorityType = priority/basic\n"
+            "SchedulerParameters = batch_sched_delay=0\n" + SHARES)
+
+    @staticmethod
+    def drawn_jobs(draw: random.Random, partition: str) -> list[str]:
+        jobs = []
+        for number in range(25):
+            submit, minutes, nodes = BEGIN + draw.randrange(20_000) * (number > 0), draw.randint(2, 200), draw.choice([1, 1, 1, 2, 3])
+            jobs.append(f"ann|a|normal|{partition}|{submit}|{submit}|{draw.randint(60, 60 * minutes)}|{minutes}|"
+                        f"cpu={nodes * draw.choice([2, 4])},mem={nodes}G,node={nodes}|\n")
+        return jobs
+
+    def start_seconds(self, jobs: list[str]) -> dict[str, float]:
+        self.imported(log(jobs), self.SITE)
+        self.summary("--out", "out")
+        return {row["job_id"]: float(row["starting_time"]) for row in csv.DictReader(self.read("out/jobs.csv").splitlines())}
+
+    def test_jobs_on_the_nodes_of_another_partition_never_change_a_start(self) -> None:
+        """Both partitions share the passes of the main scheduler, which can move a start by a second."""
+        for seed in range(20):
+            draw = random.Random(seed)
+            own, other = self.drawn_jobs(draw, "own"), self.drawn_jobs(draw, "other")
+            beside = self.start_seconds(own + other)
+            for name, start in self.start_seconds(own).items():
+                self.assertAlmostEqual(beside[name], start, delta=2, msg=f"seed {seed}, job {name}")
+
+    def test_the_record_of_a_real_slurm_with_two_partitions(self) -> None:
+        self.assertTrue(*judge(json.loads(lzma.decompress(Path(PARTITION_RECORDS).read_bytes()))))
+
+
+class SlurmConf(SlurmTest):
+    CONF = """# The settings of the site.
+ClusterName=lab
+prioritytype=priority/multifactor PriorityWeightFairshare=100  # Case does not count.
+PriorityFavorSmall = YES
+SchedulerParameters=bf_interval=7,\\
+bf_window=90
+AccountingStorageEnforce=safe
+NodeName=DEFAULT RealMemory=8000 State=UNKNOWN
+NodeName=n[1-2] Sockets=2 CoresPerSocket=2
+NodeName=g1 CPUs=8 RealMemory=9000 MemSpecLimit=500 Gres=gpu:a100:2 Feature="fast,new"
+NodeSet=quick Feature=fast
+PartitionName=DEFAULT MaxTime=INFINITE PriorityTier=3
+PartitionName=all Nodes=ALL Default=YES
+PartitionName=gpu Nodes=quick Priority=5
+"""
+
+    def policy(self) -> str:
+        return str(self.read().split("\nslurm:\n")[1].split("\n\n")[0])
+
+    def test_it_gives_settings_nodes_and_partitions(self) -> None:
+        jobs = [job(partition="gpu", cpus=8), job(1, partition="gpu"), job(2), job(3)]
+        self.assertEqual(self.starts(jobs, self.CONF), [0, 1, 0, 0])
+        self.assertEqual(self.agents("resources"), {"n1": "cpus:4;mem:8000", "n2": "cpus:4;mem:8000", "g1": "cpus:8;mem:8500;gpus:2"})
+        for line in ("weight_fair_share: 100", "favor_small: true", "bf_interval: 7s", "bf_window: 90m",
+                     "{name: all, tier: 3, priority: 1}", "{name: gpu, tier: 5, priority: 5}"):
+            self.assertIn(line, self.policy())
+        self.assertEqual(self.starts([job(), job(1)], self.CONF, ACCOUNTS + "a||root|1|1||\n"), [0, 1])
+
+    def test_a_time_begins_with_minutes_or_days(self) -> None:
+        for text, expected in (("20", "20m"), ("19:30", "20m"), ("2:00:00", "2h"), ("14-0", "336h"), ("1-2", "26h"), ("0-1:30", "90m"),
+                               ("1-00:00:00", "24h")):
+            self.imported(log([job()]), self.CONF + f"PriorityMaxAge={text}\n")
+            self.assertIn(f"max_age: {expected}\n", self.policy(), text)
+
+    def test_the_output_of_commands_comes_first_in_any_order(self) -> None:
+        self.imported(log([job()]), site(3))
+        expected = self.policy(), self.agents("resources")
+        conf = self.CONF.split("PartitionName=gpu")[0]
+        for sources in ((conf, site(3)), (site(3), conf)):
+            self.imported(log([job()]), *sources)
+            self.assertEqual((self.policy(), self.agents("resources")), expected)
+
+    def test_an_included_file_is_a_source_of_its_own(self) -> None:
+        settings, nodes = self.CONF.split("NodeName=DEFAULT")
+        self.imported(log([job()]), settings + "Include /etc/slurm/nodes.conf\n", "NodeName=DEFAULT" + nodes)
+        self.assertEqual(len(self.agents("resources")), 3)
+        self.assertIn("slurm.conf includes", self.losses())
+
+    def test_bad_lines_are_refused(self) -> None:
+        for error, line in (("line 15: 'PriorityMaxAge 7' is no setting", "PriorityMaxAge 7"),
+                            ("line 15: PriorityMaxAge is 'x'", "PriorityMaxAge=x"),
+                            ("line 15: CPUs is 'x'", "NodeName=m CPUs=x"), ("line 15: Nodes is", "PartitionName=p Nodes=n[2-"),
+                            ("slurm.conf: PriorityWeightAge is '-1'", "PriorityWeightAge=-1")):
+            self.refused(error, log([job()]), self.CONF + line)
+        self.refused("RealMemory is missing", log([job()]), "NodeName=n1 CPUs=4\n")
+
+    def test_it_gives_the_policy_that_the_real_slurm_lists(self) -> None:
+        """Only scontrol knows when Slurm has started its timers."""
+        [files] = json.loads(lzma.decompress(Path(PARTITION_RECORDS).read_bytes())).values()
+        found = []
+        for without in ("slurm.conf", "nodes.txt"):
+            self.imported(*(text for name, text in files.items() if name != without))
+            found.append(([line for line in self.policy().splitlines() if "first_calc" not in line], self.agents("resources")))
+        self.assertEqual(*found)
+
+
 class Sources(SlurmTest):
     def test_settings_that_are_not_simulated_are_named(self):
         self.imported(log([job()]), site(SchedulerParameters="defer,bf_window=9", PriorityFlags="NO_FAIR_TREE", PreemptMode="REQUEUE"),
@@ -221,6 +321,64 @@ class Trust(SlurmTest):
         self.assertRegex(self.size(goal, "--max=2")["answer"], "^No recommendation.*answer meets")
         bought = self.meseta("plan", "buy", "cluster.yaml", "--set=cluster.price=1/month", "--goal", goal, "--seeds=1", "--json")
         self.assertEqual([json.loads(bought.stdout)[key] for key in ("recommended", "price")], [True, 3])
+
+    def use_swf(self, wait: int, more: str = "") -> None:
+        """Writes a scenario that is no import. Its four nodes run the jobs of its log without any wait."""
+        rows = [f"{i + 1} {3600 * i} {wait} 3000 16 -1 -1 16 3600 -1 1 1 1 -1 -1 -1 -1 -1\n" for i in range(9)]
+        self.write("log.swf", "".join(rows) + more)
+        self.write("cluster.yaml", {"name": "log", "cluster": [{"name": "node", "count": 4, "resources": "cpus:4;mem:8000"}],
+                                    "traces": [{"format": "swf", "jobs": "log.swf"}], "frameworks": [{"name": "hpc", "trace": {}}]})
+
+    def test_each_log_with_recorded_waits_has_the_guard_and_its_error_in_the_headline(self) -> None:
+        goal = "job_waiting.mean < 1h"
+        for wait, recommended, error in ((60, True, "(1m|60 s|59.* s)"), (18_000, False, "5h")):
+            self.use_swf(wait)
+            answer = self.size(goal)
+            self.assertEqual(answer["recommended"], recommended)
+            self.assertAlmostEqual(self.summary()["replay"]["error_ms"] / 1000, wait, delta=1)
+            for headline in (answer["answer"], self.sweep("--vary=cluster.count=4,5").splitlines()[2]):
+                self.assertRegex(headline, f"error is {error}, or .* % of the recorded mean wait")
+        self.use_swf(-1)
+        self.assertNotIn("replay", self.size(goal))
+
+    def test_the_error_is_that_of_the_log_which_is_asked_about(self) -> None:
+        self.use_swf(18_000)
+        other = self.write("other.swf", self.read("log.swf"))
+        self.use_swf(60)
+        for flag, seconds in ((f"--set=traces.jobs={other}", 18_000), ("--set=traces.scale=1.5", 60), ("--set=cluster.count=8", 60)):
+            self.assertAlmostEqual(self.size("job_waiting.mean < 1h", flag)["replay"]["error_ms"] / 1000, seconds, delta=1)
+            self.assertAlmostEqual(json.loads(self.sweep(flag, "--json"))["replay"]["error_ms"] / 1000, seconds, delta=1)
+
+    def test_a_goal_that_is_missed_for_another_reason_than_its_figure_says_so(self) -> None:
+        goal, reason = "job_waiting.mean < 1h", "some jobs are too large for the cluster"
+        self.use_swf(-1, "77 9 -1 60 80 -1 -1 80 60 -1 1 1 1 -1 -1 -1 -1 -1\n")
+        for most, found in (("12", False), ("30", True)):
+            answer = self.size(goal, "--max", most)
+            self.assertEqual(answer["found"], found)
+            self.assertIn("because " + reason, answer["answer"])
+            self.assertIn("such as '77'", answer["notes"][0])
+            self.assertEqual(answer["tried"][0]["goals"][0]["why"], reason)
+        self.assertNotIn("why", answer["goals"][0])
+
+    def test_a_job_that_was_rejected_decides_no_goal(self) -> None:
+        self.use_swf(-1, "77 9 0 0 80 -1 -1 80 60 -1 0 1 1 -1 -1 -1 -1 -1\n")
+        self.assertEqual(self.size("job_waiting.mean < 1h")["agents"], 4)
+
+    def test_confidence_is_claimed_only_if_seeds_change_the_replay(self) -> None:
+        self.imported(log([job(at=10 * i, hours=1 + i % 3) for i in range(9)]), site(2))
+        goal = "job_waiting.mean < 24h"
+        for flags, claimed in (((), False), (("--set=traces.use=shuffled",), True), (("--set=traces.scale=1.3",), True)):
+            def output(*command: str, flags: tuple[str, ...] = flags) -> str:
+                return " ".join(self.meseta(*command, "cluster.yaml", "--seeds=1..4", *flags).stdout.split())
+            size, sweep = output("plan", "size", "--goal", goal), output("sweep", "--vary=cluster.count=1,9")
+            for text, claims in ((size, ("95 % confidence", "To show a chance", "±")), (sweep, ("95 % confidence", "±", "clearly."))):
+                self.assertEqual([claim in text for claim in claims], [claimed] * len(claims), text)
+                self.assertEqual("No confidence is claimed" in text, not claimed, text)
+            self.assertEqual(json.loads(output("plan", "size", "--goal", goal, "--json"))["chance"]["low"] > 0, claimed)
+
+    def test_the_noise_of_a_real_log_gives_no_confidence(self) -> None:
+        self.imported(*(file.read_text(encoding="utf-8") for file in sorted(Path("scenarios/examples/slurm").iterdir())))
+        self.assertIn("No confidence is claimed", self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=24,30", "--seeds=1..4").stdout)
 
     def test_a_sweep_of_an_account_goes_by_the_error_of_that_account(self):
         limit = ACCOUNTS + "a||root|1|1||\n"
