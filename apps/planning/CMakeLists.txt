@@ -4,11 +4,12 @@ endif()
 # Hot is what runs for each event, task or agent.
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   INTERNAL "(import|manifests|money|moves|search)/.*" critical_path direct_replay large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
-           run_count speed_hints account_figures replay_error same_jobs
+           run_count speed_hints account_figures replay_error same_jobs agent_loss load_growth
            "answers/.*_answer" concerned_tasks drain_sample file_sample system_words fit_sample move_list packed_plan
   COLD answers/* !answers/concerned_tasks !answers/drain_sample !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents
+       search/even_spread search/mix_trials search/offers questions/agent_loss questions/load_growth
        import/history_reader import/master_preemption import/master_services import/price_table import/renamed_properties
        import/history_of_* import/kubernetes_budgets import/slurm_* !import/slurm_json !import/slurm_text !import/slurm_values
        import/kubernetes_fact_labels import/kubernetes_limit_range import/kubernetes_owners import/kubernetes_webhook

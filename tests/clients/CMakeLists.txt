@@ -3,7 +3,7 @@
 #
 # The lists are for meseta_schedule_test(). These tests keep a core busy.
 set(busy bounded_memory calibrate database_image debian_image detail docker docker_compose docker_compose_probe docker_up_postgres external_correct image_cases job_chains
-         kubernetes_answers large_cluster large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages slurm_policy spark store_faults
+         kubernetes_answers large_cluster large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_buy plan_mix plan_search shared_pages slurm_policy spark store_faults
          store_mesos_go sweep trace web_manual web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
 # Seconds on an idle computer, for those that take more than 10.
 set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_services 75 web_manual 20

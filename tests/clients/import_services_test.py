@@ -135,13 +135,15 @@ class PlayedMaster(ImportTest):
                 verdicts[case.is_safe()] += 1
         self.assertGreater(min(verdicts[True], verdicts[False]), 30)
 
-    def test_shrink_keeps_the_agents_that_at_least_needs(self) -> None:
+    def test_shrink_and_buy_keep_the_agents_that_at_least_needs(self) -> None:
         names = [f"n{number}" for number in range(1, 6)]
         for at_least in range(1, 6):
             self.play([agent(name) for name in names], names, terms(everywhere=True, stops_first=True), at_least=at_least)
             self.from_master()
             answer = json.loads(self.meseta("plan", "shrink", "cluster.yaml", "--json").stdout)
             self.assertEqual(len(answer["steps"]), 5 - at_least, answer)
+            answer = json.loads(self.meseta("plan", "buy", "cluster.yaml", "--set", "cluster.*.price=1/month", "--json").stdout)
+            self.assertEqual(answer["price"], at_least, answer)
 
     def test_a_preemption_leaves_the_instances_of_at_least(self) -> None:
         for at_least in range(5):
@@ -249,6 +251,9 @@ class ScenarioWithServices(ImportTest):
             ({"instances": 2, "spread": {"by": "rack", "max": 1}}, "a1", "b1"),
             ({"instances": "all", "at_least": 2}, "a1", "a1,a2"),
             ({"instances": "all", "at_least": 3}, "", "a1"),
+            ({"constraints": ["rack == a"], "instances": 2, "spread": "hostname", "volumes": ["/srv/web:/data"]}, "a1", ""),
+            ({"constraints": ["rack == a"], "instances": 2, "spread": "hostname", "volumes": ["/srv/web:/data"],
+              "update": {"order": "stop_first"}}, "b1", "a1"),
             ({**on_each, "at_least": 3}, "a1,a2", ""),
             ({**on_each, "at_least": 2, "update": {"order": "stop_first"}}, "a1,a2", ""),
             # The fourth instance has no room, so the three others must stay.

@@ -21,12 +21,15 @@ class Planning(unittest.TestCase):
         (self.folder / "scenarios").symlink_to(Path("scenarios").resolve())
 
     def save_scenarios(self, page: str) -> None:
-        for scenario, name in re.findall(r"```yaml\n(name: (\w+)\n.*?)```", Path(page).read_text(encoding="utf-8"), re.DOTALL):
+        for scenario, name in re.findall(r"```yaml\n(name: ([\w-]+)\n.*?)```", Path(page).read_text(encoding="utf-8"), re.DOTALL):
             (self.folder / f"{name}.yaml").write_text(scenario, encoding="utf-8")
 
     def follow(self, page: str, commands: int) -> None:
         self.save_scenarios(page)
         check_page(self, page, self.folder, commands, lambda text: text, patience=180)
+
+    def test_one_file_and_one_command_decide_a_purchase(self) -> None:
+        self.follow("docs/planning/buying.md", 1)
 
     def test_a_spare_agent_shortens_the_outage(self) -> None:
         self.follow("docs/planning/scenarios.md", 2)

@@ -4,7 +4,6 @@
 import itertools
 import json
 import os
-import pathlib
 import socket
 import subprocess
 import sys
@@ -145,7 +144,7 @@ class Buy(MixCase):
             answer = self.plan("buy", self.shop(), *NO_LOSS, *flags)
             self.assertEqual((answer["classes"], answer["proven"]), ({"n": small, "large": large}, True), flags)
         self.assertEqual(self.plan("buy", self.shop(count_max=1), *NO_LOSS)["answer"],
-                         "The cheapest mix that holds the tasks is 5 n + 1 large, for 420 EUR a month, 80 EUR less than today.")
+                         "Buy 1 large and give up 5 n, which saves 80 EUR a month.")
         self.assertIn("no class of agents suits late", self.plan("buy", self.shop(count_max=0), "--waiting", status=1)["answer"])
 
     def test_adds_the_tasks_of_a_file(self) -> None:
@@ -188,15 +187,11 @@ class Buy(MixCase):
         self.assertEqual(answer, self.plan("buy", path, "--seeds", "1..2", "--jobs", 3))
         short = self.plan("buy", path, "--seeds", 1, "--mixes-max", 8)
         self.assertLess(short["bound"], min(good))
-        self.assertNotIn("cheapest", short["answer"])
-        self.assertEqual(self.plan("buy", path, "--seeds", 1, "--goal", "tasks.running > 9", status=1)["answer"], "No mix meets the goals.")
-        self.refused(("buy", path, "--growth", "5%"), "--skip-goals")
+        self.assertIn("A cheaper purchase may be enough", short["certainty"])
+        self.assertEqual(self.plan("buy", path, "--seeds", 1, "--goal", "tasks.running > 9", status=1)["answer"],
+                         "No purchase meets the goals.")
+        self.refused(("buy", path, "--effort", "5"), "--skip-goals")
         self.assertEqual(self.plan("buy", path, "--skip-goals", "--set", "cluster.a.count=9", *NO_LOSS)["price"], min(good))
-
-    def test_the_example_of_the_manual(self) -> None:
-        page = pathlib.Path("docs/reference/plans.md").read_text()
-        (self.folder / "offer.yaml").write_text(page.split("```yaml")[1].split("```")[0])
-        self.assertIn(self.plan("buy", self.folder / "offer.yaml")["answer"], page)
 
     def test_refuses_what_it_cannot_do(self) -> None:
         self.refused(("buy", self.shop(), "--growth", "10001%"), "0% to 10000%")

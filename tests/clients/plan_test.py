@@ -211,13 +211,13 @@ class Drain(PlanCase):
                              (("--domain", "eu/*/r1"), a + ["c-0000"])):
             self.assertEqual(self.plan("drain", path, *flags)["agents"], names)
 
-    def test_the_goals_are_those_of_runs_without_the_agents(self):
-        answer = self.plan("drain", RACK_LOSS, "--agents", "rack-2", "--seeds", "1..3", status=1)
-        missed = [seed for seed in (1, 2, 3)
-                  if self.meseta("run", RACK_LOSS, "--set", "cluster.rack-2.count=0", "--seed", seed, status=None).returncode]
+    def test_the_goals_are_those_of_runs_that_drain_the_agents(self):
+        answer = self.plan("drain", RACK_LOSS, "--agents", "rack-2", "--at", "5m", "--seeds", "1..3", status=1)
+        faults = "faults=[{at: 10m, kind: lose, domain: eu/hall-a/rack-1}, {at: 5m, kind: drain, agents: rack-2}]"
+        missed = [seed for seed in (1, 2, 3) if self.meseta("run", RACK_LOSS, "--set", faults, "--seed", seed, status=None).returncode]
         self.assertEqual((answer["goals_before"]["good"], answer["goals_after"]["missed_seeds"]), (3, missed))
         self.assertTrue(missed)
-        # The fault of the scenario hits no agent then.
+        # The fault of the scenario hits the drained agents, so only one rack is gone.
         self.assertEqual(self.plan("drain", RACK_LOSS, "--agents", "rack-1", "--seeds", 1)["goals_after"]["good"], 1)
         self.assertNotIn("goals_after", self.plan("drain", RACK_LOSS, "--agents", "rack-2", "--seeds", 1, "--skip-goals"))
 
@@ -284,6 +284,9 @@ class Commands(PlanCase):
         ran = subprocess.run([sys.executable, "bench/planning/questions.py", "--tiny", "--only", "zone", "--program", MESETA],
                              capture_output=True, text=True, check=True)
         self.assertIn("more tasks fit now", ran.stdout)
+        ran = subprocess.run([sys.executable, "bench/planning/buy.py", "--machines", "40", "--seeds", "1", "--program", MESETA],
+                             capture_output=True, text=True, check=True)
+        self.assertRegex(ran.stdout, r"Buy \d+ offer-")
 
 
 if __name__ == "__main__":

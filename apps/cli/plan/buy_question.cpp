@@ -1,4 +1,4 @@
-// `meseta plan buy`: which mix of classes is the cheapest?
+// `meseta plan buy`: which agents should be bought, and where do they go?
 
 #include <utility>
 
@@ -11,7 +11,6 @@
 #include "engine/base/try.hpp"
 #include "planning/answers/buy_answer.hpp"
 #include "planning/search/architecture.hpp"
-#include "planning/search/purchase.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli {
@@ -21,15 +20,34 @@ namespace {
 constexpr std::int64_t kGrowthMilliPercentMax = 10'000'000;
 constexpr std::uint64_t kGrownTasksMax = 2'000'000;
 
+std::vector<Flag> flags_of_any_buy() {
+  std::vector<Flag> flags{
+      {.name = "growth",
+       .value = "PERCENT",
+       .help = "Grow the services, the batch work and the traces by this percentage.",
+       .range = "0% to 10000%",
+       .standard = "0%"},
+      {.name = "months",
+       .value = "N",
+       .help = "Months of monthly prices that are added to a purchase price.",
+       .range = "1 to 240",
+       .standard = "36"},
+      {.name = "skip-goals", .help = "Pack the tasks even if there are goals."},
+      {.name = "any-architecture",
+       .help = "Let tasks move to another processor architecture, such as arm64."}};
+  for (Flag flag : packed_plan_flags()) {
+    if (flag.name == "failure-domain")
+      flag.standard = "domain if there are several, else none with goals and agent without";
+    if (flag.name == "failure-domain" || flag.name == "keep") flags.push_back(flag);
+  }
+  return flags;
+}
+
 std::vector<Flag> flags_of_packed_buy() {
   std::vector<Flag> flags = packed_plan_flags();
-  flags.insert(flags.end(),
-               {{.name = "growth",
-                 .value = "PERCENT",
-                 .help = "Grow the running workload by this percentage.",
-                 .range = "0% to 10000%",
-                 .standard = "0%"},
-                {.name = "waiting", .help = "Add the tasks that wait in the recorded state."}});
+  std::erase_if(flags,
+                [](const Flag& one) { return one.name == "failure-domain" || one.name == "keep"; });
+  flags.push_back({.name = "waiting", .help = "Add the tasks that wait in the recorded state."});
   for (const Flag& flag : wanted_file_flags()) flags.push_back(flag);
   return flags;
 }
@@ -44,36 +62,51 @@ std::vector<Flag> flags_of_simulated_buy() {
            .standard = "200"}};
 }
 
-Result<planning::FutureTasks> read_future_tasks(const Flags& flags,
-                                                const planning::PackedPlan& input) {
+Result<planning::Growth> read_growth(const Flags& flags) {
   const std::string text = flags.get("growth").value_or("0%");
   const auto growth = parse_thousandths(text.substr(0, text.size() - 1));
   if (!text.ends_with('%') || !growth || *growth > kGrowthMilliPercentMax) {
-    return invalid_value("--growth", text, "a percentage from 0% to 10000%");
-  }
-  const auto per_million = static_cast<std::uint64_t>(10 * *growth);
-  if (input.state.tasks.size() * per_million / 1'000'000 > kGrownTasksMax) {
     return invalid_value("--growth", text,
+                         "a percentage from 0% to 10000%, such as 50% for 1.5 times the load");
+  }
+  return planning::Growth{text, static_cast<std::uint64_t>(10 * *growth)};
+}
+
+Result<planning::Offers> read_offers(Scenario& scenario, const Flags& flags) {
+  const auto months = parse_number("--months", flags.get("months").value_or("36"), 1, 240);
+  TRY(months);
+  auto offers = planning::Offers::read(
+      scenario, {flags.get("failure-domain"), static_cast<std::uint32_t>(*months)});
+  if (offers && flags.has("months") && !offers->has_purchase_prices)
+    return refuse("--months: all prices are monthly; expected a class with a purchase_price");
+  return offers;
+}
+
+Result<planning::FutureTasks> read_future_tasks(const Flags& flags, const planning::Growth& growth,
+                                                const planning::PackedPlan& input) {
+  if (input.state.tasks.size() * growth.per_million / 1'000'000 > kGrownTasksMax) {
+    return invalid_value("--growth", growth.text,
                          "a growth by at most " + counted(kGrownTasksMax, "task"));
   }
   auto files = read_wanted_files(flags, input.state.scenario);
   TRY(files);
   if (flags.has("waiting") && !input.source.recorded())
     return refuse("--waiting: the state is simulated; expected a recorded one");
-  return planning::FutureTasks{.growth = text,
-                               .growth_per_million = per_million,
-                               .files = *std::move(files),
-                               .waiting = flags.has("waiting")};
+  return planning::FutureTasks{
+      .growth = growth, .files = *std::move(files), .waiting = flags.has("waiting")};
 }
 
 Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question,
+                                                    const planning::Growth& growth,
                                                     const Flags& flags) {
   if (!flags.has("seeds")) question.seeds.last = question.seeds.first;
   std::optional<planning::Architectures> unused;
   if (!flags.has("any-architecture")) unused = planning::keep_architectures(question.plan.scenario);
+  const auto offers = read_offers(question.plan.scenario, flags);
+  TRY(offers);
   auto input = read_packed_plan(question, flags, true);
   TRY(input);
-  auto future = read_future_tasks(flags, *input);
+  auto future = read_future_tasks(flags, growth, *input);
   TRY(future);
   if (unused) {
     for (auto& workload : future->files.workloads)
@@ -82,28 +115,36 @@ Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question
         "Each workload keeps the processor architecture on which it runs today. If your images run "
         "on others too, add --any-architecture.");
   }
-  return planning::buy_by_packing(question, *input, *future);
+  return planning::buy_by_packing(question, *offers, *input, *future);
 }
 
-Result<planning::RenderedAnswer> ask_buy_by_simulation(const planning::Question& question,
+Result<planning::RenderedAnswer> ask_buy_by_simulation(planning::Question& question,
+                                                       const planning::Growth& growth,
                                                        const Flags& flags) {
   const auto share = seed_share_in(flags);
   TRY(share);
   const auto mixes =
       parse_number("--mixes-max", flags.get("mixes-max").value_or("200"), 1, 100'000);
   TRY(mixes);
-  return planning::buy_by_simulation(question, {.share_per_million = *share, .mixes_max = *mixes});
+  auto offers = read_offers(question.plan.scenario, flags);
+  TRY(offers);
+  const auto kept = read_kept_agents(question.plan.scenario, flags);
+  TRY(kept);
+  offers->keep(*kept);
+  planning::lessen_detail(question.plan);
+  suggest_detail(question);
+  // Losing each agent in turn takes many runs, so it must be asked for.
+  if (!flags.has("failure-domain") && offers->domains.kind == "agent") offers->domains = {};
+  return planning::buy_by_simulation(
+      question, *offers, {.growth = growth, .share_per_million = *share, .mixes_max = *mixes});
 }
 
 Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
   auto question = read_question(*plan_buy_command().line, flags);
   TRY(question);
+  const auto growth = read_growth(flags);
+  TRY(growth);
   if (flags.has("any-architecture")) planning::open_architectures(question->plan.scenario);
-  const Scenario& scenario = question->plan.scenario;
-  if (!planning::has_priced_class(scenario)) {
-    return refuse("no class of agents has a price; expected one, as in --set cluster." +
-                  scenario.cluster.front().name + ".price=0.384/h");
-  }
   const bool simulated = !question->plan.goals.empty() && !flags.has("skip-goals");
   for (const Flag& flag : simulated ? flags_of_packed_buy() : flags_of_simulated_buy()) {
     if (!flags.has(flag.name)) continue;
@@ -112,24 +153,20 @@ Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
                                "pack the tasks of one state"
                              : ": nothing is simulated; expected goals, and no --skip-goals"));
   }
-  if (simulated) suggest_detail(*question);
-  return simulated ? ask_buy_by_simulation(*question, flags) : ask_buy_by_packing(*question, flags);
+  return simulated ? ask_buy_by_simulation(*question, *growth, flags)
+                   : ask_buy_by_packing(*question, *growth, flags);
 }
 
 CommandLine line_of_buy() {
   CommandLine line{
       .command = "plan buy",
-      .summary = "Find the cheapest mix of classes that meets the goals or holds the tasks.",
+      .summary = "Find the cheapest agents to buy, and the racks or zones for them.",
       .about =
-          "A scenario with goals is simulated, with only its own faults. The flags from --keep to "
-          "--namespace then need --skip-goals. Without goals, the tasks of one state, from one "
-          "seed, are packed. Only classes with a price can grow, up to their count_max. The exit "
-          "status is 1 if no mix is enough.",
-      .flags = flags_of_simulated_buy()};
-  line.flags.push_back({.name = "skip-goals", .help = "Pack the tasks even if there are goals."});
-  line.flags.push_back(
-      {.name = "any-architecture",
-       .help = "Let tasks move to another processor architecture, such as arm64."});
+          "A scenario with goals is simulated with the loss of each domain. The flags from "
+          "--effort to --namespace then need --skip-goals. Without goals, the tasks of one state "
+          "are packed. The exit status is 1 if no purchase is enough.",
+      .flags = flags_of_any_buy()};
+  for (const Flag& flag : flags_of_simulated_buy()) line.flags.push_back(flag);
   for (const Flag& flag : flags_of_packed_buy()) line.flags.push_back(flag);
   return with_question_flags(std::move(line), "1..20");
 }

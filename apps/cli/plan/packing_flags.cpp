@@ -26,11 +26,17 @@ std::vector<Flag> packed_plan_flags() {
           planning::StateSource::flag()};
 }
 
+Result<planning::Selection> read_kept_agents(const Scenario& scenario, const Flags& flags) {
+  auto kept = planning::agents_matching(scenario, listed_values(flags, "keep"), {});
+  if (!kept) return refuse("--keep" + kept.error().message.substr(kept.error().message.find(':')));
+  return kept;
+}
+
 Result<planning::PackedPlan> read_packed_plan(const planning::Question& question,
                                               const Flags& flags, bool with_empty_classes) {
   const Scenario& scenario = question.plan.scenario;
-  const auto kept = planning::agents_matching(scenario, listed_values(flags, "keep"), {});
-  if (!kept) return refuse("--keep" + kept.error().message.substr(kept.error().message.find(':')));
+  const auto kept = read_kept_agents(scenario, flags);
+  TRY(kept);
   const auto domains =
       planning::DomainRule::read(scenario, flags.get("failure-domain"), with_empty_classes);
   TRY(domains);

@@ -9,6 +9,9 @@
 namespace meseta::cli {
 
 [[nodiscard]] std::vector<Flag> packed_plan_flags();
+// Returns the agents that `--keep` names.
+[[nodiscard]] Result<planning::Selection> read_kept_agents(const Scenario& scenario,
+                                                           const Flags& flags);
 // The question must outlive the plan.
 [[nodiscard]] Result<planning::PackedPlan> read_packed_plan(const planning::Question& question,
                                                             const Flags& flags,

@@ -19,9 +19,31 @@ namespace {
 constexpr std::size_t kPrintedRowsMax = 12;
 constexpr std::string_view kExactWord = "Exact";
 
+// The certainty is the last of the facts.
+std::vector<FigurePage::Fact> facts_with_certainty(const Answer& answer) {
+  std::vector<FigurePage::Fact> facts = answer.facts;
+  if (!facts.empty()) facts.push_back({"Trust", answer.certainty});
+  return facts;
+}
+
+std::string first_screen_text(const Answer& answer) {
+  if (answer.facts.empty()) return wrapped(answer.certainty, {.width = 100});
+  const std::vector<FigurePage::Fact> facts = facts_with_certainty(answer);
+  std::size_t column = 0;
+  for (const FigurePage::Fact& fact : facts) column = std::max(column, fact.label.size() + 2);
+  std::string text;
+  for (const FigurePage::Fact& fact : facts) {
+    text += wrapped(fact.text, {.column = column, .width = 100})
+                .replace(0, fact.label.size() + 1, fact.label + ":");
+  }
+  const Answer::Table& summary = answer.summary;
+  if (summary.rows.empty()) return text;
+  return text + "\n" + summary.title + "\n" + table(summary.rows, summary.left, 2);
+}
+
 std::string answer_text(const Answer& answer) {
   // The first line is not wrapped, so that scripts can take it.
-  std::string text = answer.sentence + "\n\n" + wrapped(answer.certainty, {.width = 100});
+  std::string text = answer.sentence + "\n\n" + first_screen_text(answer);
   for (const std::string& line : answer.doubts)
     text += (&line == answer.doubts.data() ? "\n" : "  - ") + line + "\n";
   for (const Answer::Table& one : answer.tables) {
@@ -57,6 +79,7 @@ std::string answer_json(const Question& question, const Answer& answer,
   if (answer.scheduler_seeds > 0) json.key("scheduler_seeds").number(answer.scheduler_seeds);
   figures(json);
   json.key("notes").open_array();
+  for (const FigurePage::Fact& fact : answer.facts) json.text(fact.label + ": " + fact.text);
   for (const std::string& note : answer.notes) json.text(note);
   json.close();
   json.close();
@@ -67,12 +90,9 @@ std::string answer_json(const Question& question, const Answer& answer,
 std::string question_in_words(const Answer& answer) {
   if (!answer.title.empty()) return answer.title;
   const std::map<std::string, std::string> titles{
-      {"fit", "What fits into the cluster?"},
-      {"drain", "What happens without these agents?"},
-      {"shrink", "Which agents can go?"},
-      {"buy", "Which agents meet the goals at the lowest price?"},
-      {"compact", "How small can the cluster be?"},
-      {"size", "Which value meets the goals?"}};
+      {"fit", "What fits into the cluster?"},       {"drain", "What happens without these agents?"},
+      {"shrink", "Which agents can go?"},           {"buy", "What should we buy?"},
+      {"compact", "How small can the cluster be?"}, {"size", "Which value meets the goals?"}};
   const auto found = titles.find(answer.question);
   return found == titles.end() ? answer.question : found->second;
 }
@@ -96,8 +116,10 @@ std::string answer_page(const Question& question, const Answer& answer) {
                   .answer = answer.sentence,
                   .doubts = answer.doubts,
                   .assumptions = answer.notes,
-                  .agents = answer.agents};
-  page.assumptions.insert(page.assumptions.begin(), answer.certainty);
+                  .agents = answer.agents,
+                  .facts = facts_with_certainty(answer),
+                  .summary = {answer.summary.title, answer.summary.rows}};
+  if (page.facts.empty()) page.assumptions.insert(page.assumptions.begin(), answer.certainty);
   for (const Answer::Table& one : answer.tables) {
     if (one.rows.size() < 2) continue;
     const std::string more = " (answer.json has " + counted(one.left_out, "more row") + ")";

@@ -44,6 +44,9 @@ struct Answer {
   std::uint64_t scheduler_seeds = 0;     // With which kube-scheduler has placed the tasks.
   std::vector<std::string> names = {};   // In its texts, besides those of the scenario.
   std::vector<std::string> doubts = {};  // The losses in words. render_answer() sets them.
+  // What a reader needs to act on the sentence. Both stand before `certainty`, and can be empty.
+  std::vector<FigurePage::Fact> facts = {};
+  Table summary = {};
 };
 
 // The forms of an answer that its question asks for.

@@ -3,7 +3,6 @@
 #include "planning/answers/buy_answer.hpp"
 #include "planning/answers/concerned_tasks.hpp"
 #include "planning/answers/likely_answer.hpp"
-#include "planning/money/money_text.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/likely_purchase.hpp"
@@ -19,10 +18,11 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
   const std::size_t running = state.tasks.size();
   const std::uint64_t unlisted = state.waiting - state.pending.size();
   Answer remarks{.notes = files.notes, .losses = files.losses};
-  add_growth(state, future.growth_per_million);
-  if (future.growth_per_million > 0)
-    remarks.notes.push_back("The growth of " + future.growth + " adds " +
-                            counted(state.tasks.size() - running, "task") + ".");
+  add_growth(state, future.growth.per_million);
+  remarks.facts.push_back(
+      {"Load",
+       future.growth.load_text() + ": " + counted(state.tasks.size(), "running task") +
+           (state.tasks.size() > running ? " (today " + with_separators(running) + ")." : ".")});
   if (!files.workloads.empty()) {
     const AddedWorkloads added = add_workloads(state, files.workloads);
     remarks.notes.push_back(
@@ -65,11 +65,12 @@ AgentPicture picture_of_purchase(const ClusterState& state, const Purchase& foun
   return picture;
 }
 
-void write_purchase(JsonWriter& json, const PackedPlan& input, const Purchase& found) {
+void write_purchase(JsonWriter& json, const Offers& offers, const PackedPlan& input,
+                    const Purchase& found) {
   input.write(json, found.exposed, found.held_back);
   json.key("agents").open_object();
   for (const Purchase::Agent& agent : found.agents) {
-    if (agent.chosen) json.key(agent.name).text(input.state.scenario.cluster[agent.of_class].name);
+    if (agent.chosen) json.key(agent.name).text(offers.columns[offers.origin[agent.of_class]].name);
   }
   json.close();
   json.key("tasks").open_array();
@@ -82,7 +83,8 @@ void write_purchase(JsonWriter& json, const PackedPlan& input, const Purchase& f
   json.close();
 }
 
-// An agent stays if it is in the control plane, or if a mark forbids autoscalers to remove it.
+// An agent stays if it is in the control plane, if a mark forbids autoscalers to remove it, or if
+// `at_least` needs its instance of a service.
 Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   const ClusterState& state = input.state;
   Selection kept = input.kept;
@@ -103,17 +105,93 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   }
   for (const auto& [mark, agents] : marks)
     remarks.notes.push_back("The mark " + mark + " keeps " + counted(agents, "agent") + ".");
+  std::vector<std::uint32_t> leaving;
+  for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
+    if (!kept[agent]) leaving.push_back(agent);
+  }
+  const std::vector<std::uint32_t> held = held_by_at_least(Arrangement(state), leaving);
+  for (const std::uint32_t task : held) kept[state.tasks[task].agent] = true;
+  if (!held.empty()) {
+    remarks.notes.push_back("The agents of " + counted(held.size(), "instance") +
+                            " stay, as a service with `instances: all` has `at_least`.");
+  }
   return kept;
 }
 
-void add_scheduler_to_purchase(const PackedPlan& input, const LikelyPurchase& likely,
-                               const Purchase& best, bool grows, Answer& answer) {
+// What the packing finds, and what kube-scheduler makes of it.
+struct PackedPurchase {
+  Purchase best;
+  std::optional<LikelyPurchase> likely = {};
+
+  [[nodiscard]] const Purchase& found() const { return likely ? likely->found : best; }
+};
+
+// The search has no reason to be sparing with agents that cost nothing. If it has added some, a
+// second search counts only these, and may use the other agents that the first one chose.
+Purchase pack_without_waste(const ClusterState& state, const Purchase::Options& options) {
+  Purchase first = Purchase::of(state, options);
+  if (!first.mix) return first;
+  Purchase::Options sparing = options;
+  bool adds_free_agents = false;
+  for (std::size_t i = 0; i < first.mix->size(); ++i) {
+    const bool is_free = options.choice.prices[i] == 0;
+    sparing.choice.prices[i] = is_free ? 1 : 0;
+    if (!is_free) sparing.choice.range.most[i] = (*first.mix)[i];
+    adds_free_agents |= is_free && (*first.mix)[i] > state.scenario.cluster[i].count;
+  }
+  if (!adds_free_agents) return first;
+  Purchase second = Purchase::of(state, sparing);
+  if (second.price >= sparing.choice.price_of(*first.mix) ||
+      second.exposed.size() > first.exposed.size()) {
+    return first;
+  }
+  second.price = options.choice.price_of(*second.mix);
+  second.bound = std::min(first.bound, second.price);
+  return second;
+}
+
+// The search knows only a maximum for each column. So a limit that columns share is divided among
+// them when a result exceeds it. Only the first search then gives a bound for all purchases.
+PackedPurchase pack_within_limits(const Offers& offers, const PackedPlan& input,
+                                  const Selection& kept) {
+  Purchase::Options options{offers.choice, kept, input.domains, input.effort_percent};
+  for (std::optional<Int128> bound;;) {
+    PackedPurchase packed{pack_without_waste(input.state, options)};
+    bound = packed.best.bound = std::min(packed.best.bound, bound.value_or(kBeyondAllPrices));
+    const auto exceeds_limit = [&] {
+      const std::optional<Mix>& mix = packed.found().mix;
+      return mix && offers.divide_exceeded_limit(*mix, options.choice.range);
+    };
+    if (exceeds_limit()) continue;
+    if (const auto seeds = scheduler_seeds(input.source); seeds && packed.best.mix)
+      packed.likely = LikelyPurchase::of(input.state, options, packed.best, *seeds);
+    if (!exceeds_limit()) return packed;
+  }
+}
+
+std::string packed_loss_text(const BoughtMix& bought) {
+  const DomainRule& domains = bought.offers.domains;
+  if (domains.of_class.empty()) return "No room is kept for a failure.";
+  std::map<std::string, std::uint64_t> sizes;
+  for (std::size_t i = 0; i < domains.of_class.size(); ++i) {
+    if (!domains.of_class[i].empty()) sizes[domains.of_class[i]] += (*bought.mix)[i];
+  }
+  std::string text = "The tasks were packed again after the loss of each " + domains.noun + ".";
+  if (sizes.empty()) return text;
+  const auto largest = std::ranges::max_element(sizes, {}, [](auto& one) { return one.second; });
+  return text + " The largest is " + bought.short_name(largest->first) + ", with " +
+         counted(largest->second, "agent") + ".";
+}
+
+void add_scheduler_to_purchase(const PackedPlan& input, const PackedPurchase& packed,
+                               const BoughtMix& bought, bool grows, Answer& answer) {
+  const LikelyPurchase& likely = *packed.likely;
   const ClusterState& state = input.state;
   describe_scheduler(state.scenario, likely.seeds, answer);
   if (likely.found.mix) answer.certainty += " The mix holds with each seed.";
-  if (best.price < likely.found.price)
-    answer.sentence +=
-        " The best packing found costs " + monthly_text(best.price, state.scenario.currency) + ".";
+  if (packed.best.price < likely.found.price)
+    answer.certainty +=
+        " The best packing found costs " + bought.cost_text(packed.best.price) + ".";
   ConcernedTasks concerned(state);
   concerned.add(likely.found.moves);
   concerned.add_daemons();
@@ -125,20 +203,19 @@ void add_scheduler_to_purchase(const PackedPlan& input, const LikelyPurchase& li
 
 }  // namespace
 
-RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
+RenderedAnswer buy_by_packing(const Question& question, const Offers& offers, PackedPlan& input,
                               const FutureTasks& future) {
   Answer remarks = add_future_tasks(future, input.state);
   const ClusterState& state = input.state;
   const Scenario& scenario = state.scenario;
-  const Purchase::Options options{choice_of_classes(scenario), kept_in_purchase(input, remarks),
-                                  input.domains, input.effort_percent};
-  const Purchase best = Purchase::of(state, options);
-  std::optional<LikelyPurchase> likely;
-  if (const auto seeds = scheduler_seeds(input.source); seeds && best.mix)
-    likely = LikelyPurchase::of(state, options, best, *seeds);
-  const Purchase& found = likely ? likely->found : best;
-  const BoughtMix bought{scenario, options.choice, found.mix, found.bound};
+  const Selection kept = kept_in_purchase(input, remarks);
+  const PackedPurchase packed = pack_within_limits(offers, input, kept);
+  const std::optional<LikelyPurchase>& likely = packed.likely;
+  const Purchase& found = packed.found();
+  const BoughtMix bought{scenario, offers, found.mix, found.bound};
   Answer answer = bought.answer("holds the tasks");
+  answer.facts.insert(answer.facts.begin(), remarks.facts.begin(), remarks.facts.end());
+  if (found.mix) answer.facts.push_back({"Loss", packed_loss_text(bought)});
   if (!found.mix) {
     answer.sentence += "; " + found.failure;
   } else if (!found.exposed.empty()) {
@@ -149,7 +226,7 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
   answer.names = remarks.names;
   if (!found.too_small.empty()) answer.notes.push_back(found.too_small_text(scenario));
   answer.notes.insert(answer.notes.end(), remarks.notes.begin(), remarks.notes.end());
-  if (std::ranges::count(options.kept, false) > 0) {
+  if (std::ranges::count(kept, false) > 0) {
     answer.notes.emplace_back(likely ? "Agents that go are drained, whatever the budgets say. With "
                                        "--keep '*', agents are only added."
                                      : "Tasks can be placed again, whatever their budgets say. "
@@ -159,9 +236,13 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
   input.describe(answer, found.exposed, found.held_back, future.waiting);
   if (future.waiting) answer.losses.clear();  // They include tasks whose agent is missing.
   answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
-  answer.certainty += bought.bound_text();
+  if (found.mix && bought.proven()) {
+    answer.certainty += " No cheaper purchase holds the tasks.";
+  } else if (!bought.proven()) {
+    answer.certainty += " The lower bound for the price is " + bought.cost_text(found.bound) + ".";
+  }
   if (likely) {
-    add_scheduler_to_purchase(input, *likely, best, future.growth_per_million > 0, answer);
+    add_scheduler_to_purchase(input, packed, bought, future.growth.per_million > 0, answer);
   } else if (found.mix) {
     answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
   }
@@ -171,10 +252,10 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
     bought.write(json);
     if (likely) {
       json.key("best_packing").open_object();
-      bought.write(json, *best.mix);
+      bought.write(json, *packed.best.mix);
       json.close();
     }
-    write_purchase(json, input, found);
+    write_purchase(json, offers, input, found);
   });
 }
 

@@ -1,103 +1,367 @@
 // `meseta plan buy` for a scenario with goals.
 
 #include <algorithm>
+#include <array>
+#include <numeric>
+#include <string_view>
 
 #include "engine/base/try.hpp"
+#include "model/reader/full_detail.hpp"
 #include "planning/answers/buy_answer.hpp"
 #include "planning/answers/replay_answer.hpp"
-#include "planning/money/money_text.hpp"
+#include "planning/questions/agent_selection.hpp"
+#include "planning/questions/load_growth.hpp"
+#include "planning/report/figure_words.hpp"
 #include "planning/search/goal_mix_search.hpp"
-#include "planning/search/purchase.hpp"
+#include "planning/trials/run_count.hpp"
+#include "planning/trials/trial.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
 
 namespace {
 
-Answer answer_of_simulated_mix(const Question& question, const BoughtMix& bought,
-                               const GoalMixSearch::Found& found) {
-  const std::string& currency = bought.scenario.currency;
-  const std::vector<Goal>& goals = question.plan.goals;
-  Answer answer = bought.answer("meets the goals");
-  answer.sentence += ".";
-  answer.certainty = "The search simulated " + with_separators(found.tried.size()) +
-                     (found.tried.size() == 1 ? " mix." : " mixes.") + bought.bound_text();
-  if (found.mix) {
-    if (found.assumed_bound > found.bound) {
-      answer.certainty += " If more agents never make the goals harder to meet, it is " +
-                          monthly_text(found.assumed_bound, currency) + ".";
+constexpr std::size_t kNamedLoadPartsMax = 5;
+
+std::string grown_load_text(const Growth& growth, const std::vector<LoadPart>& parts,
+                            const Scenario& scenario) {
+  std::vector<std::string> sized;
+  std::vector<std::string> unknown;
+  for (const LoadPart& part : parts) {
+    const std::string before = " (today " + with_separators(part.before) + ")";
+    if (part.unit.empty()) {
+      unknown.push_back(part.name);
+    } else {
+      sized.push_back(counted(part.after, part.unit) + " of " + part.name +
+                      (growth.per_million > 0 ? before : ""));
     }
-    const GoalRuns& runs = found.tried.at(*found.mix);
-    answer.certainty += " With this mix " + runs.of_all(runs.good()) +
-                        " seeds meet the goals. The chance for another seed is " +
-                        runs.share_interval() + ", with 95 % confidence.";
-    Answer::Table& table = answer.tables.emplace_back(
-        Answer::Table{.title = "Goals with this mix", .rows = {{"goal", "mean", "met"}}});
-    for (std::size_t i = 0; i < goals.size(); ++i)
-      table.rows.push_back({goals[i].expr, runs.value_text(i), runs.of_all(runs.met(i))});
   }
-  if (!bought.proven()) answer.notes.emplace_back("Raise --mixes-max to search on.");
-  answer.notes.emplace_back(bought.scenario.faults.empty()
-                                ? "The scenario has no faults, so no room is kept for a failure."
-                                : "Only the faults of the scenario count. A mix can avoid a class "
-                                  "or a domain that they name.");
-  std::multimap<Int128, const Mix*, std::greater<>> missed;
-  for (const auto& [mix, runs] : found.tried) {
-    const Int128 price = bought.choice.price_of(mix);
-    if (!found.mix || price < bought.choice.price_of(*found.mix)) missed.emplace(price, &mix);
-    if (answer.status == Violated || runs.violation_note().empty()) continue;
-    answer.notes.push_back("With " + bought.text_of(mix) + ": " + runs.violation_note());
-    answer.status = Violated;
+  std::string text =
+      growth.load_text() + (sized.empty() ? "" : ": ") + listed_in_words(sized, kNamedLoadPartsMax);
+  if (growth.per_million == 0) return text + ".";
+  if (!scenario.policy.quotas.empty() || !scenario.policy.teams.empty())
+    text += ". Quotas do not grow";
+  if (unknown.empty()) return text + ".";
+  return text + ". The work of " + listed_in_words(unknown, kNamedLoadPartsMax) +
+         " does not grow, as a custom policy decides it.";
+}
+
+// Turns the trials of a finished search into the answer.
+struct SimulatedPurchase {
+  using Case = MixTrials::Case;
+
+  const Question& question;  // It has the grown load.
+  const MixTrials& trials;
+  const GoalMixSearch::Found& found;
+  BoughtMix bought;
+  GoalRuns today = {};  // The present agents with the present load, and without a loss.
+
+  [[nodiscard]] const std::vector<Goal>& goals() const { return question.plan.goals; }
+  [[nodiscard]] const Offers& offers() const { return bought.offers; }
+  [[nodiscard]] const std::vector<Case>& cases() const {
+    return trials.tried().at(*found.mix).cases;
   }
-  Answer::Table table{.title = "Mixes that miss the goals",
-                      .left = 2,
-                      .rows = {{"mix", "missed most", "mean", "price a month"}}};
-  for (const auto& one : missed) {
-    const GoalRuns& runs = found.tried.at(*one.second);
+
+  // Returns the mixes that missed and are cheaper than the answer, the dearest first.
+  [[nodiscard]] std::vector<const Mix*> rejected() const {
+    const auto price = [&](const Mix* mix) { return offers().choice.price_of(*mix); };
+    std::vector<const Mix*> mixes;
+    for (const auto& [mix, tried] : trials.tried()) {
+      if (tried.missed && (!found.mix || price(&mix) < price(&*found.mix))) mixes.push_back(&mix);
+    }
+    std::ranges::stable_sort(mixes, std::greater<>(), price);
+    return mixes;
+  }
+
+  [[nodiscard]] std::string mix_text(const Mix& mix) const {
+    const std::string sites = bought.sites_text(mix);
+    return bought.change_text(mix) + (sites.empty() ? "" : " (" + sites + ")");
+  }
+
+  [[nodiscard]] std::size_t most_missed_goal(const GoalRuns& runs) const {
     std::size_t worst = 0;
-    for (std::size_t i = 1; i < goals.size(); ++i)
+    for (std::size_t i = 1; i < goals().size(); ++i)
       worst = runs.met(i) < runs.met(worst) ? i : worst;
-    table.add([&] {
-      return std::vector{bought.text_of(*one.second), goals[worst].expr, runs.value_text(worst),
-                         money_text(one.first, currency)};
-    });
+    return worst;
   }
-  answer.tables.push_back(table);
-  return answer;
+
+  // Returns the figure of the first run that has missed the goal.
+  [[nodiscard]] static std::string missing_value_text(const GoalRuns& runs, std::size_t goal) {
+    for (const GoalRun& run : runs.all) {
+      if (!run.goals[goal].met) return to_text(run.goals[goal].measure);
+    }
+    return "-";
+  }
+
+  // Returns two sentences that say why the mix was rejected.
+  [[nodiscard]] std::string miss_text(const Mix& mix) const {
+    const Case& one = trials.worst_case(mix);
+    const GoalRuns& runs = one.runs;
+    const std::size_t goal = most_missed_goal(runs);
+    if (runs.met(goal) == runs.all.size()) return runs.violation_note();
+    std::string when = " after the loss of " + bought.short_name(one.domain);
+    if (one.domain.empty())
+      when = bought.scenario.faults.empty() ? " without any loss" : " with the scenario's faults";
+    const std::string reason = runs.miss_reason(goal);
+    return "That fails" + when + " in " + runs.of_all(runs.all.size() - runs.good()) +
+           " runs. It misses '" + goals()[goal].expr + "'" +
+           (reason.empty() ? " with " + missing_value_text(runs, goal) : ", as " + reason) + ".";
+  }
+
+  [[nodiscard]] std::string loss_text() const {
+    const DomainRule& domains = offers().domains;
+    if (domains.of_class.empty()) {
+      return bought.scenario.faults.empty()
+                 ? "No loss was simulated, so no room is kept for a failure. Use --failure-domain "
+                   "for that."
+                 : "Only the faults of the scenario were simulated. A purchase can avoid a class "
+                   "or a domain that they name. Use --failure-domain to lose each in turn.";
+    }
+    std::string text = "Each " + domains.noun + " was lost in turn, " + trials.loss().timing_text();
+    if (trials.replaces_faults()) text += ", in place of the scenario's loss of a class or domain";
+    std::uint64_t alone = 0;
+    for (std::size_t i = 0; i < domains.of_class.size(); ++i)
+      alone += domains.of_class[i].empty() ? offers().columns[i].count : 0;
+    if (alone > 0 && domains.kind != "agent")
+      text += "; agents without one (" + with_separators(alone) + ") were lost one by one";
+    if (!found.mix) return text + ". With --failure-domain none, nothing is lost.";
+    const Case& worst = trials.worst_case(*found.mix);
+    return "The worst loss is " + bought.short_name(worst.domain) + ", with " +
+           with_separators(worst.agents.size()) + " of " +
+           counted(std::accumulate(found.mix->begin(), found.mix->end(), 0ULL), "agent") + ". " +
+           text + ".";
+  }
+
+  // Goals can be met although a service is short of instances. Returns a sentence if it is.
+  [[nodiscard]] std::string shortfall_text() const {
+    const Case& worst = trials.worst_case(*found.mix);
+    const std::uint64_t seed = question.seeds.first;
+    const RunPlan plan = trials.plan_of(*found.mix, worst, seed);
+    const Summary summary = run_trial(plan, seed).summary;
+    std::vector<std::string> lacking;
+    const auto add = [&](std::uint64_t instances, const std::string& name) {
+      if (instances > 0) lacking.push_back(counted(instances, "instance") + " of " + name);
+    };
+    std::size_t next = 0;
+    for (const FrameworkSpec& framework : plan.scenario.frameworks) {
+      for (std::uint32_t i = 0; i < framework.count; ++i, ++next) {
+        const FrameworkSummary& part = summary.frameworks_detail[next];
+        if (framework.service) add(part.tasks.pending, part.name);
+      }
+    }
+    for (const ServiceSummary& service : summary.services)
+      add(service.wanted - std::min(service.wanted, service.running), service.name);
+    if (lacking.empty()) return "";
+    return "The run of seed " + std::to_string(seed) +
+           (worst.domain.empty() ? "" : " with the worst loss") + " ends without " +
+           listed_in_words(lacking, kNamedLoadPartsMax) + ". No goal forbids that.";
+  }
+
+  // Returns whether a cheaper purchase can exist.
+  [[nodiscard]] std::string bound_text() const {
+    const Int128 price = found.mix ? offers().choice.price_of(*found.mix) : kBeyondAllPrices;
+    const std::string which = found.mix ? "cheaper purchase" : "purchase";
+    const std::string assumption =
+        std::string("if more agents never hurt") +
+        (offers().sites.size() > 1 ? " and an even spread over the domains is best" : "");
+    if (found.bound >= price) return "Every " + which + " was simulated, and misses.";
+    if (found.assumed_bound >= price) return "No " + which + " is enough, " + assumption + ".";
+    std::string text = "A " + which + " may be enough, as only " +
+                       with_separators(trials.tried().size()) + " were simulated (--mixes-max).";
+    if (!found.mix || found.assumed_bound <= found.bound) return text;
+    return text + " It costs at least " + bought.cost_text(found.assumed_bound) + ", " +
+           assumption + ".";
+  }
+
+  [[nodiscard]] Answer::Table goals_table() const {
+    const Case& worst = trials.worst_case(*found.mix);
+    Answer::Table table{.title = "Goals: the mean, and the seeds that meet them",
+                        .rows = {{"goal", "today", "after the purchase"}}};
+    std::vector<const GoalRuns*> columns{&today, &cases().back().runs};
+    if (!worst.domain.empty()) {
+      table.rows[0].push_back("and without " + bought.short_name(worst.domain));
+      columns.push_back(&worst.runs);
+    }
+    for (std::size_t i = 0; i < goals().size(); ++i) {
+      std::vector<std::string>& row = table.rows.emplace_back(1, goals()[i].expr);
+      for (const GoalRuns* const runs : columns)
+        row.push_back(runs->mean_text(i) + " (" + runs->of_all(runs->met(i)) + ")");
+    }
+    return table;
+  }
+
+  [[nodiscard]] Answer::Table losses_table() const {
+    Answer::Table table{.title = "The purchase after each loss",
+                        .rows = {{"lost " + offers().domains.noun, "agents", "good seeds"}}};
+    for (const Goal& goal : goals()) table.rows[0].push_back(goal.expr);
+    for (const Case& one : cases()) {
+      if (one.domain.empty()) continue;
+      table.add([&] {
+        std::vector row{one.domain, with_separators(one.agents.size()),
+                        one.runs.of_all(one.runs.good())};
+        for (std::size_t i = 0; i < goals().size(); ++i) row.push_back(one.runs.value_text(i));
+        return row;
+      });
+    }
+    return table;
+  }
+
+  [[nodiscard]] Answer::Table rejected_table() const {
+    Answer::Table table{.title = "Purchases that miss the goals",
+                        .left = 3,
+                        .rows = {{"purchase", "lost", "missed goal", "figure"}}};
+    for (const Mix* const mix : rejected()) {
+      table.add([&] {
+        const Case& one = trials.worst_case(*mix);
+        const std::size_t goal = most_missed_goal(one.runs);
+        return std::vector{bought.change_text(*mix),
+                           one.domain.empty() ? "-" : bought.short_name(one.domain),
+                           goals()[goal].expr, missing_value_text(one.runs, goal)};
+      });
+    }
+    return table;
+  }
+
+  void add_violation(Answer& answer) const {
+    for (const auto& [mix, tried] : trials.tried()) {
+      for (const Case& one : tried.cases) {
+        if (answer.status == Violated || one.runs.violation_note().empty()) continue;
+        answer.notes.push_back("If you " + mix_text(mix) + ": " + one.runs.violation_note());
+        answer.status = Violated;
+      }
+    }
+  }
+
+  [[nodiscard]] Answer answer(const std::string& load) const {
+    Answer made = bought.answer("meets the goals");
+    made.sentence += ".";
+    made.facts.insert(made.facts.begin(), {"Load", load});
+    made.facts.push_back({"Loss", loss_text()});
+    if (const std::vector<const Mix*> misses = rejected(); !misses.empty()) {
+      made.facts.push_back({found.mix ? "Next cheaper" : "Largest tried",
+                            with_capital(mix_text(*misses[0])) + ". " + miss_text(*misses[0])});
+    }
+    made.certainty = bound_text();
+    if (found.mix) {
+      if (const std::string text = shortfall_text(); !text.empty())
+        made.facts.push_back({"Warning", text});
+      const Case& worst = trials.worst_case(*found.mix);
+      made.certainty = (worst.domain.empty() ? "With this purchase, " : "After the worst loss, ") +
+                       worst.runs.of_all(worst.runs.good()) + " seeds meet the goals. " +
+                       worst.runs.confidence_text() + " " + made.certainty;
+      made.summary = goals_table();
+      made.tables.push_back(losses_table());
+    }
+    made.tables.push_back(rejected_table());
+    const std::string lengthened = trials.loss().lengthening_note(question.plan);
+    if (!offers().domains.of_class.empty() && !lengthened.empty()) made.notes.push_back(lengthened);
+    add_violation(made);
+    return made;
+  }
+
+  void write_case(JsonWriter& json, const char* key, const Case& one) const {
+    one.domain.empty() ? json.key(key).null() : json.key(key).text(one.domain);
+    one.runs.write(json, goals());
+  }
+
+  void write(JsonWriter& json) const {
+    json.key("method").text("simulation");
+    bought.write(json);
+    json.key("failure_domain").text(offers().domains.kind);
+    if (found.mix) {
+      bought.write_bound(json.key("assumed_bound"), found.assumed_bound);
+      write_case(json, "worst_domain", trials.worst_case(*found.mix));
+      json.key("today").open_object();
+      today.write(json, goals());
+      json.close();
+      json.key("domains").open_array();
+      for (const Case& one : cases()) {
+        json.open_object();
+        json.key("agents").number(one.agents.size());
+        write_case(json, "name", one);
+        json.close();
+      }
+      json.close();
+    }
+    json.key("tried").open_array();
+    for (const auto& [mix, tried] : trials.tried()) {
+      json.open_object();
+      bought.write(json, mix);
+      json.key("rejected").boolean(tried.missed.has_value());
+      write_case(json, "worst_domain", trials.worst_case(mix));
+      json.close();
+    }
+    json.close();
+  }
+};
+
+// The error of a replay is compared with the effect of the purchase alone. So the cluster without
+// the purchase gets the same load and the same loss.
+Question question_with_worst_loss(const SimulatedPurchase& purchase) {
+  Question question = purchase.question;
+  if (!purchase.found.mix) return question;
+  const std::string& domain = purchase.trials.worst_case(*purchase.found.mix).domain;
+  const Mix present = purchase.offers().present();
+  for (const MixTrials::Case& one : purchase.trials.cases_of(present)) {
+    if (one.domain == domain)
+      question.plan = purchase.trials.plan_of(present, one, question.seeds.first);
+  }
+  return question;
 }
 
 }  // namespace
 
-Result<RenderedAnswer> buy_by_simulation(const Question& question,
+void lessen_detail(RunPlan& plan) {
+  const auto needs_no_messages = [](const Goal& goal) {
+    constexpr std::array<std::string_view, 8> kGroups{
+        "tasks.", "waiting.", "job", "utilization.", "gpu_", "outage.", "availability", "money."};
+    return std::ranges::any_of(kGroups, [&](auto group) { return goal.path.starts_with(group); });
+  };
+  Scenario& scenario = plan.scenario;
+  if (plan.detail_given || needs_full_detail(scenario) || limits_sessions(scenario.costs) ||
+      !std::ranges::all_of(plan.goals, needs_no_messages)) {
+    return;
+  }
+  scenario.detail = Scenario::Detail::Placement;
+}
+
+Result<RenderedAnswer> buy_by_simulation(const Question& question, const Offers& offers,
                                          const SimulatedBuyOptions& options) {
-  const Covering choice = choice_of_classes(question.plan.scenario);
-  const auto found =
-      GoalMixSearch(question, choice,
-                    {(options.share_per_million * question.seeds.count() + 999'999) / 1'000'000,
-                     options.mixes_max})
-          .run();
+  Question grown = question;
+  const auto parts = grow_load(grown.plan.scenario, options.growth.per_million);
+  TRY(parts);
+  const Scenario& scenario = grown.plan.scenario;
+  MixTrials trials(grown, offers,
+                   (options.share_per_million * question.seeds.count() + 999'999) / 1'000'000);
+  const std::uint64_t guess = agent_count(scenario) * (10 + options.growth.per_million / 500'000);
+  const auto guess_max =
+      static_cast<std::uint32_t>(std::clamp<std::uint64_t>(guess, 1000, 1'000'000));
+  const auto found = GoalMixSearch(offers, trials, {options.mixes_max, guess_max}).run();
   TRY(found);
-  const BoughtMix bought{question.plan.scenario, choice, found->mix, found->bound};
+  SimulatedPurchase purchase{grown, trials, *found, {scenario, offers, found->mix, found->bound}};
+  if (found->mix) {
+    if (question.shown) question.shown->name_step("today's cluster");
+    auto runs = for_each_seed<GoalRun>(
+        question, [&](std::uint64_t seed) { return GoalRun::of(question.plan, seed); });
+    TRY(runs);
+    purchase.today.all = *std::move(runs);
+  }
+  Answer answer = purchase.answer(grown_load_text(options.growth, *parts, scenario));
+  if (!question.plan.detail_given && scenario.detail == Scenario::Detail::Placement) {
+    answer.notes.emplace_back(
+        "The runs have `detail: placement`, as no goal depends on messages. With --set detail=full "
+        "they take longer.");
+  }
   return render_with_replay(
-      question, answer_of_simulated_mix(question, bought, *found),
-      found->mix ? &found->tried.at(*found->mix) : nullptr,
-      [&](JsonWriter& json) {
-        json.key("method").text("simulation");
-        bought.write(json);
-        if (found->mix) {
-          write_money(json.key("assumed_bound"), found->assumed_bound);
-          found->tried.at(*found->mix).write(json, question.plan.goals);
-        }
-        json.key("tried").open_array();
-        for (const auto& [mix, runs] : found->tried) {
-          json.open_object();
-          bought.write(json, mix);
-          runs.write(json, question.plan.goals);
-          json.close();
-        }
-        json.close();
-      },
-      [&](const Question& other) { return buy_by_simulation(other, options); });
+      question_with_worst_loss(purchase), std::move(answer),
+      found->mix ? &trials.worst_case(*found->mix).runs : nullptr,
+      [&](JsonWriter& json) { purchase.write(json); },
+      [&](const Question& stricter) {
+        Question again = question;
+        again.plan.goals = stricter.plan.goals;
+        again.goals_lowered = stricter.goals_lowered;
+        return buy_by_simulation(again, offers, options);
+      });
 }
 
 }  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include "engine/base/try.hpp"
 #include "planning/answers/drain_sample.hpp"
 #include "planning/answers/likely_answer.hpp"
-#include "planning/questions/agent_selection.hpp"
+#include "planning/questions/agent_loss.hpp"
 #include "planning/questions/goal_runs.hpp"
 #include "text/readable.hpp"
 
@@ -34,6 +34,7 @@ struct DrainFigures {
   std::optional<std::uint64_t> shown_seed;
   GoalRuns with;  // The agents. Both are empty if no goals are checked.
   GoalRuns without;
+  AgentLoss loss;  // What happens to the agents in the runs of `without`.
   const LikelyDrain* likely = nullptr;
 
   [[nodiscard]] bool safe() const { return unplaced.max == 0 && by_hand.max == 0; }
@@ -84,16 +85,25 @@ DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Sce
   return figures;
 }
 
-Result<void> run_drain_goals(const Question& question, const std::vector<bool>& removed,
-                             DrainFigures& figures) {
-  RunPlan smaller = question.plan;
-  remove_agents(smaller.scenario, removed);
-  for (const auto& side :
-       {std::pair{&question.plan, &figures.with}, {&smaller, &figures.without}}) {
-    auto runs = for_each_seed<GoalRun>(
-        question, [&](std::uint64_t seed) { return GoalRun::of(*side.first, seed); });
+// `detail: placement` cannot drain agents, so they are lost there.
+AgentLoss drain_in_runs(const StateSource& source, const std::vector<bool>& removed) {
+  const bool can_drain = source.question().plan.scenario.detail == Scenario::Detail::Full;
+  AgentLoss loss{.kind = can_drain ? FaultSpec::Kind::Drain : FaultSpec::Kind::Lose,
+                 .at = source.time()};
+  for (std::uint32_t agent = 0; agent < removed.size(); ++agent) {
+    if (removed[agent]) loss.agents.push_back(agent);
+  }
+  return loss;
+}
+
+Result<void> run_drain_goals(const Question& question, DrainFigures& figures) {
+  const RunPlan& plan = question.plan;
+  for (GoalRuns* const side : {&figures.with, &figures.without}) {
+    auto runs = for_each_seed<GoalRun>(question, [&](std::uint64_t seed) {
+      return GoalRun::of(side == &figures.with ? plan : figures.loss.added_to(plan, seed), seed);
+    });
     TRY(runs);
-    side.second->all = *std::move(runs);
+    side->all = *std::move(runs);
   }
   return {};
 }
@@ -152,10 +162,11 @@ std::string sentence_of_drain(const DrainFigures& figures) {
          " seeds meet the goals (before: " + with_separators(figures.with.good()) + ").";
 }
 
-void add_drain_goals(const DrainFigures& figures, const std::vector<Goal>& goals, Answer& answer) {
+void add_drain_goals(const DrainFigures& figures, const RunPlan& plan, Answer& answer) {
+  const std::vector<Goal>& goals = plan.goals;
   const GoalRuns& with = figures.with;
   const GoalRuns& without = figures.without;
-  Answer::Table table{.title = "Goals, in runs with and without the agents",
+  Answer::Table table{.title = "Goals, in runs in which the agents stay or go",
                       .rows = {{"goal", "before", "met", "after", "met"}}};
   for (std::size_t i = 0; i < goals.size(); ++i) {
     table.rows.push_back({goals[i].expr, with.value_text(i), with.of_all(with.met(i)),
@@ -165,8 +176,19 @@ void add_drain_goals(const DrainFigures& figures, const std::vector<Goal>& goals
   answer.headlines.push_back({"Seeds that meet the goals", without.of_all(without.good()),
                               "before: " + with.of_all(with.good())});
   answer.simulated = true;
-  answer.certainty += " Without the agents, the chance that a seed meets the goals is " +
-                      without.share_interval() + ", with 95 % confidence.";
+  answer.notes.push_back((figures.loss.kind == FaultSpec::Kind::Drain
+                              ? "For the goals, the agents are drained "
+                              : "With `detail: placement` the agents cannot be drained. For the "
+                                "goals, they are lost ") +
+                         figures.loss.timing_text() + ".");
+  if (const std::string note = figures.loss.lengthening_note(plan); !note.empty())
+    answer.notes.push_back(note);
+  answer.certainty += " With the drain, " + without.of_all(without.good()) +
+                      " seeds meet the goals. " + without.confidence_text();
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    if (const std::string reason = without.miss_reason(i); !reason.empty())
+      answer.notes.push_back("The goal '" + goals[i].expr + "' is missed, as " + reason + ".");
+  }
   if (without.good() < without.all.size()) answer.status = Missed;
   for (const GoalRuns* const runs : {&with, &without}) {
     if (runs->violation_note().empty()) continue;
@@ -285,8 +307,8 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
   }
   const bool has_goals = !plan.goals.empty() && !options.skip_goals;
   if (has_goals) {
-    const auto ran = run_drain_goals(question, removed, figures);
-    TRY(ran);
+    figures.loss = drain_in_runs(source, removed);
+    TRY(run_drain_goals(question, figures));
   }
   Answer answer = answer_of_drain(figures);
   const auto is_likely = [&](const DrainSample& one) {
@@ -302,7 +324,7 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
     answer.certainty +=
         placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);
   }
-  if (has_goals) add_drain_goals(figures, plan.goals, answer);
+  if (has_goals) add_drain_goals(figures, plan, answer);
   return render_answer(question, std::move(answer), [&](JsonWriter& json) {
     source.write(json);
     write_drain(json, figures, plan.goals);

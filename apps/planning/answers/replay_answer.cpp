@@ -133,7 +133,11 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
     if (doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
     recommended = doubt.empty();
     if (!recommended) {
-      answer.notes.insert(answer.notes.begin(), "In the simulation only: " + answer.sentence);
+      if (answer.facts.empty()) {
+        answer.notes.insert(answer.notes.begin(), "In the simulation only: " + answer.sentence);
+      } else {
+        answer.facts.insert(answer.facts.begin(), {"In the simulation only", answer.sentence});
+      }
       answer.sentence = doubt;
       answer.headlines.clear();
     }

@@ -49,6 +49,8 @@ class StateSource {
   [[nodiscard]] static Result<StateSource> read(const Question& question, const cli::Flags& flags);
 
   [[nodiscard]] bool recorded() const { return recorded_; }
+  // Returns the time that `--at` names, or nothing for the peak and for a recorded state.
+  [[nodiscard]] std::optional<Duration> time() const { return at_; }
   [[nodiscard]] bool of_kubernetes() const {
     return recorded_ && question_->plan.scenario.imported_from == "kubernetes";
   }

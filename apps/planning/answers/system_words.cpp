@@ -68,6 +68,10 @@ void use_system_words(const Scenario& scenario, Answer& answer) {
   translate(answer.agents.noun);
   for (std::string& doubt : answer.doubts) translate(doubt);
   for (std::string& note : answer.notes) translate(note);
+  for (FigurePage::Fact& fact : answer.facts) {
+    translate(fact.label);
+    translate(fact.text);
+  }
   for (AgentPicture::Agent& agent : answer.agents.agents) translate(agent.note);
   for (FigurePage::Headline& headline : answer.headlines) {
     for (std::string* const text : {&headline.label, &headline.value, &headline.note})

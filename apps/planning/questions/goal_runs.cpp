@@ -41,9 +41,14 @@ bool GoalRun::good() const { return violation.empty() && std::ranges::all_of(goa
 
 Result<void> GoalRuns::add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
                            std::uint64_t misses_max, unsigned jobs, RunCount* shown) {
-  const PieceOfWork work = [&](std::size_t piece) {
-    return packed(GoalRun::of(plan, seeds[piece]));
-  };
+  return add([&](std::uint64_t seed) { return GoalRun::of(plan, seed); }, seeds, misses_max, jobs,
+             shown);
+}
+
+Result<void> GoalRuns::add(const std::function<GoalRun(std::uint64_t seed)>& run_of,
+                           const std::vector<std::uint64_t>& seeds, std::uint64_t misses_max,
+                           unsigned jobs, RunCount* shown) {
+  const PieceOfWork work = [&](std::size_t piece) { return packed(run_of(seeds[piece])); };
   Pieces pieces;
   RunCount::Step step(shown, seeds.size());
   std::map<std::size_t, Result<std::string>> done;
@@ -104,6 +109,14 @@ std::string GoalRuns::value_text(std::size_t goal) const {
   };
   if (!found->varies() || !found->interval) return text(found->mean);
   return text(found->mean) + " ± " + text(found->interval->high - found->mean);
+}
+
+std::string GoalRuns::mean_text(std::size_t goal) const {
+  const auto found = value(goal);
+  if (!found) return "-";
+  const Measure& unit = all.front().goals[goal].measure;
+  if (unit.unit == Measure::Unit::Count) return Estimate{.mean = found->mean}.text();
+  return to_text(Measure{unit.unit, std::llround(found->mean * steps_per_unit(unit))});
 }
 
 std::string GoalRuns::of_all(std::uint64_t some) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -58,14 +59,19 @@ struct GoalRuns {
   [[nodiscard]] Result<void> add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
                                  std::uint64_t misses_max, unsigned jobs,
                                  RunCount* shown = nullptr);
+  // The same, for runs whose plan depends on the seed.
+  [[nodiscard]] Result<void> add(const std::function<GoalRun(std::uint64_t seed)>& run_of,
+                                 const std::vector<std::uint64_t>& seeds, std::uint64_t misses_max,
+                                 unsigned jobs, RunCount* shown);
   void put_misses_first(std::vector<std::uint64_t>& seeds) const;
 
   [[nodiscard]] std::uint64_t good() const;
   [[nodiscard]] std::uint64_t met(std::size_t goal) const;
   // Durations are in seconds. None if no run has measured it.
   [[nodiscard]] std::optional<Estimate> value(std::size_t goal) const;
-  // The mean, with its unit.
+  // Both return the mean with its unit. The first adds the confidence interval.
   [[nodiscard]] std::string value_text(std::size_t goal) const;
+  [[nodiscard]] std::string mean_text(std::size_t goal) const;
   // `19 of 20`
   [[nodiscard]] std::string of_all(std::uint64_t some) const;
   // Returns false if the runs replay the same jobs and hardly differ. They then count as one

@@ -2,6 +2,7 @@
 
 #include "services/instance.hpp"
 #include "services/offers/service_rules.hpp"
+#include "services/report/placement_terms.hpp"
 
 namespace meseta::planning {
 
@@ -32,7 +33,10 @@ std::uint32_t LaunchTerms::kind_of_instance(const FrameworkSpec& framework, cons
     }
   }
   if (spec == nullptr) return 0;
-  const bool bound = !spec->task.data.empty() && !spec->terms.everywhere;
+  services::Service service;
+  service.target.task = spec->task;
+  service.terms = spec->terms;
+  const bool bound = services::placement_terms_of(service)->bound && !spec->terms.everywhere;
   const auto [known, added] = services_.try_emplace({name, bound ? agent : kNowhere});
   if (!added) return known->second;
   placement::Rules rules = services::rules_of(name, spec->task);

@@ -48,6 +48,11 @@ std::string figure_headline_json(const FigurePage::Headline& headline) {
                             {"note", page_json::text(headline.note)}});
 }
 
+std::string figure_fact_json(const FigurePage::Fact& fact) {
+  return page_json::object(
+      {{"label", page_json::text(fact.label)}, {"text", page_json::text(fact.text)}});
+}
+
 std::string figure_table_json(const FigurePage::Table& table) {
   return page_json::object({{"title", page_json::text(table.title)},
                             {"rows", page_json::list(table.rows, figure_texts_json)}});
@@ -71,6 +76,8 @@ std::string figure_page_json(const FigurePage& page) {
   return page_json::object({{"title", page_json::text(page.title)},
                             {"command", page_json::text(page.command)},
                             {"answer", page_json::text(page.answer)},
+                            {"facts", page_json::list(page.facts, figure_fact_json)},
+                            {"summary", figure_table_json(page.summary)},
                             {"doubts", figure_texts_json(page.doubts)},
                             {"assumptions", figure_texts_json(page.assumptions)},
                             {"agentsTitle", page_json::text(page.agents.title)},

@@ -53,12 +53,17 @@ struct AgentPicture {
 };
 
 // The page shows `answer`, then `doubts` and `assumptions`, the headlines, the pictures, `notes`
-// and the tables.
+// and the tables. If there are `facts`, these and `summary` follow the answer, and the assumptions
+// come last.
 struct FigurePage {
   struct Headline {
     std::string label;
     std::string value;
     std::string note;
+  };
+  struct Fact {
+    std::string label;
+    std::string text;
   };
   struct Table {
     std::string title;
@@ -76,6 +81,8 @@ struct FigurePage {
   std::vector<std::string> doubts = {};  // Why it can be wrong: a sentence, then a list.
   std::vector<std::string> assumptions = {};
   AgentPicture agents = {};
+  std::vector<Fact> facts = {};
+  Table summary = {};  // It has no rows if there is no summary.
 };
 
 std::string figure_page_html(const FigurePage& page);

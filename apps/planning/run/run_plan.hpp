@@ -33,6 +33,7 @@ struct RunPlan {
   bool json = false;
   bool chart = false;
   std::vector<std::string> compare_with;  // Allocation policies besides that of the scenario.
+  bool detail_given = false;              // False if the scenario names no `detail`.
 };
 
 // The plan of one of the runs that `plan` compares.

@@ -4,7 +4,6 @@
 #include <numeric>
 
 #include "engine/base/try.hpp"
-#include "planning/questions/agent_selection.hpp"
 #include "planning/questions/first_true.hpp"
 
 namespace meseta::planning {
@@ -13,144 +12,205 @@ namespace {
 
 constexpr std::int64_t kGoalQueueSteps = 50'000'000;
 
+std::vector<std::size_t> dearest_first(const Covering& choice) {
+  std::vector<std::size_t> order(choice.prices.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_sort(order, std::greater<>(), [&](auto i) { return choice.prices[i]; });
+  return order;
+}
+
 }  // namespace
 
-GoalMixSearch::GoalMixSearch(const Question& question, Covering choice, Options options)
-    : question_(question),
-      choice_(std::move(choice)),
-      options_(options),
-      guess_max_(std::max(1000U, 10 * agent_count(question.plan.scenario))),
-      seeds_(question.seeds.count()) {
-  std::iota(seeds_.begin(), seeds_.end(), question.seeds.first);
+GoalMixSearch::GoalMixSearch(const Offers& offers, MixTrials& trials, Options options)
+    : offers_(offers),
+      trials_(trials),
+      spread_(offers),
+      by_class_(offers.choice_by_class),
+      by_column_(offers.choice),
+      options_(options) {
   // A scenario has at least one agent.
-  choice_.rows.push_back({std::vector<double>(choice_.prices.size(), 1), 1});
+  for (Covering* const choice : {&by_class_, &by_column_})
+    choice->rows.push_back({std::vector<double>(choice->prices.size(), 1), 1});
 }
 
 Int128 GoalMixSearch::ceiling() const {
-  return found_.mix ? choice_.price_of(*found_.mix) : kBeyondAllPrices;
+  return found_.mix ? by_column_.price_of(*found_.mix) : kBeyondAllPrices;
 }
 
-bool GoalMixSearch::is_good(const GoalRuns& runs) const {
-  return runs.good() >= options_.seeds_needed;
+Result<bool> GoalMixSearch::passes(const Mix& placed) {
+  if (!trials_.tried().contains(placed) && (exhausted() || by_column_.unmet_by(placed) != nullptr))
+    return false;
+  const auto good = trials_.screen(placed);
+  // Of two mixes with the same price, the one with fewer agents is better.
+  const auto rank = [&](const Mix& mix) {
+    return std::pair(by_column_.price_of(mix), std::accumulate(mix.begin(), mix.end(), 0ULL));
+  };
+  if (good && *good && (!found_.mix || rank(placed) < rank(*found_.mix))) found_.mix = placed;
+  return good;
 }
 
-Result<bool> GoalMixSearch::passes(const Mix& mix) {
-  if (found_.tried.contains(mix)) return is_good(found_.tried[mix]);
-  if (exhausted() || choice_.unmet_by(mix) != nullptr) return false;
-  RunPlan plan = question_.plan;
-  // Classes grow first, so that the faults of removed agents find others.
-  for (const bool grows : {true, false}) {
-    for (std::uint32_t i = 0; i < mix.size(); ++i) {
-      const AgentClass& agents = plan.scenario.cluster[i];
-      if (mix[i] == agents.count || (mix[i] > agents.count) != grows) continue;
-      plan.again += " --set cluster." + agents.name + ".count=" + std::to_string(mix[i]);
-      resize_class(plan.scenario, i, mix[i]);
-    }
-  }
-  GoalRuns& runs = found_.tried[mix];
-  TRY(runs.add(plan, seeds_, seeds_.size() - options_.seeds_needed, question_.jobs,
-               question_.shown.get()));
-  runs.put_misses_first(seeds_);
-  std::ranges::sort(runs.all, {}, &GoalRun::seed);
-  if (is_good(runs) && choice_.price_of(mix) <= ceiling()) found_.mix = mix;
-  return is_good(runs);
+Result<bool> GoalMixSearch::passes_if_spread(const Mix& totals) {
+  const std::optional<Mix> placed = spread_.place(totals);
+  if (!placed) return false;
+  placed_of_[totals] = *placed;
+  return passes(*placed);
 }
 
-const Mix* GoalMixSearch::larger_miss(const Mix& mix) const {
+const Mix* GoalMixSearch::larger_miss(const Mix& totals) const {
   const Mix* largest = nullptr;
-  for (const auto& [other, runs] : found_.tried) {
-    if (!is_good(runs) && std::ranges::equal(mix, other, std::less_equal<>())) largest = &other;
+  for (const auto& [other, placed] : placed_of_) {
+    if (std::ranges::equal(totals, other, std::less_equal<>()) && trials_.has_missed(placed))
+      largest = &other;
   }
   return largest;
 }
 
-Result<void> GoalMixSearch::cut_down(Mix mix) {
-  const auto good = passes(mix);
+Result<void> GoalMixSearch::cut_down(Mix totals) {
+  const auto good = passes_if_spread(totals);
   TRY(good);
   if (!*good) return {};
-  std::vector<std::size_t> classes(mix.size());
-  std::iota(classes.begin(), classes.end(), 0);
-  std::ranges::stable_sort(classes, std::greater<>(), [&](auto i) { return choice_.prices[i]; });
-  for (const std::size_t i : classes) {
-    const std::uint32_t least = choice_.range.least[i];
-    const std::int64_t last = mix[i] - least;
+  for (const std::size_t i : dearest_first(by_class_)) {
+    const std::uint32_t least = by_class_.range.least[i];
+    const std::int64_t last = totals[i] - least;
     const auto first = first_true(last, std::nullopt, [&](std::int64_t more) -> Result<bool> {
       if (more == last) return true;
-      mix[i] = least + static_cast<std::uint32_t>(more);
-      return larger_miss(mix) != nullptr ? Result<bool>(false) : passes(mix);
+      totals[i] = least + static_cast<std::uint32_t>(more);
+      return larger_miss(totals) != nullptr ? Result<bool>(false) : passes_if_spread(totals);
     });
     TRY(first);
-    mix[i] = least + static_cast<std::uint32_t>(*first);
+    totals[i] = least + static_cast<std::uint32_t>(*first);
   }
   return {};
 }
 
-Mix GoalMixSearch::grown(Mix mix, std::size_t of_class, Int128 money) const {
-  const std::int64_t price = choice_.prices[of_class];
-  const std::uint32_t most = std::max(guess_max_, mix[of_class]);
-  const Int128 room = std::min(most, choice_.range.most[of_class]) - mix[of_class];
-  mix[of_class] +=
-      static_cast<std::uint32_t>(price == 0 ? room : std::clamp<Int128>(money / price, 0, room));
-  return mix;
+void GoalMixSearch::add_agents(Mix& totals, std::size_t of_class, Int128 count) const {
+  const std::uint32_t before = totals[of_class];
+  const std::uint32_t most =
+      std::min(std::max(options_.guess_max, before), by_class_.range.most[of_class]);
+  const auto wanted = static_cast<std::int64_t>(std::clamp<Int128>(count, 0, most - before));
+  const auto with_fewer = [&](std::int64_t fewer) {
+    totals[of_class] = before + static_cast<std::uint32_t>(wanted - fewer);
+    return fewer == wanted || spread_.place(totals).has_value();
+  };
+  with_fewer(*first_true(wanted, 0, with_fewer));
+}
+
+Mix GoalMixSearch::grown(Mix totals, Int128 money) const {
+  std::vector<std::size_t> classes;
+  for (std::size_t i = 0; i < totals.size(); ++i) {
+    if (totals[i] < by_class_.range.most[i]) classes.push_back(i);
+  }
+  // Equal sums for all classes rule out the most mixes. The second round spends the rest.
+  for (std::size_t turn = 0; turn < 2 * classes.size(); ++turn) {
+    const std::size_t i = classes[turn % classes.size()];
+    const Int128 sum = turn < classes.size() ? money / Int128{classes.size() - turn} : money;
+    const std::int64_t price = by_class_.prices[i];
+    const std::uint32_t before = totals[i];
+    add_agents(totals, i, price == 0 ? options_.guess_max : sum / price);
+    money -= Int128{price} * (totals[i] - before);
+  }
+  return totals;
 }
 
 Result<void> GoalMixSearch::start() {
-  const MixRange& range = choice_.range;
-  Mix mix;
-  for (const AgentClass& agents : question_.plan.scenario.cluster) {
-    mix.push_back(std::min(agents.count, range.most[mix.size()]));
+  const MixRange& range = by_class_.range;
+  Mix totals;
+  for (std::size_t i = 0; i < range.most.size(); ++i)
+    totals.push_back(std::min(offers_.columns[i].count, range.most[i]));
+  for (Mix before; !found_.mix && totals != before;) {
+    TRY(cut_down(totals));
+    before = totals;
+    for (std::size_t i = 0; i < totals.size(); ++i) add_agents(totals, i, totals[i] + 1);
   }
-  for (Mix before; !found_.mix && mix != before;) {
-    TRY(cut_down(mix));
-    before = mix;
-    for (std::size_t i = 0; i < mix.size(); ++i) {
-      mix[i] = std::min({2 * mix[i] + 1, guess_max_, range.most[i]});
-    }
-  }
-  for (std::size_t i = 0; found_.mix && i < mix.size(); ++i) {
-    TRY(cut_down(grown(range.least, i, ceiling() - 1 - choice_.price_of(range.least))));
+  for (std::size_t i = 0; found_.mix && i < totals.size(); ++i) {
+    const Int128 money = ceiling() - 1 - by_class_.price_of(range.least);
+    totals = range.least;
+    if (by_class_.prices[i] > 0) add_agents(totals, i, money / by_class_.prices[i]);
+    if (larger_miss(totals) == nullptr) TRY(cut_down(totals));
   }
   return {};
 }
 
 Result<void> GoalMixSearch::try_largest() {
   Effort effort{kGoalQueueSteps};
-  MixQueue queue(choice_, effort);
-  while (auto mix = queue.front(ceiling())) {
-    effort.spend(found_.tried.size());
-    if (const Mix* const miss = larger_miss(*mix)) {
-      queue.drop({choice_.range.least, *miss});
-      continue;
+  MixQueue queue(by_class_, effort);
+  while (const auto totals = queue.front(ceiling())) {
+    effort.spend(placed_of_.size() + std::accumulate(totals->begin(), totals->end(), 0ULL));
+    if (const Mix* const miss = larger_miss(*totals)) {
+      queue.drop({by_class_.range.least, *miss});
+    } else if (!spread_.place(*totals)) {
+      queue.drop({*totals, by_class_.range.most});
+    } else if (exhausted() || (!found_.mix && std::ranges::max(*totals) > options_.guess_max)) {
+      break;
+    } else {
+      TRY(cut_down(grown(*totals, ceiling() - 1 - by_class_.price_of(*totals))));
     }
-    if (exhausted() || !found_.mix) break;
-    // Equal sums for all classes rule out the most mixes. The second round spends the rest.
-    const std::size_t classes = mix->size();
-    for (std::size_t i = 0; i < 2 * classes; ++i) {
-      const Int128 money = ceiling() - 1 - choice_.price_of(*mix);
-      mix = grown(*mix, i % classes, i < classes ? money / Int128{classes - i} : money);
-    }
-    TRY(cut_down(*mix));
   }
   found_.assumed_bound = queue.bound();
   return {};
 }
 
+Result<void> GoalMixSearch::trim_sites() {
+  if (!found_.mix) return {};
+  Mix placed = *found_.mix;
+  for (const std::size_t i : dearest_first(by_column_)) {
+    const std::uint32_t least = by_column_.range.least[i];
+    const std::int64_t last = placed[i] - least;
+    const auto first = first_true(last, last, [&](std::int64_t more) -> Result<bool> {
+      placed[i] = least + static_cast<std::uint32_t>(more);
+      return more == last ? Result<bool>(true) : passes(placed);
+    });
+    TRY(first);
+    placed[i] = least + static_cast<std::uint32_t>(*first);
+  }
+  return {};
+}
+
 Result<void> GoalMixSearch::try_cheapest() {
   Effort effort{kGoalQueueSteps};
-  MixQueue queue(choice_, effort);
-  while (const auto mix = queue.front(ceiling())) {
-    if (exhausted() && !found_.tried.contains(*mix)) break;
-    TRY(passes(*mix));
-    queue.drop({*mix, *mix});
+  MixQueue queue(by_column_, effort);
+  const std::size_t affordable = mixes_max_ - std::min(mixes_max_, trials_.tried().size());
+  std::vector<Mix> open;
+  std::size_t untried = 0;
+  while (const auto placed = untried <= affordable ? queue.front(ceiling()) : std::nullopt) {
+    const bool allowed = offers_.allows(*placed);
+    if (allowed && !trials_.has_missed(*placed)) {
+      open.push_back(*placed);
+      untried += trials_.tried().contains(*placed) ? 0U : 1U;
+    }
+    queue.drop({*placed, allowed ? *placed : by_column_.range.most});
   }
+  // A part of the cheaper mixes proves nothing. It is only tried if no good mix is known.
+  const bool worthwhile = untried <= affordable || !found_.mix;
   found_.bound = std::min(queue.bound(), ceiling());
+  for (const Mix& placed : open) {
+    if (worthwhile) TRY(passes(placed));
+    if (trials_.has_missed(placed)) continue;
+    found_.bound = std::min(found_.bound, by_column_.price_of(placed));
+    break;
+  }
   return {};
 }
 
 Result<GoalMixSearch::Found> GoalMixSearch::run() {
-  TRY(start());
-  TRY(try_largest());
-  TRY(try_cheapest());
+  for (const auto step : {&GoalMixSearch::start, &GoalMixSearch::try_largest,
+                          &GoalMixSearch::trim_sites, &GoalMixSearch::try_cheapest}) {
+    // The second step could use up any limit, so it leaves a quarter to the others.
+    mixes_max_ = options_.mixes_max;
+    if (step == &GoalMixSearch::try_largest) mixes_max_ -= mixes_max_ / 4;
+    for (const std::optional<Mix> confirmed = found_.mix;; found_.mix = confirmed) {
+      TRY((this->*step)());
+      if (found_.mix == confirmed) break;
+      const auto good = trials_.confirm(*found_.mix);
+      TRY(good);
+      if (*good) break;
+    }
+    // A good mix below the assumed bound shows that the assumptions do not hold here.
+    if (step != &GoalMixSearch::try_largest && found_.mix &&
+        larger_miss(offers_.totals_of(*found_.mix)) != nullptr) {
+      found_.assumed_bound = 0;
+    }
+  }
   found_.assumed_bound = std::clamp(found_.assumed_bound, found_.bound, ceiling());
   return std::move(found_);
 }

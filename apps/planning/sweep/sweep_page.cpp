@@ -117,15 +117,14 @@ FigurePage sweep_page(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   const char* const comparison =
       varies_only_faults(plan.grid) ? ": What does each fault do?" : ": Which setting is best?";
-  FigurePage page{
-      .title = plan.cells.front().name +
-               (plan.cells.size() > 1 ? comparison : ": How certain is the result?"),
-      .command = plan.command,
-      .notes = sweep_verdicts(findings, true),
-      .tables = tables_of_sweep(findings),
-      .answer = sweep_headline(findings, true),
-      .doubts = doubts_of(sweep_losses(plan)),
-      .assumptions = assumptions_of_sweep(findings)};
+  FigurePage page{.title = plan.cells.front().name +
+                           (plan.cells.size() > 1 ? comparison : ": How certain is the result?"),
+                  .command = plan.command,
+                  .notes = sweep_verdicts(findings, true),
+                  .tables = tables_of_sweep(findings),
+                  .answer = sweep_headline(findings, true),
+                  .doubts = doubts_of(sweep_losses(plan)),
+                  .assumptions = assumptions_of_sweep(findings)};
   const std::vector<std::size_t> shown = findings.shown();
   for (const std::size_t column : shown) page.charts.push_back(chart_of_figure(findings, column));
   const std::size_t points =

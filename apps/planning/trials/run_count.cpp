@@ -28,7 +28,10 @@ RunCount::Step::~Step() {
 void RunCount::Step::show(std::size_t done) {
   if (count_ == nullptr || !count_->progress_.due()) return;
   counted_.done = done;
-  count_->progress_.show_text(run_count_text(counted_, watch_.elapsed()));
+  const std::string& name = count_->step_name_;
+  if (!name.empty()) counted_.step = 1;
+  count_->progress_.show_text((name.empty() ? "" : name + ": ") +
+                              run_count_text(counted_, watch_.elapsed()));
 }
 
 }  // namespace meseta::planning

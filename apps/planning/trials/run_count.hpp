@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <string>
+#include <utility>
 
 #include "engine/base/time.hpp"
 #include "planning/run/progress.hpp"
@@ -28,6 +29,9 @@ class RunCount {
     progress_.also_in_logs();
   }
 
+  // The following steps show this name in place of their number.
+  void name_step(std::string name) { step_name_ = std::move(name); }
+
   // It lasts as long as one step, and then clears the line. Without a count it does nothing.
   class Step {
    public:
@@ -47,6 +51,7 @@ class RunCount {
  private:
   Progress progress_;
   std::size_t steps_ = 0;
+  std::string step_name_;
 };
 
 }  // namespace meseta::planning

@@ -23,7 +23,8 @@ Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::strin
   if (warnings != nullptr) *warnings = std::move(file->warnings);
   RunPlan plan{.scenario_path = path,
                .scenario = std::move(file->scenario),
-               .compare_with = std::move(file->compare_with)};
+               .compare_with = std::move(file->compare_with),
+               .detail_given = file->detail_given};
   TRY(process_modules().check_policy(plan.scenario.policy.allocator));
   auto goals = goals_of(path, plan.scenario);
   TRY(goals);

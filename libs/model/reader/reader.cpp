@@ -122,7 +122,8 @@ Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_nam
   const Building building{places, findings};
   const std::vector<std::string> allocators = build_allocators(message.policy(), files, building);
   ScenarioFile made{.scenario = build(message, files, building),
-                    .compare_with = {allocators.begin() + 1, allocators.end()}};
+                    .compare_with = {allocators.begin() + 1, allocators.end()},
+                    .detail_given = places.given(message, "detail")};
   if (findings.any()) return tl::unexpected(*findings.error());
   made.scenario.policy.allocator = allocators.front();
   note_older_import(yaml, made.scenario);

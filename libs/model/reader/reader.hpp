@@ -33,6 +33,7 @@ struct ScenarioFile {
   std::vector<std::string> compare_with;  // Other values of PolicySpec::allocator.
   std::vector<std::string> warnings;
   std::vector<std::string> inputs;  // The paths of all files that were read.
+  bool detail_given = false;        // False if Scenario::detail is only the default.
 };
 [[nodiscard]] Result<ScenarioFile> read_scenario_file(const std::string& path,
                                                       const std::vector<std::string>& overrides);

@@ -1,7 +1,7 @@
 // What all reports have: the header, the title, the theme, and drawing whatever is in view.
 import {THEMES, setTheme, startTheme, theme} from '../../app/common/colours.js';
 import {element} from '../../app/common/dom.js';
-import {answerCard} from './answer.js';
+import {answerCard, assumptionCard} from './answer.js';
 import {drawAll, invalidateAll} from './drawing.js';
 
 // `build` returns {content, sections, tools}. `sections` are the id and the name of each link in the header.
@@ -17,7 +17,7 @@ export function showFrame(page, build) {
       element('nav', {'aria-label': 'Sections'}, sections.map(([id, name]) => element('a', {href: `#${id}`}, name))),
       element('div', {class: 'tools'}, tools, themeButton(), element('button', {class: 'minor', onclick: () => print()}, 'Print'))),
     element('main', {class: 'stack'},
-      element('div', {class: 'title'}, element('h1', {}, title)), answerCard(page), content,
+      element('div', {class: 'title'}, element('h1', {}, title)), answerCard(page), content, assumptionCard(page),
       command && element('p', {class: 'muted'}, 'Made by ', element('code', {id: 'command'}, command))));
   const target = document.getElementById(location.hash.slice(1));
   if (target) target.scrollIntoView();
