@@ -5,7 +5,7 @@ endif()
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   INTERNAL "(import|manifests|money|moves|search)/.*" critical_path direct_replay large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
            run_count speed_hints account_figures replay_error same_jobs agent_loss load_growth
-           "answers/.*_answer" concerned_tasks drain_sample file_sample system_words fit_sample move_list packed_plan
+           "answers/.*_answer" concerned_tasks drain_sample file_sample system_words fit_sample move_list packed_plan load_text
   COLD answers/* !answers/concerned_tasks !answers/drain_sample !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents

@@ -129,8 +129,8 @@ class Buy(PlanCase):
         self.assertEqual(text.splitlines()[0], "Buy 3 new for 1,500 EUR: one each in a, b and c.")
         first_screen = " ".join(" ".join(text.splitlines()[:24]).split())
         for words in (r"24 instances of web \(today 16\)", "each domain is assumed to have room", r"The worst loss is \w, with 3 of 9",
-                      r"Next cheaper: Buy 2 new for 1,000 EUR .* after the loss of \w", "3 of 3 seeds meet the goals",
-                      "Every cheaper purchase was simulated", "goal today after the purchase and without"):
+                      r"Next cheaper: It is not enough to buy 2 new for 1,000 EUR \(one each .* after the loss of \w", "3 of 3 seeds meet the goals",
+                      "Every cheaper purchase was simulated", "goal today, no loss after the purchase and without"):
             self.assertRegex(first_screen, words)
 
     def test_buys_nothing_that_is_not_needed(self) -> None:
@@ -160,6 +160,13 @@ class Buy(PlanCase):
             self.assertFalse(self.plan("buy", self.shop(free_places={"a": 50}), "--growth", "50%", *method, status=1)["found"])
         self.refused(("buy", self.shop(free_places={"dc": 1, "a": 1})), "dc and dc/a overlap")
         self.refused(("buy", self.shop(free_places={"rack a": 1})), "expected a domain")
+        for name in ("e", "dc/A"):
+            self.refused(("buy", self.shop(free_places={name: 1})), f"no agent is in '{name}'")
+        self.refused(("buy", self.shop(free_places={"a": 1}), "--failure-domain", "attribute:rack"), "no agent has this attribute")
+
+    def test_refuses_a_price_that_can_be_misread(self) -> None:
+        for price in ("4.200", "4,200", "4200 EUR", "4200/month", "-1"):
+            self.refused(("buy", self.shop(), "--set", f"cluster.new.purchase_price={price}"), "purchase_price is")
 
     def test_places_agents_by_the_attribute_that_fails(self) -> None:
         cluster = [agents(name, 2, resources(8), attributes=f"rack:{name}") for name in "abc"] + [offer("new", 8, 500)]
@@ -172,6 +179,7 @@ class Buy(PlanCase):
             answer = self.plan("buy", path, "--growth", "50%", *flags, *FEW_SEEDS)
             self.assertEqual(answer["classes"]["new"], count)
             self.assertIn(loss, fact(answer, "Loss"))
+            self.assertEqual("No failure was simulated" in answer["answer"], not flags)
             self.assertIn("fail one by one", fact(answer, "New agents"))
 
     def test_buys_where_the_rules_need_the_agents(self) -> None:
@@ -202,21 +210,28 @@ class Buy(PlanCase):
                 self.assertEqual(self.plan("buy", path, "--growth", growth, *FEW_SEEDS)["classes"]["new"], count, load)
 
     def test_a_short_run_cannot_hide_a_loss(self) -> None:
-        for goal in (OUTAGE, "tasks.pending == 0"):
+        for goal in (OUTAGE, "tasks.pending == 0", "waiting.max < 10m", "launch_latency.max < 1h"):
             answer = self.plan("buy", self.shop(24, duration="30s", goals=[goal]), *FEW_SEEDS)
             self.assertEqual(answer["classes"]["new"], 3)
             self.assertIn("too short", " ".join(answer["notes"]))
 
-    def test_a_late_peak_cannot_hide_from_a_loss(self) -> None:
-        late = {"name": "etl", "batch": {"tasks": 12, "start": "8h", "task": {"resources": "cpus:2;mem:64"}, "duration": "2h"}}
-        path = self.shop(duration="10h", frameworks=[service("web", 12, "cpus:2;mem:64"), late], goals=[OUTAGE + " for web"])
-        self.assertGreater(self.plan("buy", path)["classes"]["new"], 0)
+    def test_a_short_peak_cannot_hide_from_a_loss(self) -> None:
+        for start in ("1m", "4h", "9h59m"):
+            peak = {"name": "etl", "batch": {"tasks": 12, "start": start, "task": {"resources": "cpus:2;mem:64"}, "duration": "10m"}}
+            path = self.shop(duration="10h", frameworks=[service("web", 12, "cpus:2;mem:64"), peak], goals=["waiting.max < 2m"])
+            self.assertEqual(self.plan("buy", path, *FEW_SEEDS)["classes"]["new"], 3, start)
+            self.assertEqual(self.plan("drain", path, "--domain", "dc/a", "--seeds", 1, status=1)["goals_after"]["good"], 0, start)
+
+    def test_a_fault_of_an_offer_hits_it_in_every_domain(self) -> None:
+        path = self.shop(28, faults=[{"at": "5m", "kind": "lose", "agents": "new"}], free_places={"a": 2, "b": 2})
+        self.assertFalse(self.plan("buy", path, "--failure-domain", "none", *FEW_SEEDS, status=1)["found"])
 
     def test_the_fault_of_the_scenario_moves_to_each_domain(self) -> None:
-        path = self.shop(24, faults=[{"at": "7m", "kind": "lose", "domain": "dc/a", "for": "10m"}])
-        answer = self.plan("buy", path, *FEW_SEEDS)
-        self.assertEqual(bought(answer), Counter({("new", f"dc/{name}"): 1 for name in "abc"}))
-        self.assertIn("at 7m, for 10m", fact(answer, "Loss"))
+        blip, long = ({"at": at, "kind": "lose", "domain": "dc/a", "for": length} for at, length in (("1m", "30s"), ("7m", "10m")))
+        for faults, timing in (([blip, long], "at 7m, for 10m"), ([blip], "until the end")):
+            answer = self.plan("buy", self.shop(24, faults=faults), *FEW_SEEDS)
+            self.assertEqual(bought(answer), Counter({("new", f"dc/{name}"): 1 for name in "abc"}))
+            self.assertIn(timing, fact(answer, "Loss"))
 
     def test_the_default_fault_of_services_is_no_second_loss(self) -> None:
         web = {"name": "web", "command": "serve", "instances": 8, "resources": "cpus:3"}
@@ -226,12 +241,27 @@ class Buy(PlanCase):
 
     def test_warns_of_instances_that_no_goal_asks_for(self) -> None:
         answer = self.plan("buy", self.shop(goals=["tasks.running >= 16"]), "--growth", "50%", *FEW_SEEDS)
-        self.assertIn("ends without 8 instances of web", fact(answer, "Warning"))
+        self.assertIn("8 instances of web had no place at the end", fact(answer, "Warning"))
 
     def test_names_the_goal_that_no_purchase_meets(self) -> None:
         answer = self.plan("buy", self.shop(goals=["outage.longest < 10s"], free_places={"a": 1, "b": 1}), *FEW_SEEDS, status=1)
         self.assertEqual(answer["answer"], "No purchase meets the goals.")
-        self.assertRegex(fact(answer, "Largest tried"), r"Buy 2 new .* after the loss of \w .* 'outage.longest < 10s' with 1m")
+        self.assertRegex(fact(answer, "Largest tried"), r"buy 2 new .* after the loss of \w .* 'outage.longest < 10s' with 1m")
+        self.assertIn("up to 1m 30s to notice", fact(answer, "Cause"))
+        path = self.shop(frameworks=[service("model", 1, "cpus:1;mem:64", {"cards": 1})], free_places={"a": 1})
+        self.assertIn("1 instance of model had no place at the end (too-large)", fact(self.plan("buy", path, status=1), "Cause"))
+
+    def test_the_chance_comes_from_seeds_that_the_search_has_not_seen(self) -> None:
+        batch = {"tasks": 40, "task": {"resources": "cpus:8;mem:64"}, "arrivals": {"poisson": "1m"}, "duration": "5m"}
+        path = self.shop(frameworks=[{"name": "etl", "batch": batch}], duration="1h", goals=["waiting.max < 10s"])
+        caveats = set()
+        for first in range(1, 13, 2):
+            answer = self.plan("buy", path, "--seeds", f"{first}..{first + 1}", "--failure-domain", "none")
+            size = f"--set=cluster.new.count={answer['classes']['new']}"
+            missed = [seed for seed in (first + 2, first + 3) if self.meseta("run", path, size, "--seed", seed, status=None).returncode]
+            self.assertEqual((answer["other_seeds"]["missed_seeds"], "A second test" in answer["answer"]), (missed, bool(missed)))
+            caveats.add(bool(missed))
+        self.assertEqual(caveats, {False, True})
 
     def test_lessens_the_detail_only_if_it_may(self) -> None:
         for flags, lessened in (((), True), (("--set", "detail=full"), False), (("--goal", "launch_latency.p50 < 9s"), False)):
@@ -246,15 +276,19 @@ class Drain(PlanCase):
             choose = random.Random(seed)
             batch = {"tasks": choose.randint(0, 8), "start": "1m", "task": {"resources": "cpus:2;mem:64"}, "duration": "3h"}
             frameworks = [service("db", 1, "cpus:8;mem:64"), {"name": "etl", "batch": batch}]
-            detail, kind = choose.choice((("full", "drain"), ("placement", "lose")))
+            detail, kind = choose.choice((("full", "take_down"), ("placement", "lose")))
             path = self.scenario(racks(1, 2), frameworks, duration="3h", detail=detail, goals=[OUTAGE + " for db"])
             for name in ("own-a", "own-b-0000"):
-                fault = json.dumps([{"at": "1h", "kind": kind, "agents": name}])
+                fault = json.dumps([{"at": "61s", "kind": kind, "agents": name}])
                 met = self.meseta("run", path, "--set", f"faults={fault}", status=None).returncode == 0
                 answer = self.plan("drain", path, "--agents", name, "--seeds", 1, status=None)
                 self.assertEqual(answer["goals_after"]["good"], int(met), (seed, name))
                 outcomes.add(met)
         self.assertEqual(outcomes, {False, True})
+
+    def test_services_are_drained_and_not_lost(self) -> None:
+        path = self.scenario(racks(1, 1), [service("web", 4, "cpus:2;mem:64")], goals=["outage.longest < 20s", "tasks.lost == 0"])
+        self.assertEqual(self.plan("drain", path, "--agents", "own-a")["goals_after"]["good"], 10)
 
     def test_a_run_without_a_duration_is_drained_before_it_ends(self) -> None:
         batch = {"tasks": 8, "task": {"resources": "cpus:2;mem:64"}, "duration": "1h"}

@@ -213,7 +213,7 @@ class Drain(PlanCase):
 
     def test_the_goals_are_those_of_runs_that_drain_the_agents(self):
         answer = self.plan("drain", RACK_LOSS, "--agents", "rack-2", "--at", "5m", "--seeds", "1..3", status=1)
-        faults = "faults=[{at: 10m, kind: lose, domain: eu/hall-a/rack-1}, {at: 5m, kind: drain, agents: rack-2}]"
+        faults = "faults=[{at: 10m, kind: lose, domain: eu/hall-a/rack-1}, {at: 5m, kind: take_down, agents: rack-2}]"
         missed = [seed for seed in (1, 2, 3) if self.meseta("run", RACK_LOSS, "--set", faults, "--seed", seed, status=None).returncode]
         self.assertEqual((answer["goals_before"]["good"], answer["goals_after"]["missed_seeds"]), (3, missed))
         self.assertTrue(missed)

@@ -229,8 +229,12 @@ PartitionName=gpu Nodes=quick Priority=5
         self.assertEqual(len(self.agents("resources")), 3)
         self.assertIn("slurm.conf includes", self.losses())
 
+    def test_jobs_get_neither_future_nodes_nor_specialized_cpus(self) -> None:
+        self.imported(log([job()]), self.CONF + "NodeName=s1 CPUs=8 CpuSpecList=0-1,7\nNodeName=f1 CPUs=8 State=FUTURE\n")
+        self.assertEqual((self.agents("resources")["s1"], "f1" in self.agents("resources")), ("cpus:5;mem:8000", False))
+
     def test_bad_lines_are_refused(self) -> None:
-        for error, line in (("line 15: 'PriorityMaxAge 7' is no setting", "PriorityMaxAge 7"),
+        for error, line in (("line 15 is no setting", "PriorityMaxAge 7"), ("^(?!.*hidden).*line 15", "AccountingStoragePass=hidden word"),
                             ("line 15: PriorityMaxAge is 'x'", "PriorityMaxAge=x"),
                             ("line 15: CPUs is 'x'", "NodeName=m CPUs=x"), ("line 15: Nodes is", "PartitionName=p Nodes=n[2-"),
                             ("slurm.conf: PriorityWeightAge is '-1'", "PriorityWeightAge=-1")):
@@ -379,6 +383,13 @@ class Trust(SlurmTest):
     def test_the_noise_of_a_real_log_gives_no_confidence(self) -> None:
         self.imported(*(file.read_text(encoding="utf-8") for file in sorted(Path("scenarios/examples/slurm").iterdir())))
         self.assertIn("No confidence is claimed", self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=24,30", "--seeds=1..4").stdout)
+
+    def test_a_drain_leaves_room_for_the_error(self):
+        self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site(3))
+        for goal, recommended in (("job_waiting.mean < 70m", False), ("job_waiting.mean < 9h", True)):
+            ran = self.meseta("plan", "drain", "cluster.yaml", "--agents=n1", "--at=9h", "--goal", goal, "--seeds=1", "--json")
+            answer = json.loads(ran.stdout)
+            self.assertEqual((answer["recommended"], "replay's error" in answer["answer"]), (recommended, True), answer)
 
     def test_a_sweep_of_an_account_goes_by_the_error_of_that_account(self):
         limit = ACCOUNTS + "a||root|1|1||\n"

@@ -193,7 +193,8 @@ std::string BoughtMix::sites_text(const Mix& some) const {
   std::size_t used = 0;
   for (std::size_t s = 0; s < counts.size(); ++s) {
     if (counts[s] > 0 && ++used <= kNamedSitesMax)
-      by_count[counts[s]].push_back(short_name(offers.sites[s].name));
+      by_count[counts[s]].push_back((offers.sites[s].is_new ? "the new " : "") +
+                                    short_name(offers.sites[s].name));
   }
   if (used > kNamedSitesMax) return "in " + counted(used, "domain");
   std::string text;
@@ -206,6 +207,16 @@ std::string BoughtMix::sites_text(const Mix& some) const {
 
 Answer BoughtMix::answer(const std::string& aim) const {
   Answer answer{.question = "buy", .status = mix ? Met : Missed};
+  std::vector<std::string> unpriced;
+  for (std::size_t i = 0; i < offers.choice_by_class.prices.size(); ++i) {
+    const AgentClass& agents = offers.columns[i];
+    if (agents.count == 0 && !agents.price && !agents.purchase_price)
+      unpriced.push_back(agents.name);
+  }
+  if (!unpriced.empty()) {
+    answer.facts.push_back({"Left out", "Offers without a price were not considered: " +
+                                            listed_in_words(unpriced, kNamedClassesMax) + "."});
+  }
   if (!mix) {
     answer.sentence = (proven() ? "No purchase " : "No purchase was found that ") + aim;
     answer.notes.emplace_back(

@@ -23,6 +23,10 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
       {"Load",
        future.growth.load_text() + ": " + counted(state.tasks.size(), "running task") +
            (state.tasks.size() > running ? " (today " + with_separators(running) + ")." : ".")});
+  if (state.waiting > 0 && !future.waiting) {
+    remarks.facts.back().text +=
+        " It does not include " + counted(state.waiting, "task") + " that found no place today.";
+  }
   if (!files.workloads.empty()) {
     const AddedWorkloads added = add_workloads(state, files.workloads);
     remarks.notes.push_back(

@@ -8,10 +8,10 @@
 #include "engine/base/try.hpp"
 #include "model/reader/full_detail.hpp"
 #include "planning/answers/buy_answer.hpp"
+#include "planning/answers/load_text.hpp"
 #include "planning/answers/replay_answer.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/load_growth.hpp"
-#include "planning/report/figure_words.hpp"
 #include "planning/search/goal_mix_search.hpp"
 #include "planning/trials/run_count.hpp"
 #include "planning/trials/trial.hpp"
@@ -21,30 +21,7 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::size_t kNamedLoadPartsMax = 5;
-
-std::string grown_load_text(const Growth& growth, const std::vector<LoadPart>& parts,
-                            const Scenario& scenario) {
-  std::vector<std::string> sized;
-  std::vector<std::string> unknown;
-  for (const LoadPart& part : parts) {
-    const std::string before = " (today " + with_separators(part.before) + ")";
-    if (part.unit.empty()) {
-      unknown.push_back(part.name);
-    } else {
-      sized.push_back(counted(part.after, part.unit) + " of " + part.name +
-                      (growth.per_million > 0 ? before : ""));
-    }
-  }
-  std::string text =
-      growth.load_text() + (sized.empty() ? "" : ": ") + listed_in_words(sized, kNamedLoadPartsMax);
-  if (growth.per_million == 0) return text + ".";
-  if (!scenario.policy.quotas.empty() || !scenario.policy.teams.empty())
-    text += ". Quotas do not grow";
-  if (unknown.empty()) return text + ".";
-  return text + ". The work of " + listed_in_words(unknown, kNamedLoadPartsMax) +
-         " does not grow, as a custom policy decides it.";
-}
+constexpr std::size_t kCountedSitesMax = 6;
 
 // Turns the trials of a finished search into the answer.
 struct SimulatedPurchase {
@@ -54,6 +31,10 @@ struct SimulatedPurchase {
   const MixTrials& trials;
   const GoalMixSearch::Found& found;
   BoughtMix bought;
+  // The trials of the chosen mix with seeds that the search has not seen. The search prefers a mix
+  // that is lucky with its own seeds, so only these give a fair estimate.
+  const MixTrials& retrials;
+  std::uint64_t seeds_needed = 0;
   GoalRuns today = {};  // The present agents with the present load, and without a loss.
 
   [[nodiscard]] const std::vector<Goal>& goals() const { return question.plan.goals; }
@@ -69,13 +50,30 @@ struct SimulatedPurchase {
     for (const auto& [mix, tried] : trials.tried()) {
       if (tried.missed && (!found.mix || price(&mix) < price(&*found.mix))) mixes.push_back(&mix);
     }
-    std::ranges::stable_sort(mixes, std::greater<>(), price);
+    // Of mixes with the same price, the one that is spread best is the fairest to compare with.
+    std::ranges::stable_sort(mixes, {}, [&](const Mix* mix) {
+      const Mix counts = offers().added_by_site(*mix);
+      return std::pair(-price(mix), counts.empty() ? 0 : std::ranges::max(counts));
+    });
     return mixes;
   }
 
   [[nodiscard]] std::string mix_text(const Mix& mix) const {
     const std::string sites = bought.sites_text(mix);
     return bought.change_text(mix) + (sites.empty() ? "" : " (" + sites + ")");
+  }
+
+  // Returns the new agents of each site in a short form, as in ` (4/4/2)`, if there are few sites.
+  [[nodiscard]] std::string site_counts_text(const Mix& mix) const {
+    const Mix counts = offers().added_by_site(mix);
+    if (!counts_sites()) return "";
+    std::string text;
+    for (const std::uint32_t count : counts)
+      text += (text.empty() ? " (" : "/") + std::to_string(count);
+    return text + ")";
+  }
+  [[nodiscard]] bool counts_sites() const {
+    return offers().sites.size() > 1 && offers().sites.size() <= kCountedSitesMax;
   }
 
   [[nodiscard]] std::size_t most_missed_goal(const GoalRuns& runs) const {
@@ -119,42 +117,67 @@ struct SimulatedPurchase {
     }
     std::string text = "Each " + domains.noun + " was lost in turn, " + trials.loss().timing_text();
     if (trials.replaces_faults()) text += ", in place of the scenario's loss of a class or domain";
-    std::uint64_t alone = 0;
-    for (std::size_t i = 0; i < domains.of_class.size(); ++i)
-      alone += domains.of_class[i].empty() ? offers().columns[i].count : 0;
-    if (alone > 0 && domains.kind != "agent")
-      text += "; agents without one (" + with_separators(alone) + ") were lost one by one";
     if (!found.mix) return text + ". With --failure-domain none, nothing is lost.";
     const Case& worst = trials.worst_case(*found.mix);
+    if (worst.domain.empty()) return text + ". No loss was worse than the scenario itself.";
     return "The worst loss is " + bought.short_name(worst.domain) + ", with " +
            with_separators(worst.agents.size()) + " of " +
            counted(std::accumulate(found.mix->begin(), found.mix->end(), 0ULL), "agent") + ". " +
            text + ".";
   }
 
-  // Goals can be met although a service is short of instances. Returns a sentence if it is.
-  [[nodiscard]] std::string shortfall_text() const {
+  // Returns a sentence if the headline could be mistaken for a promise about whole domains.
+  [[nodiscard]] std::string caveat_of_headline() const {
+    const DomainRule& domains = offers().domains;
+    if (domains.of_class.empty())
+      return bought.scenario.faults.empty() ? " No failure was simulated." : "";
+    if (agents_failing_alone() == 0) return "";
+    return " Only single failures were simulated for " + counted(agents_failing_alone(), "agent") +
+           " without a " + domains.noun + ".";
+  }
+
+  [[nodiscard]] std::uint64_t agents_failing_alone() const {
+    const DomainRule& domains = offers().domains;
+    std::uint64_t alone = 0;
+    for (std::size_t i = 0; i < domains.of_class.size() && domains.kind != "agent"; ++i)
+      alone += domains.of_class[i].empty() ? offers().columns[i].count : 0;
+    return alone;
+  }
+
+  // Runs the worst case of the mix once more, and returns sentences about the work that is not
+  // done.
+  [[nodiscard]] std::string undone_work_text(const Mix& mix) const {
+    const Case& worst = trials.worst_case(mix);
+    const std::uint64_t seed = std::ranges::max(worst.runs.all, {}, [&](const GoalRun& run) {
+                                 return run.good() == found.mix.has_value();
+                               }).seed;
+    const RunPlan plan = trials.plan_of(mix, worst, seed);
+    const std::string undone = undone_work(plan.scenario, run_trial(plan, seed).summary);
+    if (undone.empty()) return "";
+    return "With seed " + std::to_string(seed) +
+           (worst.domain.empty() ? "" : " and the loss of " + bought.short_name(worst.domain)) +
+           ", " + undone + ".";
+  }
+
+  // Returns sentences about what can keep even the largest mix from meeting the goals.
+  [[nodiscard]] std::string cause_text(const Mix& largest) const {
+    const Case& worst = trials.worst_case(largest);
+    const Goal& goal = goals()[most_missed_goal(worst.runs)];
+    const std::string undone = undone_work_text(largest);
+    if (!undone.empty() || worst.domain.empty() || !is_about_outages(goal)) return undone;
+    return "The master needs up to " + to_text(time_to_notice_loss(bought.scenario)) +
+           " to notice a loss, however many agents there are.";
+  }
+
+  [[nodiscard]] std::string trust_text() const {
     const Case& worst = trials.worst_case(*found.mix);
-    const std::uint64_t seed = question.seeds.first;
-    const RunPlan plan = trials.plan_of(*found.mix, worst, seed);
-    const Summary summary = run_trial(plan, seed).summary;
-    std::vector<std::string> lacking;
-    const auto add = [&](std::uint64_t instances, const std::string& name) {
-      if (instances > 0) lacking.push_back(counted(instances, "instance") + " of " + name);
-    };
-    std::size_t next = 0;
-    for (const FrameworkSpec& framework : plan.scenario.frameworks) {
-      for (std::uint32_t i = 0; i < framework.count; ++i, ++next) {
-        const FrameworkSummary& part = summary.frameworks_detail[next];
-        if (framework.service) add(part.tasks.pending, part.name);
-      }
-    }
-    for (const ServiceSummary& service : summary.services)
-      add(service.wanted - std::min(service.wanted, service.running), service.name);
-    if (lacking.empty()) return "";
-    return "The run of seed " + std::to_string(seed) +
-           (worst.domain.empty() ? "" : " with the worst loss") + " ends without " +
-           listed_in_words(lacking, kNamedLoadPartsMax) + ". No goal forbids that.";
+    const Case& again = retrials.worst_case(*found.mix);
+    const auto good = [](const Case& one) { return one.runs.of_all(one.runs.good()); };
+    std::string text = (worst.domain.empty() ? "With this purchase, " : "After the worst loss, ") +
+                       good(worst) + " seeds meet the goals, and " + good(again) +
+                       " that the search has not seen. " + again.runs.confidence_text();
+    if (again.runs.good() >= seeds_needed) return text;
+    return text + " For a safer purchase, use more --seeds and --share 100%.";
   }
 
   // Returns whether a cheaper purchase can exist.
@@ -164,10 +187,11 @@ struct SimulatedPurchase {
     const std::string assumption =
         std::string("if more agents never hurt") +
         (offers().sites.size() > 1 ? " and an even spread over the domains is best" : "");
+    if (found.bound >= price && rejected().empty()) return "No " + which + " is possible.";
     if (found.bound >= price) return "Every " + which + " was simulated, and misses.";
     if (found.assumed_bound >= price) return "No " + which + " is enough, " + assumption + ".";
-    std::string text = "A " + which + " may be enough, as only " +
-                       with_separators(trials.tried().size()) + " were simulated (--mixes-max).";
+    std::string text = "A " + which + " may be enough. The search ended after " +
+                       counted(trials.tried().size(), "purchase") + "; see --mixes-max.";
     if (!found.mix || found.assumed_bound <= found.bound) return text;
     return text + " It costs at least " + bought.cost_text(found.assumed_bound) + ", " +
            assumption + ".";
@@ -176,7 +200,7 @@ struct SimulatedPurchase {
   [[nodiscard]] Answer::Table goals_table() const {
     const Case& worst = trials.worst_case(*found.mix);
     Answer::Table table{.title = "Goals: the mean, and the seeds that meet them",
-                        .rows = {{"goal", "today", "after the purchase"}}};
+                        .rows = {{"goal", "today, no loss", "after the purchase"}}};
     std::vector<const GoalRuns*> columns{&today, &cases().back().runs};
     if (!worst.domain.empty()) {
       table.rows[0].push_back("and without " + bought.short_name(worst.domain));
@@ -210,11 +234,15 @@ struct SimulatedPurchase {
     Answer::Table table{.title = "Purchases that miss the goals",
                         .left = 3,
                         .rows = {{"purchase", "lost", "missed goal", "figure"}}};
+    for (std::size_t s = 0; counts_sites() && s < offers().sites.size(); ++s) {
+      table.rows[0][0] += (s == 0 ? " (" : "/") + bought.short_name(offers().sites[s].name) +
+                          (s + 1 == offers().sites.size() ? ")" : "");
+    }
     for (const Mix* const mix : rejected()) {
       table.add([&] {
         const Case& one = trials.worst_case(*mix);
         const std::size_t goal = most_missed_goal(one.runs);
-        return std::vector{bought.change_text(*mix),
+        return std::vector{bought.change_text(*mix) + site_counts_text(*mix),
                            one.domain.empty() ? "-" : bought.short_name(one.domain),
                            goals()[goal].expr, missing_value_text(one.runs, goal)};
       });
@@ -222,8 +250,8 @@ struct SimulatedPurchase {
     return table;
   }
 
-  void add_violation(Answer& answer) const {
-    for (const auto& [mix, tried] : trials.tried()) {
+  void add_violation(const MixTrials& some, Answer& answer) const {
+    for (const auto& [mix, tried] : some.tried()) {
       for (const Case& one : tried.cases) {
         if (answer.status == Violated || one.runs.violation_note().empty()) continue;
         answer.notes.push_back("If you " + mix_text(mix) + ": " + one.runs.violation_note());
@@ -234,28 +262,34 @@ struct SimulatedPurchase {
 
   [[nodiscard]] Answer answer(const std::string& load) const {
     Answer made = bought.answer("meets the goals");
+    const auto add_fact = [&](const char* label, const std::string& text) {
+      if (!text.empty()) made.facts.push_back({label, text});
+    };
     made.sentence += ".";
     made.facts.insert(made.facts.begin(), {"Load", load});
-    made.facts.push_back({"Loss", loss_text()});
+    add_fact("Loss", loss_text());
     if (const std::vector<const Mix*> misses = rejected(); !misses.empty()) {
-      made.facts.push_back({found.mix ? "Next cheaper" : "Largest tried",
-                            with_capital(mix_text(*misses[0])) + ". " + miss_text(*misses[0])});
+      add_fact(found.mix ? "Next cheaper" : "Largest tried",
+               "It is not enough to " + mix_text(*misses[0]) + ". " + miss_text(*misses[0]));
+      if (!found.mix) add_fact("Cause", cause_text(*misses[0]));
     }
     made.certainty = bound_text();
     if (found.mix) {
-      if (const std::string text = shortfall_text(); !text.empty())
-        made.facts.push_back({"Warning", text});
-      const Case& worst = trials.worst_case(*found.mix);
-      made.certainty = (worst.domain.empty() ? "With this purchase, " : "After the worst loss, ") +
-                       worst.runs.of_all(worst.runs.good()) + " seeds meet the goals. " +
-                       worst.runs.confidence_text() + " " + made.certainty;
+      made.sentence += caveat_of_headline();
+      const GoalRuns& again = retrials.worst_case(*found.mix).runs;
+      if (again.good() < seeds_needed)
+        made.sentence +=
+            " A second test met the goals in only " + again.of_all(again.good()) + " runs.";
+      add_fact("Warning", undone_work_text(*found.mix));
+      made.certainty = trust_text() + " " + made.certainty;
       made.summary = goals_table();
       made.tables.push_back(losses_table());
     }
     made.tables.push_back(rejected_table());
     const std::string lengthened = trials.loss().lengthening_note(question.plan);
     if (!offers().domains.of_class.empty() && !lengthened.empty()) made.notes.push_back(lengthened);
-    add_violation(made);
+    add_violation(trials, made);
+    add_violation(retrials, made);
     return made;
   }
 
@@ -274,6 +308,9 @@ struct SimulatedPurchase {
       json.key("today").open_object();
       today.write(json, goals());
       json.close();
+      json.key("other_seeds").open_object();
+      write_case(json, "worst_domain", retrials.worst_case(*found.mix));
+      json.close();
       json.key("domains").open_array();
       for (const Case& one : cases()) {
         json.open_object();
@@ -287,6 +324,7 @@ struct SimulatedPurchase {
     for (const auto& [mix, tried] : trials.tried()) {
       json.open_object();
       bought.write(json, mix);
+      json.key("confirmed").boolean(tried.confirmed);
       json.key("rejected").boolean(tried.missed.has_value());
       write_case(json, "worst_domain", trials.worst_case(mix));
       json.close();
@@ -331,15 +369,19 @@ Result<RenderedAnswer> buy_by_simulation(const Question& question, const Offers&
   const auto parts = grow_load(grown.plan.scenario, options.growth.per_million);
   TRY(parts);
   const Scenario& scenario = grown.plan.scenario;
-  MixTrials trials(grown, offers,
-                   (options.share_per_million * question.seeds.count() + 999'999) / 1'000'000);
+  const std::uint64_t seeds = question.seeds.count();
+  const std::uint64_t needed = (options.share_per_million * seeds + 999'999) / 1'000'000;
+  MixTrials trials(grown, offers, question.seeds, needed);
+  MixTrials retrials(grown, offers, {question.seeds.first + seeds, question.seeds.last + seeds}, 0);
   const std::uint64_t guess = agent_count(scenario) * (10 + options.growth.per_million / 500'000);
   const auto guess_max =
       static_cast<std::uint32_t>(std::clamp<std::uint64_t>(guess, 1000, 1'000'000));
   const auto found = GoalMixSearch(offers, trials, {options.mixes_max, guess_max}).run();
   TRY(found);
-  SimulatedPurchase purchase{grown, trials, *found, {scenario, offers, found->mix, found->bound}};
+  SimulatedPurchase purchase{grown,    trials, *found, {scenario, offers, found->mix, found->bound},
+                             retrials, needed};
   if (found->mix) {
+    TRY(retrials.confirm(*found->mix));
     if (question.shown) question.shown->name_step("today's cluster");
     auto runs = for_each_seed<GoalRun>(
         question, [&](std::uint64_t seed) { return GoalRun::of(question.plan, seed); });

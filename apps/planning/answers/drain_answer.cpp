@@ -5,6 +5,7 @@
 #include "engine/base/try.hpp"
 #include "planning/answers/drain_sample.hpp"
 #include "planning/answers/likely_answer.hpp"
+#include "planning/answers/replay_answer.hpp"
 #include "planning/questions/agent_loss.hpp"
 #include "planning/questions/goal_runs.hpp"
 #include "text/readable.hpp"
@@ -85,11 +86,26 @@ DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Sce
   return figures;
 }
 
-// `detail: placement` cannot drain agents, so they are lost there.
+// A drain kills tasks, and batches and traces do not run a killed task again. That would make room
+// for the others, so their agents are shut down instead. `detail: placement` can only lose agents.
+FaultSpec::Kind fault_for_drain(const Scenario& scenario) {
+  if (scenario.detail == Scenario::Detail::Placement) return FaultSpec::Kind::Lose;
+  const auto drops_killed_tasks = [](const FrameworkSpec& one) { return one.batch || one.trace; };
+  return std::ranges::any_of(scenario.frameworks, drops_killed_tasks) ? FaultSpec::Kind::TakeDown
+                                                                      : FaultSpec::Kind::Drain;
+}
+
+std::string drain_fault_note(const AgentLoss& loss) {
+  const std::string timing = loss.timing_text() + ".";
+  if (loss.kind == FaultSpec::Kind::Drain) return "For the goals, the agents are drained " + timing;
+  if (loss.kind == FaultSpec::Kind::TakeDown)
+    return "For the goals, the agents are shut down " + timing + " Their tasks start again.";
+  return "With `detail: placement` the agents cannot be drained. For the goals, they are lost " +
+         timing;
+}
+
 AgentLoss drain_in_runs(const StateSource& source, const std::vector<bool>& removed) {
-  const bool can_drain = source.question().plan.scenario.detail == Scenario::Detail::Full;
-  AgentLoss loss{.kind = can_drain ? FaultSpec::Kind::Drain : FaultSpec::Kind::Lose,
-                 .at = source.time()};
+  AgentLoss loss{.kind = fault_for_drain(source.question().plan.scenario), .at = source.time()};
   for (std::uint32_t agent = 0; agent < removed.size(); ++agent) {
     if (removed[agent]) loss.agents.push_back(agent);
   }
@@ -176,11 +192,7 @@ void add_drain_goals(const DrainFigures& figures, const RunPlan& plan, Answer& a
   answer.headlines.push_back({"Seeds that meet the goals", without.of_all(without.good()),
                               "before: " + with.of_all(with.good())});
   answer.simulated = true;
-  answer.notes.push_back((figures.loss.kind == FaultSpec::Kind::Drain
-                              ? "For the goals, the agents are drained "
-                              : "With `detail: placement` the agents cannot be drained. For the "
-                                "goals, they are lost ") +
-                         figures.loss.timing_text() + ".");
+  answer.notes.push_back(drain_fault_note(figures.loss));
   if (const std::string note = figures.loss.lengthening_note(plan); !note.empty())
     answer.notes.push_back(note);
   answer.certainty += " With the drain, " + without.of_all(without.good()) +
@@ -325,10 +337,13 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
         placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);
   }
   if (has_goals) add_drain_goals(figures, plan, answer);
-  return render_answer(question, std::move(answer), [&](JsonWriter& json) {
+  const auto write = [&](JsonWriter& json) {
     source.write(json);
     write_drain(json, figures, plan.goals);
-  });
+  };
+  if (!has_goals) return render_answer(question, std::move(answer), write);
+  const GoalRuns* const approved = answer.status == Met ? &figures.without : nullptr;
+  return render_with_replay(question, std::move(answer), approved, write, nullptr);
 }
 
 }  // namespace meseta::planning

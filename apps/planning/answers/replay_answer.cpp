@@ -118,19 +118,20 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
       answer.certainty;
   bool recommended = proposed != nullptr;
   if (proposed != nullptr) {
-    // With --set, as for more load, the effect is that of the answer alone.
-    const GoalRun given = GoalRun::of(plan, question.seeds.first);
     const std::vector<WaitGoal> goals = wait_goals(plan.goals, measured.waits);
-    std::string doubt = question.goals_lowered ? "" : doubt_of_need(goals, given);
+    // With --set, as for more load, the effect is that of the answer alone.
+    const GoalRun given = again ? GoalRun::of(plan, question.seeds.first) : GoalRun{};
+    std::string doubt = again && !question.goals_lowered ? doubt_of_need(goals, given) : "";
     if (doubt.empty() && !question.goals_lowered) {
       // In a large cluster one node changes little, so the smallest size is nearly always too
       // narrow.
       doubt = doubt_of_margin(goals, *proposed);
-      if (const auto lowered = with_lowered_goals(question, goals); lowered && !doubt.empty()) {
+      const auto lowered = with_lowered_goals(question, goals);
+      if (again && lowered && !doubt.empty()) {
         if (auto safer = again(*lowered); !safer || safer->status != Missed) return safer;
       }
     }
-    if (doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
+    if (again && doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
     recommended = doubt.empty();
     if (!recommended) {
       if (answer.facts.empty()) {

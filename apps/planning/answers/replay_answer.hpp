@@ -9,7 +9,8 @@ namespace meseta::planning {
 using AskAgain = std::function<Result<RenderedAnswer>(const Question&)>;
 
 // Like render_answer(). `proposed` are the runs of what the answer recommends, or null. If they
-// meet the goals too narrowly, it asks again with goals that leave room for the error.
+// meet the goals too narrowly, it asks again with goals that leave room for the error. `again` is
+// null if the user has chosen the change, so that only the margin to the goals is in doubt.
 [[nodiscard]] Result<RenderedAnswer> render_with_replay(
     const Question& question, Answer answer, const GoalRuns* proposed,
     const std::function<void(JsonWriter&)>& figures, const AskAgain& again);

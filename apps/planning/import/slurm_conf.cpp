@@ -138,8 +138,10 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   const std::string place = "line " + std::to_string(number);
   const auto pairs = conf_pairs(line);
   if (!pairs) {
-    return into_.fail(place + ": " + quote_input(line) +
-                      " is no setting of slurm.conf; expected KEY=VALUE, or a comment after '#'");
+    // The line is not quoted, as it can have a password.
+    return into_.fail(place +
+                      " is no setting of slurm.conf; expected KEY=VALUE with quotes around a "
+                      "value that has blanks, or a comment after '#'");
   }
   const bool of_nodes = same_word(word, "NodeName");
   const bool of_partition = same_word(word, "PartitionName");

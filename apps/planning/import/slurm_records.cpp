@@ -109,10 +109,15 @@ SlurmNodes nodes_of_conf(const SlurmConf& conf, const SlurmListing& line) {
     line.fail("RealMemory", "the memory in MiB, or also a file of `scontrol show node`");
   const std::int64_t mem = line.number("RealMemory", 1'000'000'000).value_or(0);
   const bool unknown = line.lists("State", "UNKNOWN") || line.lists("State", "CLOUD");
+  std::int64_t set_aside = line.count("CoreSpecCount", 0) * threads;
+  if (line.has("CpuSpecList")) {
+    const auto listed = slurm_hosts("cpu[" + line.text("CpuSpecList") + "]");
+    if (!listed) line.fail("CpuSpecList", "numbers of CPUs such as 0-3,8");
+    set_aside = listed ? std::ssize(*listed) : 0;
+  }
   return {.names = conf.hosts(line, "NodeName"),
           .state = unknown ? "" : line.text("State"),
-          .cpus = std::clamp<std::int64_t>(cpus - line.count("CoreSpecCount", 0) * threads, 0,
-                                           1'000'000),
+          .cpus = std::clamp<std::int64_t>(cpus - set_aside, 0, 1'000'000),
           .mem_milli = (mem - std::min(mem, line.number("MemSpecLimit").value_or(0))) * 1000,
           .gres = line.text("Gres"),
           .features = slurm_items(line.text("Features")),
@@ -210,7 +215,10 @@ bool SlurmCluster::read_records(std::string_view text) {
 void SlurmCluster::apply_conf() {
   if (conf_.has_settings() && !config_.has("PriorityType")) config_ = conf_.settings();
   if (nodes_.empty()) {
-    for (const SlurmListing& line : conf_.nodes()) add(nodes_of_conf(conf_, line));
+    for (const SlurmListing& line : conf_.nodes()) {
+      // Future nodes do not exist yet, so Slurm does not list them either.
+      if (!line.lists("State", "FUTURE")) add(nodes_of_conf(conf_, line));
+    }
   }
   for (const SlurmListing& line : conf_.partitions()) {
     const std::string name = line.text("PartitionName");

@@ -22,7 +22,8 @@ struct PlanBudget {
   std::vector<std::uint32_t> kinds;  // The kinds of the tasks that it protects.
   std::uint32_t away_max = 0;
   bool is_at_least = false;
-  std::uint32_t surge = 0;  // It is 1 if only rule 3 lets an instance move, and 0 otherwise.
+  // The value is 1 if an instance can move only after its replacement has started, and else 0.
+  std::uint32_t surge = 0;
 };
 
 // Returns the budgets of the scenario in their order, and then those of its simulated services.

@@ -3,32 +3,44 @@
 #include <algorithm>
 #include <utility>
 
+#include "planning/questions/simulated_state.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::planning {
 
 namespace {
 
-// Returns how long a run must go on after a loss. The master must notice the loss, and an outage
-// must have the time to exceed what the goals allow.
+bool bounds_a_wait_or_outage(const Goal& goal) {
+  const std::string& path = goal.path;
+  return goal.op <= Goal::Op::LessEqual &&
+         (path == "outage.longest" || path == "outage.recovery" || path.starts_with("waiting.") ||
+          path.starts_with("job_waiting.") || path.starts_with("launch_latency."));
+}
+
+// Returns how long a run must go on after a loss. The master must notice the loss, and then a wait
+// or an outage must have the time to exceed what the goals allow.
 Duration time_to_judge_loss(const RunPlan& plan) {
-  const PolicySpec& policy = plan.scenario.policy;
-  Duration span = policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1);
+  Duration allowed;
   for (const Goal& goal : plan.goals) {
-    if (goal.path == "outage.longest" || goal.path == "outage.recovery")
-      span = std::max(span, Duration{goal.bound});
+    if (bounds_a_wait_or_outage(goal)) allowed = std::max(allowed, Duration{goal.bound});
   }
-  return span + minutes(1);
+  return time_to_notice_loss(plan.scenario) + allowed + minutes(1);
 }
 
 Duration latest_loss_time(Duration length, Duration to_judge) {
   return std::max(length - to_judge, Duration{length.ns / 2});
 }
 
-// Steps of the golden ratio spread any range of seeds evenly over the run.
-Duration loss_time_of_seed(std::uint64_t seed, Duration length, Duration to_judge) {
+Duration loss_time_of_seed(const RunPlan& plan, std::uint64_t seed, Duration to_judge) {
+  if (seed % 2 == 1) {
+    // If this run violates an invariant, the run with the loss reports that.
+    if (const auto peak = simulated_state(plan, seed, std::nullopt)) return peak->at;
+  }
+  const Duration length =
+      plan.scenario.duration ? *plan.scenario.duration : run_trial(plan, seed).summary.simulated;
+  // Steps of the golden ratio spread any range of seeds evenly over the run.
   constexpr std::uint64_t kParts = 1000;
-  const auto part = static_cast<std::int64_t>((seed % kParts * 619 + 631) % kParts);
+  const auto part = static_cast<std::int64_t>(seed / 2 % kParts * 619 % kParts);
   const Duration first{length.ns / 20};
   const Duration range = latest_loss_time(length, to_judge) - first;
   return first + Duration{range.ns / static_cast<std::int64_t>(kParts) * part};
@@ -36,17 +48,15 @@ Duration loss_time_of_seed(std::uint64_t seed, Duration length, Duration to_judg
 
 }  // namespace
 
+Duration time_to_notice_loss(const Scenario& scenario) {
+  return scenario.policy.agent_ping_timeout * (scenario.policy.max_agent_ping_timeouts + 1);
+}
+
 RunPlan AgentLoss::added_to(RunPlan plan, std::uint64_t seed) const {
   Scenario& scenario = plan.scenario;
   const Duration to_judge = time_to_judge_loss(plan);
-  FaultSpec fault{.kind = kind, .heal = heal};
-  if (at) {
-    fault.at = *at;
-  } else if (scenario.duration) {
-    fault.at = loss_time_of_seed(seed, *scenario.duration, to_judge);
-  } else {
-    fault.at = loss_time_of_seed(seed, run_trial(plan, seed).summary.simulated, to_judge);
-  }
+  FaultSpec fault{
+      .kind = kind, .at = at ? *at : loss_time_of_seed(plan, seed, to_judge), .heal = heal};
   if (scenario.duration) scenario.duration = std::max(*scenario.duration, fault.at + to_judge);
 
   std::uint32_t first = 0;
@@ -65,7 +75,7 @@ RunPlan AgentLoss::added_to(RunPlan plan, std::uint64_t seed) const {
 }
 
 std::string AgentLoss::timing_text() const {
-  return (at ? "at " + to_text(*at) : "at another time with each seed") +
+  return (at ? "at " + to_text(*at) : "at the peak of the load and at other times") +
          (heal ? ", for " + to_text(*heal) : ", until the end of the run");
 }
 

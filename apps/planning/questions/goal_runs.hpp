@@ -59,7 +59,7 @@ struct GoalRuns {
   [[nodiscard]] Result<void> add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
                                  std::uint64_t misses_max, unsigned jobs,
                                  RunCount* shown = nullptr);
-  // The same, for runs whose plan depends on the seed.
+  // Runs the seeds like the function above, but lets `run_of` choose the plan of each seed.
   [[nodiscard]] Result<void> add(const std::function<GoalRun(std::uint64_t seed)>& run_of,
                                  const std::vector<std::uint64_t>& seeds, std::uint64_t misses_max,
                                  unsigned jobs, RunCount* shown);
@@ -69,8 +69,9 @@ struct GoalRuns {
   [[nodiscard]] std::uint64_t met(std::size_t goal) const;
   // Durations are in seconds. None if no run has measured it.
   [[nodiscard]] std::optional<Estimate> value(std::size_t goal) const;
-  // Both return the mean with its unit. The first adds the confidence interval.
+  // Returns the mean with its unit and its confidence interval.
   [[nodiscard]] std::string value_text(std::size_t goal) const;
+  // Returns only the mean with its unit.
   [[nodiscard]] std::string mean_text(std::size_t goal) const;
   // `19 of 20`
   [[nodiscard]] std::string of_all(std::uint64_t some) const;

@@ -41,8 +41,9 @@ class GoalMixSearch {
  private:
   [[nodiscard]] bool exhausted() const { return trials_.tried().size() >= mixes_max_; }
   [[nodiscard]] Int128 ceiling() const;
-  // These two also return false for a mix that the limit on mixes does not allow to try.
+  // Screens the mix. It also returns false if the limit on mixes does not allow that.
   [[nodiscard]] Result<bool> passes(const Mix& placed);
+  // Screens the even spread of the totals. It returns false if the free places do not hold them.
   [[nodiscard]] Result<bool> passes_if_spread(const Mix& totals);
   [[nodiscard]] Result<void> cut_down(Mix totals);
   [[nodiscard]] const Mix* larger_miss(const Mix& totals) const;

@@ -46,16 +46,22 @@ double strain_of_goals(const GoalRuns& runs, const std::vector<Goal>& goals) {
 
 }  // namespace
 
-MixTrials::MixTrials(const Question& question, const Offers& offers, std::uint64_t seeds_needed)
+MixTrials::MixTrials(const Question& question, const Offers& offers, Seeds seeds,
+                     std::uint64_t seeds_needed)
     : question_(question),
       offers_(offers),
       spread_(offers),
-      misses_max_(question.seeds.count() - seeds_needed),
-      seeds_(question.seeds.count()) {
-  std::iota(seeds_.begin(), seeds_.end(), question.seeds.first);
-  const std::vector<FaultSpec>& faults = question.plan.scenario.faults;
-  if (const auto own = std::ranges::find_if(faults, loses_a_domain); own != faults.end())
-    loss_ = {.at = own->at, .heal = own->heal};
+      misses_max_(seeds.count() - seeds_needed),
+      seeds_(seeds.count()) {
+  std::iota(seeds_.begin(), seeds_.end(), seeds.first);
+  // The scenario's longest loss of a domain is the model, if the master can notice it at all.
+  Duration longest = time_to_notice_loss(question.plan.scenario);
+  for (const FaultSpec& fault : question.plan.scenario.faults) {
+    const Duration length = fault.heal.value_or(Duration{INT64_MAX});
+    if (!loses_a_domain(fault) || length <= longest) continue;
+    longest = length;
+    loss_ = {.at = fault.at, .heal = fault.heal};
+  }
 }
 
 bool MixTrials::has_missed(const Mix& placed) const {
@@ -74,8 +80,8 @@ const MixTrials::Case& MixTrials::worst_case(const Mix& placed) const {
   if (tried.missed) return tried.cases[*tried.missed];
   return *std::ranges::max_element(tried.cases, {}, [&](const Case& one) {
     const GoalRuns& runs = one.runs;
-    if (runs.all.empty()) return std::tuple(false, false, std::uint64_t{0}, 0.0);
-    return std::tuple(true, !one.domain.empty(), std::uint64_t{runs.all.size() - runs.good()},
+    if (runs.all.empty()) return std::tuple(false, std::uint64_t{0}, false, 0.0);
+    return std::tuple(true, std::uint64_t{runs.all.size() - runs.good()}, !one.domain.empty(),
                       strain_of_goals(runs, question_.plan.goals));
   });
 }
@@ -126,8 +132,9 @@ Result<void> MixTrials::add_runs(const Mix& placed, Case& one, std::size_t count
   const std::uint64_t misses = one.runs.all.size() - one.runs.good();
   if (lacking.empty() || misses > misses_max_) return {};
   if (question_.shown) {
-    question_.shown->name_step("mix " + with_separators(tried_.size()) + ", " +
-                               (one.domain.empty() ? "no loss" : "loss of " + one.domain));
+    const bool decides = misses_max_ < seeds_.size();
+    question_.shown->name_step((decides ? "mix " + with_separators(tried_.size()) : "other seeds") +
+                               ", " + (one.domain.empty() ? "no loss" : "loss of " + one.domain));
   }
   TRY(one.runs.add(
       [&](std::uint64_t seed) { return GoalRun::of(plan_of(placed, one, seed), seed); }, lacking,
@@ -160,6 +167,7 @@ Result<bool> MixTrials::run(const Mix& placed, bool thorough) {
     tried.missed = index;
     return false;
   }
+  tried.confirmed = tried.confirmed || thorough;
   return true;
 }
 

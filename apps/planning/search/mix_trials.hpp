@@ -32,10 +32,12 @@ class MixTrials {
   struct Tried {
     std::vector<Case> cases;            // The largest domain is first, and no loss is last.
     std::optional<std::size_t> missed;  // The index of the case that has ruled the mix out.
+    bool confirmed = false;             // True if the mix has passed with all cases and all seeds.
   };
 
-  // The question and the offers must outlive the trials. `seeds_needed` is at least 1.
-  MixTrials(const Question& question, const Offers& offers, std::uint64_t seeds_needed);
+  // The question and the offers must outlive the trials. If no seed is needed, no mix misses.
+  MixTrials(const Question& question, const Offers& offers, Seeds seeds,
+            std::uint64_t seeds_needed);
 
   [[nodiscard]] Result<bool> screen(const Mix& placed) { return run(placed, false); }
   [[nodiscard]] Result<bool> confirm(const Mix& placed) { return run(placed, true); }

@@ -8,9 +8,11 @@
 #include "engine/base/try.hpp"
 #include "model/components/workloads.hpp"
 #include "model/reader/every_agent.hpp"
+#include "model/traces/table.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/load_growth.hpp"
 #include "planning/search/purchase.hpp"
+#include "text/known_names.hpp"
 
 namespace meseta::planning {
 
@@ -70,6 +72,18 @@ std::vector<Offers::Site> sites_of_cluster(const std::vector<std::string>& place
   return sites;
 }
 
+// Returns true if a new site has a single name while all places have several, or if it differs from
+// a place only in case.
+bool looks_mistyped(const std::string& name, const std::vector<std::string>& places) {
+  const auto is_deeper = [&](const std::string& place) {
+    return place.empty() ||
+           (name.find('/') == std::string::npos && place.find('/') != std::string::npos);
+  };
+  const auto is_same_word = [&](const std::string& place) { return same_word(place, name); };
+  return (std::ranges::all_of(places, is_deeper) && !std::ranges::max(places).empty()) ||
+         std::ranges::any_of(places, is_same_word);
+}
+
 // A name such as `rack-a` stands for the only place that ends with it.
 Result<std::vector<Offers::Site>> sites_with_free_places(const Scenario& scenario,
                                                          const std::vector<std::string>& places) {
@@ -88,6 +102,12 @@ Result<std::vector<Offers::Site>> sites_with_free_places(const Scenario& scenari
                     *meant.rbegin() + "; expected the whole domain");
     }
     if (!meant.empty()) made = {*meant.begin(), given.count};
+    if (made.is_new && looks_mistyped(made.name, places)) {
+      const std::set<std::string> known(places.begin(), places.end());
+      return refuse("free_places: no agent is in '" + made.name + "'" +
+                    known_names(made.name, {known.upper_bound(""), known.end()}, "") +
+                    ", or the whole name of a new domain");
+    }
     for (const Offers::Site& other : sites) {
       if (!in_domain(made.name, other.name) && !in_domain(other.name, made.name)) continue;
       return refuse("free_places: " + other.name + " and " + made.name +
@@ -191,6 +211,8 @@ Result<Offers> Offers::read(Scenario& scenario, const Options& options) {
 
   const std::string kind = options.failure_domain.value_or("");
   const Locator locator{kind.starts_with("attribute:") ? kind.substr(kind.find(':') + 1) : ""};
+  // The copies would hide that no agent of the file has the attribute.
+  if (!locator.attribute.empty()) TRY(DomainRule::read(scenario, kind, true));
   std::vector<std::string> places;
   for (const AgentClass& agents : offers.columns) places.push_back(locator.place_of(agents));
   auto sites = scenario.free_places.empty() ? sites_of_cluster(places)
@@ -198,6 +220,14 @@ Result<Offers> Offers::read(Scenario& scenario, const Options& options) {
   TRY(sites);
   offers.sites = *std::move(sites);
   TRY(add_columns(offers, locator, places));
+  // A fault that names a class also hits the copies of that class.
+  for (FaultSpec fault : std::vector(scenario.faults)) {
+    const std::string of_class = fault.agents;
+    for (std::size_t i = scenario.cluster.size(); i < offers.columns.size(); ++i) {
+      fault.agents = offers.columns[i].name;
+      if (offers.columns[offers.origin[i]].name == of_class) scenario.faults.push_back(fault);
+    }
+  }
   scenario.cluster = offers.columns;
   auto domains = DomainRule::read(scenario, options.failure_domain, true);
   TRY(domains);

@@ -48,8 +48,9 @@ struct Offers {
   // lowering their maxima in `range`, and returns true.
   bool divide_exceeded_limit(const Mix& placed, MixRange& range) const;
 
-  // These two return what the mix costs once and each month, in millionths.
+  // Returns what the new agents of the mix cost once, in millionths.
   [[nodiscard]] Int128 purchase_price(const Mix& placed) const;
+  // Returns what all agents of the mix cost each month, in millionths.
   [[nodiscard]] Int128 monthly_price(const Mix& placed) const;
 
   // Gives the scenario the agents of the mix. Tasks that run on every agent follow.
@@ -64,7 +65,7 @@ struct Offers {
   Covering choice_by_class;  // It has one entry for each class of the file.
   std::uint32_t months = 1;  // It is 1 if no class has a purchase price.
   bool has_purchase_prices = false;
-  DomainRule domains;  // It says which columns fail together.
+  DomainRule domains;  // The rule that groups the columns into failure domains.
 };
 
 }  // namespace meseta::planning

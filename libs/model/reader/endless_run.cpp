@@ -9,7 +9,7 @@ bool lacks_duration(const std::string& path, const std::vector<std::string>& ove
   const auto text = DiskFiles().read(path);
   if (!text) return false;
   const auto root = scenario_tree(*text, {.file = path, .overrides = overrides});
-  return root && root->find("duration") == nullptr;
+  return root && !root->entries.empty() && root->find("duration") == nullptr;
 }
 
 }  // namespace meseta

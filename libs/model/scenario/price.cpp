@@ -29,6 +29,8 @@ std::optional<std::int64_t> parse_price(std::string_view text) {
 }
 
 std::optional<std::int64_t> parse_purchase_price(std::string_view text) {
+  const std::size_t point = text.find('.');
+  if (point != std::string_view::npos && text.size() - point > 3) return std::nullopt;
   return parse_price(std::string(text) + "/month");
 }
 
