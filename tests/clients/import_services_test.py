@@ -202,7 +202,8 @@ class DrawnService:
         everywhere = draw.random() < 0.2
         spread = "" if everywhere else draw.choice(("", "rack", "rack", "hostname"))
         needs = draw.choice(([], ["mounts"]))
-        self.placement = terms(constraints=draw.choice(([], ["disk != hdd"])), spread=spread, spread_max=draw.randint(0, 2) if spread else 0,
+        self.placement = terms(constraints=draw.choice(([], ["disk != hdd"])), spread=spread,
+                               spread_max=draw.randint(0, 2) if spread else 0,
                                everywhere=everywhere, stops_first=everywhere or draw.random() < 0.3, bound=draw.random() < 0.1,
                                fixed_ports=draw.choice(([], [], [443])), needs=needs, needs_without_docker=needs)
         self.hosts: list[str] = []

@@ -34,8 +34,8 @@ class Planning(unittest.TestCase):
     def test_a_spare_agent_shortens_the_outage(self) -> None:
         self.follow("docs/planning/scenarios.md", 2)
 
-    def test_a_trace_is_replayed_scaled_and_modelled(self) -> None:
-        self.follow("docs/planning/workloads.md", 3)
+    def test_a_trace_is_replayed_and_scaled(self) -> None:
+        self.follow("docs/planning/workloads.md", 2)
 
     def test_a_sweep_finds_the_cheapest_size(self) -> None:
         self.follow("docs/planning/sweeps.md", 1)

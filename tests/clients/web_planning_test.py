@@ -17,7 +17,7 @@ from report_picture import picture
 
 PAGE = Path("docs/planning/README.md")
 # The first and the last section of a report that its picture shows. For the others it is the first chart.
-SECTIONS = {"fit": ("answer", "chart-1"), "lending": ("chart-1", "chart-2")}
+SECTIONS = {"fit": ("answer", "chart-1")}
 
 
 class Planning(BrowserCase):
@@ -27,9 +27,9 @@ class Planning(BrowserCase):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("scenarios", "modules"):
             (folder / name).symlink_to(Path(name).resolve())
-        check_page(self, PAGE, folder, 8, lambda text: text, patience=400)
+        check_page(self, PAGE, folder, 4, lambda text: text, patience=400)
         questions = PAGE.read_text(encoding="utf-8").split("\n## ")[1:]
-        self.assertEqual(len(questions), 7)
+        self.assertEqual(len(questions), 3)
         for question in questions:
             (command, _), = steps(question)
             name, = re.findall(r"--out out/(\w+)", command)

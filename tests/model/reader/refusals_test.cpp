@@ -29,12 +29,12 @@ std::string refusal_of_load(const std::string& load) {
 }
 
 TEST(Refusals, WhatIsNoYaml) {
-  EXPECT_EQ(
-      refusal(""),
-      "dir/s.yaml:1:1: the scenario is empty; expected a map with keys such as name, seed, "
-      "duration, cluster, network, costs, policy, frameworks, traces, faults, goals, "
-      "services, jobs, listings, changes, namespace, rules, budgets, imported_from, losses, "
-      "currency, external, detail, private_network, imported_at, most_allocated, slurm, project");
+  EXPECT_EQ(refusal(""),
+            "dir/s.yaml:1:1: the scenario is empty; expected a map with keys such as name, seed, "
+            "duration, cluster, network, costs, policy, frameworks, traces, faults, goals, "
+            "services, jobs, listings, changes, namespace, rules, budgets, imported_from, losses, "
+            "currency, external, detail, private_network, imported_at, most_allocated, slurm, "
+            "project, free_places");
   EXPECT_EQ(refusal("name: [a\n"), "dir/s.yaml:1:7: a list is not closed; expected ']'");
   for (const char* const indented : {"name: s\n\tseed: 1\n", "goals:\n\t- a\n"}) {
     EXPECT_EQ(refusal(indented), "dir/s.yaml:2:1: a tab is used for indentation; expected spaces");
