@@ -319,7 +319,7 @@ class Files(ImportTest):
         self.imported(state([agent("h", 1_000_000_000)]))
 
     def test_the_page_shows_what_happens(self) -> None:
-        check_page(self, "docs/planning/importing.md", self.folder, 6, lambda text: text.replace("scenarios/examples", EXAMPLES))
+        check_page(self, "docs/planning/importing.md", self.folder, 4, lambda text: text.replace("scenarios/examples", EXAMPLES))
 
     def test_each_example_is_imported(self) -> None:
         check_page(self, "tests/clients/sessions/imports.md", self.folder, 6, lambda text: text.replace("scenarios/examples", EXAMPLES))

@@ -227,12 +227,16 @@ class Buy(PlanCase):
         path = self.shop(28, faults=[{"at": "5m", "kind": "lose", "agents": "new"}], free_places={"a": 2, "b": 2})
         self.assertFalse(self.plan("buy", path, "--failure-domain", "none", *FEW_SEEDS, status=1)["found"])
 
-    def test_the_fault_of_the_scenario_moves_to_each_domain(self) -> None:
-        blip, long = ({"at": at, "kind": "lose", "domain": "dc/a", "for": length} for at, length in (("1m", "30s"), ("7m", "10m")))
-        for faults, timing in (([blip, long], "at 7m, for 10m"), ([blip], "until the end")):
-            answer = self.plan("buy", self.shop(24, faults=faults), *FEW_SEEDS)
+    def test_a_mild_fault_of_the_scenario_does_not_soften_the_loss(self) -> None:
+        for fault in ({"at": "1m", "for": "3m"}, {"at": "1199s"}):
+            answer = self.plan("buy", self.shop(24, faults=[{"kind": "lose", "domain": "dc/a", **fault}]), *FEW_SEEDS)
             self.assertEqual(bought(answer), Counter({("new", f"dc/{name}"): 1 for name in "abc"}))
-            self.assertIn(timing, fact(answer, "Loss"))
+
+    def test_loses_the_only_domain_if_other_agents_have_none(self) -> None:
+        cluster = racks(2) + [agents("loose", 2, resources(8)), offer("new", 8, 500)]
+        answer = self.plan("buy", self.shop(8, cluster=cluster), *FEW_SEEDS)
+        self.assertEqual(answer["worst_domain"], "dc/a")
+        self.assertIn("Only single failures were simulated for 2 agents", answer["answer"])
 
     def test_the_default_fault_of_services_is_no_second_loss(self) -> None:
         web = {"name": "web", "command": "serve", "instances": 8, "resources": "cpus:3"}
@@ -243,6 +247,7 @@ class Buy(PlanCase):
     def test_warns_of_instances_that_no_goal_asks_for(self) -> None:
         answer = self.plan("buy", self.shop(goals=["tasks.running >= 16"]), "--growth", "50%", *FEW_SEEDS)
         self.assertIn("8 instances of web had no place at the end", fact(answer, "Warning"))
+        self.assertIn("Some work is not done", answer["answer"])
 
     def test_names_the_goal_that_no_purchase_meets(self) -> None:
         answer = self.plan("buy", self.shop(goals=["outage.longest < 10s"], free_places={"a": 1, "b": 1}), *FEW_SEEDS, status=1)

@@ -1,5 +1,6 @@
 // `meseta plan buy`: which agents should be bought, and where do they go?
 
+#include <algorithm>
 #include <utility>
 
 #include "cli/plan/packing_flags.hpp"
@@ -118,6 +119,17 @@ Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question
   return planning::buy_by_packing(question, *offers, *input, *future);
 }
 
+// Returns what is lost in a cluster with at most one domain. Losing each agent in turn takes many
+// runs, so it must be asked for. A single domain is lost only if some agents are outside it.
+std::string default_loss(const planning::Offers& offers) {
+  const auto has_agents = [&](bool in_a_domain) {
+    return std::ranges::any_of(offers.columns, [&](const AgentClass& agents) {
+      return agents.count > 0 && agents.domain.empty() != in_a_domain;
+    });
+  };
+  return has_agents(true) && has_agents(false) ? "domain" : "none";
+}
+
 Result<planning::RenderedAnswer> ask_buy_by_simulation(planning::Question& question,
                                                        const planning::Growth& growth,
                                                        const Flags& flags) {
@@ -133,8 +145,11 @@ Result<planning::RenderedAnswer> ask_buy_by_simulation(planning::Question& quest
   offers->keep(*kept);
   planning::lessen_detail(question.plan);
   suggest_detail(question);
-  // Losing each agent in turn takes many runs, so it must be asked for.
-  if (!flags.has("failure-domain") && offers->domains.kind == "agent") offers->domains = {};
+  if (!flags.has("failure-domain") && offers->domains.kind == "agent") {
+    auto domains = planning::DomainRule::read(question.plan.scenario, default_loss(*offers), true);
+    TRY(domains);
+    offers->domains = *std::move(domains);
+  }
   return planning::buy_by_simulation(
       question, *offers, {.growth = growth, .share_per_million = *share, .mixes_max = *mixes});
 }

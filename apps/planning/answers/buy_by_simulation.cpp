@@ -10,6 +10,7 @@
 #include "planning/answers/buy_answer.hpp"
 #include "planning/answers/load_text.hpp"
 #include "planning/answers/replay_answer.hpp"
+#include "planning/questions/agent_loss.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/load_growth.hpp"
 #include "planning/search/goal_mix_search.hpp"
@@ -115,7 +116,7 @@ struct SimulatedPurchase {
                  : "Only the faults of the scenario were simulated. A purchase can avoid a class "
                    "or a domain that they name. Use --failure-domain to lose each in turn.";
     }
-    std::string text = "Each " + domains.noun + " was lost in turn, " + trials.loss().timing_text();
+    std::string text = "Each " + domains.noun + " was lost in turn, " + AgentLoss().timing_text();
     if (trials.replaces_faults()) text += ", in place of the scenario's loss of a class or domain";
     if (!found.mix) return text + ". With --failure-domain none, nothing is lost.";
     const Case& worst = trials.worst_case(*found.mix);
@@ -280,13 +281,15 @@ struct SimulatedPurchase {
       if (again.good() < seeds_needed)
         made.sentence +=
             " A second test met the goals in only " + again.of_all(again.good()) + " runs.";
-      add_fact("Warning", undone_work_text(*found.mix));
+      const std::string undone = undone_work_text(*found.mix);
+      if (!undone.empty()) made.sentence += " Some work is not done, which the goals allow.";
+      add_fact("Warning", undone);
       made.certainty = trust_text() + " " + made.certainty;
       made.summary = goals_table();
       made.tables.push_back(losses_table());
     }
     made.tables.push_back(rejected_table());
-    const std::string lengthened = trials.loss().lengthening_note(question.plan);
+    const std::string lengthened = AgentLoss().lengthening_note(question.plan);
     if (!offers().domains.of_class.empty() && !lengthened.empty()) made.notes.push_back(lengthened);
     add_violation(trials, made);
     add_violation(retrials, made);

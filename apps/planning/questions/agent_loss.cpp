@@ -55,8 +55,7 @@ Duration time_to_notice_loss(const Scenario& scenario) {
 RunPlan AgentLoss::added_to(RunPlan plan, std::uint64_t seed) const {
   Scenario& scenario = plan.scenario;
   const Duration to_judge = time_to_judge_loss(plan);
-  FaultSpec fault{
-      .kind = kind, .at = at ? *at : loss_time_of_seed(plan, seed, to_judge), .heal = heal};
+  FaultSpec fault{.kind = kind, .at = at ? *at : loss_time_of_seed(plan, seed, to_judge)};
   if (scenario.duration) scenario.duration = std::max(*scenario.duration, fault.at + to_judge);
 
   std::uint32_t first = 0;
@@ -76,7 +75,7 @@ RunPlan AgentLoss::added_to(RunPlan plan, std::uint64_t seed) const {
 
 std::string AgentLoss::timing_text() const {
   return (at ? "at " + to_text(*at) : "at the peak of the load and at other times") +
-         (heal ? ", for " + to_text(*heal) : ", until the end of the run");
+         ", until the end of the run";
 }
 
 std::string AgentLoss::lengthening_note(const RunPlan& plan) const {

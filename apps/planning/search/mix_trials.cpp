@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "engine/base/try.hpp"
+#include "planning/questions/agent_loss.hpp"
 #include "planning/trials/run_count.hpp"
 #include "text/readable.hpp"
 
@@ -16,14 +17,10 @@ namespace {
 
 constexpr std::size_t kScreenedCases = 3;
 
-bool loses_a_domain(const FaultSpec& fault) {
-  return fault.kind == FaultSpec::Kind::Lose && !fault.domain.empty();
-}
-
 // Returns true if the fault loses a domain or a whole class of agents.
 bool loses_a_group(const Scenario& scenario, const FaultSpec& fault) {
-  return loses_a_domain(fault) ||
-         (fault.kind == FaultSpec::Kind::Lose &&
+  return fault.kind == FaultSpec::Kind::Lose &&
+         (!fault.domain.empty() ||
           std::ranges::count(scenario.cluster, fault.agents, &AgentClass::name) > 0);
 }
 
@@ -54,14 +51,6 @@ MixTrials::MixTrials(const Question& question, const Offers& offers, Seeds seeds
       misses_max_(seeds.count() - seeds_needed),
       seeds_(seeds.count()) {
   std::iota(seeds_.begin(), seeds_.end(), seeds.first);
-  // The scenario's longest loss of a domain is the model, if the master can notice it at all.
-  Duration longest = time_to_notice_loss(question.plan.scenario);
-  for (const FaultSpec& fault : question.plan.scenario.faults) {
-    const Duration length = fault.heal.value_or(Duration{INT64_MAX});
-    if (!loses_a_domain(fault) || length <= longest) continue;
-    longest = length;
-    loss_ = {.at = fault.at, .heal = fault.heal};
-  }
 }
 
 bool MixTrials::has_missed(const Mix& placed) const {
@@ -93,9 +82,7 @@ RunPlan MixTrials::plan_of(const Mix& placed, const Case& one, std::uint64_t see
   if (one.domain.empty()) return plan;
   std::erase_if(plan.scenario.faults,
                 [&](const FaultSpec& fault) { return loses_a_group(plan.scenario, fault); });
-  AgentLoss loss = loss_;
-  loss.agents = one.agents;
-  return loss.added_to(std::move(plan), seed);
+  return AgentLoss{.agents = one.agents}.added_to(std::move(plan), seed);
 }
 
 std::vector<MixTrials::Case> MixTrials::cases_of(const Mix& placed) const {

@@ -15,7 +15,6 @@
 #include <string>
 #include <vector>
 
-#include "planning/questions/agent_loss.hpp"
 #include "planning/questions/goal_runs.hpp"
 #include "planning/questions/question.hpp"
 #include "planning/search/even_spread.hpp"
@@ -50,8 +49,6 @@ class MixTrials {
   [[nodiscard]] const Case& worst_case(const Mix& placed) const;
   // Returns what is simulated for one seed of a case.
   [[nodiscard]] RunPlan plan_of(const Mix& placed, const Case& one, std::uint64_t seed) const;
-  // Returns the time and the length of each loss, without agents.
-  [[nodiscard]] const AgentLoss& loss() const { return loss_; }
   // Returns true if the scenario itself loses a domain or a class. Each loss replaces such faults.
   [[nodiscard]] bool replaces_faults() const;
 
@@ -64,7 +61,6 @@ class MixTrials {
   const Offers& offers_;
   EvenSpread spread_;
   std::uint64_t misses_max_;
-  AgentLoss loss_;
   std::vector<std::uint64_t> seeds_;   // The seeds that have missed lately are first.
   std::vector<std::string> suspects_;  // The domains of the cases that have missed, latest first.
   std::map<Mix, Tried> tried_;
