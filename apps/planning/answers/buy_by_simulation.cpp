@@ -51,7 +51,7 @@ struct SimulatedPurchase {
     for (const auto& [mix, tried] : trials.tried()) {
       if (tried.missed && (!found.mix || price(&mix) < price(&*found.mix))) mixes.push_back(&mix);
     }
-    // Of mixes with the same price, the one that is spread best is the fairest to compare with.
+    // If mixes have the same price, the one that is spread best is the fairest to compare with.
     std::ranges::stable_sort(mixes, {}, [&](const Mix* mix) {
       const Mix counts = offers().added_by_site(*mix);
       return std::pair(-price(mix), counts.empty() ? 0 : std::ranges::max(counts));
@@ -149,9 +149,9 @@ struct SimulatedPurchase {
   // done.
   [[nodiscard]] std::string undone_work_text(const Mix& mix) const {
     const Case& worst = trials.worst_case(mix);
-    const std::uint64_t seed = std::ranges::max(worst.runs.all, {}, [&](const GoalRun& run) {
-                                 return run.good() == found.mix.has_value();
-                               }).seed;
+    // The run is a good one for the chosen mix, and a bad one for a rejected mix.
+    const std::uint64_t seed =
+        std::ranges::find(worst.runs.all, found.mix == mix, &GoalRun::good)->seed;
     const RunPlan plan = trials.plan_of(mix, worst, seed);
     const std::string undone = undone_work(plan.scenario, run_trial(plan, seed).summary);
     if (undone.empty()) return "";
@@ -164,9 +164,11 @@ struct SimulatedPurchase {
   [[nodiscard]] std::string cause_text(const Mix& largest) const {
     const Case& worst = trials.worst_case(largest);
     const Goal& goal = goals()[most_missed_goal(worst.runs)];
-    const std::string undone = undone_work_text(largest);
-    if (!undone.empty() || worst.domain.empty() || !is_about_outages(goal)) return undone;
-    return "The master needs up to " + to_text(time_to_notice_loss(bought.scenario)) +
+    const Duration to_notice = time_to_notice_loss(bought.scenario);
+    const bool too_strict = (goal.path == "outage.longest" || goal.path == "outage.recovery") &&
+                            Duration{goal.bound} <= to_notice;
+    if (worst.domain.empty() || !too_strict) return undone_work_text(largest);
+    return "The master needs up to " + to_text(to_notice) +
            " to notice a loss, however many agents there are.";
   }
 

@@ -224,7 +224,8 @@ void MasterServices::finish(ClusterSnapshot& into) const {
     into.budgets.push_back({name_with_namespace(service), instances_of_service(service),
                             service.healthy - std::min(service.healthy, service.at_least)});
   }
-  std::map<std::string, std::map<std::string, std::string>> attributes;  // By the id of an agent.
+  std::map<std::string, std::map<std::string, std::string>>
+      attributes;  // Indexed by the id of an agent.
   for (const auto& [group, abilities] : lacks_) {
     for (const std::string& agent : (*groups_)[group].agents) {
       for (const services::Ability one : abilities)

@@ -302,7 +302,7 @@ std::vector<std::uint32_t> held_by_at_least(const Arrangement& cluster,
                                             std::span<const std::uint32_t> agents) {
   std::vector<std::uint32_t> held;
   if (!cluster.has_at_least()) return held;
-  std::map<std::uint32_t, std::int64_t> ended;  // By budget.
+  std::map<std::uint32_t, std::int64_t> ended;  // Indexed by budget.
   for (const std::uint32_t agent : agents) {
     for (const std::uint32_t task : cluster.tasks_on(agent)) {
       const std::uint32_t budget = cluster.at_least_of(task);

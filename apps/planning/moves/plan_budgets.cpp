@@ -36,7 +36,7 @@ void add_service_budgets(const ClusterState& state, std::vector<PlanBudget>& bud
   if (specs.empty()) return;
   std::set<std::uint32_t> protected_kinds;
   for (const PlanBudget& one : budgets) protected_kinds.insert(one.kinds.begin(), one.kinds.end());
-  std::map<std::uint32_t, std::uint32_t> running;  // By kind.
+  std::map<std::uint32_t, std::uint32_t> running;  // Indexed by kind.
   for (const ClusterState::Task& task : state.tasks) {
     const std::uint32_t kind = state.shapes[task.shape].kind;
     if (task.agent != kNowhere && kind > state.scenario.rules.size()) ++running[kind];

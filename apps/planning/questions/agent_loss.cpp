@@ -24,7 +24,7 @@ Duration time_to_judge_loss(const RunPlan& plan) {
   for (const Goal& goal : plan.goals) {
     if (bounds_a_wait_or_outage(goal)) allowed = std::max(allowed, Duration{goal.bound});
   }
-  return time_to_notice_loss(plan.scenario) + allowed + minutes(1);
+  return time_to_notice_loss(plan.scenario) + std::min(allowed, days(3650)) + minutes(1);
 }
 
 Duration latest_loss_time(Duration length, Duration to_judge) {

@@ -41,7 +41,7 @@ Result<bool> GoalMixSearch::passes(const Mix& placed) {
   if (!trials_.tried().contains(placed) && (exhausted() || by_column_.unmet_by(placed) != nullptr))
     return false;
   const auto good = trials_.screen(placed);
-  // Of two mixes with the same price, the one with fewer agents is better.
+  // If two mixes have the same price, the one with fewer agents is better.
   const auto rank = [&](const Mix& mix) {
     return std::pair(by_column_.price_of(mix), std::accumulate(mix.begin(), mix.end(), 0ULL));
   };

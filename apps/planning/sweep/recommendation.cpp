@@ -40,7 +40,8 @@ bool has_fault_axis(const Grid& grid) { return std::ranges::any_of(grid.axes(), 
 // faults, and one cell for each combination of the faults.
 std::vector<CellGroup> choices_in(const Grid& grid) {
   std::vector<CellGroup> choices;
-  std::map<std::vector<std::string>, std::size_t> positions;  // By the values of the choice.
+  std::map<std::vector<std::string>, std::size_t>
+      positions;  // Indexed by the values of the choice.
   for (std::size_t cell = 0; cell < grid.cells(); ++cell) {
     std::vector<std::string> values;
     std::vector<std::string> labels;
