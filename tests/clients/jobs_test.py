@@ -85,6 +85,8 @@ class Jobs(ServiceCase):
         zones = ("UTC", "Europe/Madrid", "Europe/Dublin", "America/New_York", "Australia/Lord_Howe", "Asia/Kathmandu")
         cases = [(zone, month) for zone in zones for month in (1, 7)]
         self.up(jobs=[self.job(f"j{at:02}", schedule=f"30 2 15 {month} *", time_zone=zone) for at, (zone, month) in enumerate(cases)])
+        # A schedule begins with the next step of the scheduler, which can come after `up` has returned.
+        self.until(lambda: self.meseta("ps", "--json").count('"next_run":') == len(cases))
         for (zone, month), job in zip(cases, json.loads(self.meseta("ps", "--json"))["services"], strict=True):
             local = datetime.datetime.fromisoformat(job["next_run"]).astimezone(zoneinfo.ZoneInfo(zone))
             self.assertEqual(local.timetuple()[1:5], (month, 15, 2, 30), zone)
