@@ -3,6 +3,7 @@
 #include "services/instance.hpp"
 #include "services/offers/service_rules.hpp"
 #include "services/report/placement_terms.hpp"
+#include "services/state.hpp"
 
 namespace meseta::planning {
 

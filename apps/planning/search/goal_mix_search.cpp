@@ -40,7 +40,7 @@ Int128 GoalMixSearch::ceiling() const {
 Result<bool> GoalMixSearch::passes(const Mix& placed) {
   if (!trials_.tried().contains(placed) && (exhausted() || by_column_.unmet_by(placed) != nullptr))
     return false;
-  const auto good = trials_.screen(placed);
+  auto good = trials_.screen(placed);
   // If two mixes have the same price, the one with fewer agents is better.
   const auto rank = [&](const Mix& mix) {
     return std::pair(by_column_.price_of(mix), std::accumulate(mix.begin(), mix.end(), 0ULL));
