@@ -51,7 +51,7 @@ struct SimulatedPurchase {
     for (const auto& [mix, tried] : trials.tried()) {
       if (tried.missed && (!found.mix || price(&mix) < price(&*found.mix))) mixes.push_back(&mix);
     }
-    // If mixes have the same price, the one that is spread best is the fairest to compare with.
+    // If mixes have the same price, the mix with the fewest new agents in any one site is first.
     std::ranges::stable_sort(mixes, {}, [&](const Mix* mix) {
       const Mix counts = offers().added_by_site(*mix);
       return std::pair(-price(mix), counts.empty() ? 0 : std::ranges::max(counts));

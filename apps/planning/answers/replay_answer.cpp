@@ -119,7 +119,7 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
   bool recommended = proposed != nullptr;
   if (proposed != nullptr) {
     const std::vector<WaitGoal> goals = wait_goals(plan.goals, measured.waits);
-    // With --set, as for more load, the effect is that of the answer alone.
+    // The given run includes the user's --set, so it differs only by the proposed change.
     const GoalRun given = again ? GoalRun::of(plan, question.seeds.first) : GoalRun{};
     std::string doubt = again && !question.goals_lowered ? doubt_of_need(goals, given) : "";
     if (doubt.empty() && !question.goals_lowered) {

@@ -18,7 +18,7 @@ namespace {
 void note_unlike_constraints(ClusterSnapshot& snapshot) {
   std::set<std::string> compared;
   for (const placement::Rules& set : snapshot.rules) {
-    if (is_of_service(set)) continue;  // Its constraints mean the same as those of rules.
+    if (is_of_service(set)) continue;  // A service's constraints need no translation.
     each_agent_condition(set, [&](const placement::Condition& condition) {
       if (condition.kind != placement::Condition::Kind::Exists) compared.insert(condition.property);
     });

@@ -2,8 +2,9 @@
 //
 //     /abilities, /services --> rules for the tasks of /state --> attributes of the agents
 //
-// A rule cannot name an ability or an offered port. So an agent that lacks one that a service needs
-// gets an attribute such as `lacks-docker` or `lacks-port-443`, and a constraint avoids it.
+// A placement rule cannot name an ability or an offered port. If an agent lacks an ability or a
+// port that a service needs, the agent gets an attribute such as `lacks-docker` or
+// `lacks-port-443`. The service gets a constraint that avoids agents with this attribute.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +27,7 @@ struct AbilityGroup {
   std::vector<std::string> agents;  // Their ids.
 };
 
-// Returns true if these rules are those of a service, and not a guess from the state of a master.
+// Returns true if the rules come from a service's definition, and were not guessed from `/state`.
 [[nodiscard]] bool is_of_service(const placement::Rules& set);
 
 class MasterServices {

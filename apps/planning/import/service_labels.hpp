@@ -1,4 +1,4 @@
-// The labels of a service are those that the rules of its instances have in a plan.
+// Service labels are the labels by which a plan finds the service that a task's rules belong to.
 #pragma once
 
 #include <string_view>

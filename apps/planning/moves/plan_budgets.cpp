@@ -16,8 +16,8 @@ std::string label_in_rules(const placement::Rules& rules, const char* name) {
   return found == rules.labels.end() ? "" : found->value;
 }
 
-// Returns the services at the time of the state, by name. Only those of a namespace count, because
-// the master does not know the `at_least` of the others.
+// Returns the services at the time of the state, by name. Services without a namespace are left
+// out, because the master does not know their `at_least`.
 std::map<std::string, const services::ServiceSpec*> declared_services_of(
     const ClusterState& state) {
   std::map<std::string, const services::ServiceSpec*> all;

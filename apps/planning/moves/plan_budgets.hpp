@@ -26,7 +26,7 @@ struct PlanBudget {
   std::uint32_t surge = 0;
 };
 
-// Returns the budgets of the scenario in their order, and then those of its simulated services.
+// Returns the scenario's budgets in order, and then a budget for each simulated `at_least`.
 [[nodiscard]] std::vector<PlanBudget> plan_budgets(const ClusterState& state,
                                                    const placement::RuleIndex& rule_index);
 

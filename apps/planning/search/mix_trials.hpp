@@ -45,7 +45,8 @@ class MixTrials {
   [[nodiscard]] bool has_missed(const Mix& placed) const;
   // Returns the cases of a mix without their runs, in the order of Tried::cases.
   [[nodiscard]] std::vector<Case> cases_of(const Mix& placed) const;
-  // Returns the case that missed, or else the one that came closest to missing a goal.
+  // Returns the case that ruled the mix out. For any other mix, it returns the case with the most
+  // failed seeds, and then with the worst figures.
   [[nodiscard]] const Case& worst_case(const Mix& placed) const;
   // Returns what is simulated for one seed of a case.
   [[nodiscard]] RunPlan plan_of(const Mix& placed, const Case& one, std::uint64_t seed) const;
@@ -54,7 +55,8 @@ class MixTrials {
 
  private:
   [[nodiscard]] Result<bool> run(const Mix& placed, bool thorough);
-  // Runs the case with those of the first `count` seeds that it lacks, until it has missed.
+  // Runs the case with the first `count` seeds, and skips the seeds that have already run. It stops
+  // as soon as too many seeds have missed a goal.
   [[nodiscard]] Result<void> add_runs(const Mix& placed, Case& one, std::size_t count);
 
   const Question& question_;

@@ -1,7 +1,7 @@
 // Recommendation is which cells of a sweep are best. Only cells that meet the goals compete.
 //
-// Nobody chooses a fault. So cells that differ only in `faults` compete as one setting, which must
-// meet the goals in all of them, and is ranked by the worst of them.
+// A user cannot choose which fault happens. So cells that differ only in `faults` count as one
+// setting. That setting must meet the goals with every fault, and its worst fault ranks it.
 #pragma once
 
 #include <cstddef>
