@@ -179,15 +179,16 @@ class Cgroups(UsageCase):
     def assert_shares(self, shares: int) -> None:
         self.assertEqual(self.setting("cpu.shares", "cpu.weight"), 1 + (shares - 2) * 9999 // 262_142 if IS_V2 else shares)
 
-    def limits(self) -> list[int | None]:
-        """Returns the microseconds of CPU time in 100 ms, and the soft and the hard limit of memory."""
+    def assert_limits(self, cpu_microseconds: int | None, soft_memory: int, hard_memory: int | None) -> None:
+        """Some kernels accept a soft limit in cgroups of version 1, but do not keep it. There it is not compared."""
+        self.assertEqual(self.setting("cpu.cfs_quota_us", "cpu.max"), cpu_microseconds)
+        self.assertEqual(self.setting("memory.limit_in_bytes", "memory.max"), hard_memory)
         if not IS_V2:
             probe = self.cgroup("memory").parent / "memory.soft_limit_in_bytes"
             probe.write_text(str(1 << 40))
             if int(probe.read_text()) != 1 << 40:
-                self.skipTest("needs a kernel that keeps soft limits of memory")
-        return [self.setting("cpu.cfs_quota_us", "cpu.max"), self.setting("memory.soft_limit_in_bytes", "memory.low"),
-                self.setting("memory.limit_in_bytes", "memory.max")]
+                self.skipTest("needs a kernel that keeps soft limits of memory (optional)")
+        self.assertEqual(self.setting("memory.soft_limit_in_bytes", "memory.low"), soft_memory)
 
     def restart(self, isolation: str, *flags: str) -> None:
         self.worker.restart("--isolation", isolation, *flags)
@@ -230,7 +231,7 @@ class Cgroups(UsageCase):
         self.start(SHOWS_PID, resources=resources(cpus=0.5, mem=64))
         self.assert_shares(512)
         self.assertEqual(oom_score(self.worker.first_line("t")), oom_score(self.worker.process.pid))
-        self.assertEqual(self.limits(), [50_000, 64 * MEGABYTE, 64 * MEGABYTE])
+        self.assert_limits(50_000, 64 * MEGABYTE, 64 * MEGABYTE)
 
     @mesos(*suite("CFS_CommandTaskLimits"))
     @differs(NO_EXECUTOR)
@@ -240,13 +241,13 @@ class Cgroups(UsageCase):
         self.start(SHOWS_PID, resources=resources(cpus=0.25, mem=half), limits={"cpus": {"value": 0.5}, "mem": {"value": half + 32}})
         self.assert_shares(256)
         self.assertAlmostEqual(oom_score(self.worker.first_line("t")), 500, delta=2)
-        self.assertEqual(self.limits(), [50_000, half * MEGABYTE, (half + 32) * MEGABYTE])
+        self.assert_limits(50_000, half * MEGABYTE, (half + 32) * MEGABYTE)
 
     @mesos(*suite("CFS_CommandTaskInfiniteLimits"))
     def test_limits_can_be_infinite(self) -> None:
         self.begin("--isolation", "cgroups/cpu,cgroups/mem", "--cgroups_enable_cfs")
         self.start(SHOWS_PID, limits={"cpus": {"value": "Infinity"}, "mem": {"value": "Infinity"}})
-        self.assertEqual(self.limits(), [None, 32 * MEGABYTE, None])
+        self.assert_limits(None, 32 * MEGABYTE, None)
 
     @mesos(*suite("RevocableCpu"))
     @differs(NO_EXECUTOR)
