@@ -27,9 +27,7 @@ std::vector<Flag> packed_plan_flags() {
 }
 
 Result<planning::Selection> read_kept_agents(const Scenario& scenario, const Flags& flags) {
-  auto kept = planning::agents_matching(scenario, listed_values(flags, "keep"), {});
-  if (!kept) return refuse("--keep" + kept.error().message.substr(kept.error().message.find(':')));
-  return kept;
+  return planning::agents_matching(scenario, listed_values(flags, "keep"), {}, "--keep");
 }
 
 Result<planning::PackedPlan> read_packed_plan(const planning::Question& question,

@@ -93,7 +93,8 @@ Result<std::vector<std::uint32_t>> classes_matching(const Scenario& scenario,
 
 Result<std::vector<bool>> agents_matching(const Scenario& scenario,
                                           const std::vector<std::string>& patterns,
-                                          const std::vector<std::string>& domains) {
+                                          const std::vector<std::string>& domains,
+                                          const std::string& flag) {
   std::vector<std::string> names;
   for (const AgentClass& agents : scenario.cluster) {
     for (std::uint32_t i = 0; i < agents.count; ++i) names.push_back(agent_name(agents, i));
@@ -114,7 +115,7 @@ Result<std::vector<bool>> agents_matching(const Scenario& scenario,
     if (any) continue;
     std::vector<std::string> known = names_of_classes(scenario);
     known.insert(known.end(), names.begin(), names.end());
-    return refuse(quoted_value("--agents", pattern) + ": no agent has this name or class" +
+    return refuse(quoted_value(flag, pattern) + ": no agent has this name or class" +
                   known_names(pattern, known, "an agent"));
   }
   for (const std::string& pattern : domains) {

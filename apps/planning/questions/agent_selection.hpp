@@ -18,10 +18,11 @@ namespace meseta::planning {
 // the flag.
 [[nodiscard]] Result<std::vector<std::uint32_t>> classes_matching(const Scenario& scenario,
                                                                   const std::string& pattern);
-// By their own names, or those of their classes.
+// Returns the agents whose own names or class names match. Errors about `patterns` name `flag`.
 [[nodiscard]] Result<std::vector<bool>> agents_matching(const Scenario& scenario,
                                                         const std::vector<std::string>& patterns,
-                                                        const std::vector<std::string>& domains);
+                                                        const std::vector<std::string>& domains,
+                                                        const std::string& flag = "--agents");
 
 [[nodiscard]] std::vector<std::uint32_t> agents_hit_by(const Scenario& scenario,
                                                        const FaultSpec& fault);
