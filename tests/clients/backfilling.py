@@ -12,7 +12,6 @@ class Job(NamedTuple):
     size: int
     runs: float
     estimate: float
-    cancelled: float = math.inf  # It leaves the queue at this time.
 
 
 def reservation(first: Job, free: int, running: list[tuple[float, Job]], now: float) -> tuple[float, int]:
@@ -34,8 +33,7 @@ def start_times(jobs: list[Job], processors: int, backfill: bool, ends: dict[str
     running: list[tuple[float, Job]] = []
     starts = {}
     while coming or queue:
-        now = min([end(start, job) for start, job in running] + [job.cancelled for job in queue] +
-                  [job.submit for job in coming[-1:]])
+        now = min([end(start, job) for start, job in running] + [job.submit for job in coming[-1:]])
         running = [(start, job) for start, job in running if end(start, job) > now]
         while coming and coming[-1].submit <= now:
             queue.append(coming.pop())
@@ -43,8 +41,6 @@ def start_times(jobs: list[Job], processors: int, backfill: bool, ends: dict[str
         waiting: list[Job] = []
         shadow, extra = -math.inf, 0
         for job in queue:
-            if job.cancelled <= now:
-                continue
             short = now + job.estimate <= shadow + SLACK
             if job.size <= free and (not waiting or short or job.size <= extra):
                 extra -= job.size if waiting and not short else 0

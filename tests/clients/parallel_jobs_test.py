@@ -26,10 +26,9 @@ def read_log(path):
     with (gzip.open if path.endswith(".gz") else open)(path, "rt", encoding="latin-1") as file:
         rows = [[float(field) for field in line.split()] for line in file if line.strip() and line.strip()[0] != ";"]
     jobs = []
-    for number, submit, wait, runs, allocated, _, _, requested, asked, _, status, *_ in rows:
-        never_ran = runs < 0 or (runs == 0 and status == 5)
-        jobs.append(Job(str(int(number)), submit, int(allocated if allocated > 0 else requested), max(runs, 0),
-                        asked if asked > 0 else max(runs, 0), submit + max(wait, 0) if never_ran else math.inf))
+    for number, submit, _, runs, allocated, _, _, requested, asked, _, status, *_ in rows:
+        if runs > 0 or (runs == 0 and status != 5):
+            jobs.append(Job(str(int(number)), submit, int(allocated if allocated > 0 else requested), runs, asked if asked > 0 else runs))
     return jobs
 
 
@@ -39,18 +38,14 @@ def untied(jobs):
     made = []
     for job in jobs:
         later, longer = (draw.randrange(1, 10 ** 6) / 10 ** 6 for _ in range(2))
-        runs = job.runs + longer if job.cancelled == math.inf else 0
-        made.append(job._replace(submit=job.submit + later, runs=runs, cancelled=job.cancelled + later,
-                                 estimate=runs if job.estimate == job.runs else job.estimate))
+        runs = job.runs + longer
+        made.append(job._replace(submit=job.submit + later, runs=runs, estimate=runs if job.estimate == job.runs else job.estimate))
     return made
 
 
 def swf_row(job, user):
-    cancelled = job.cancelled < math.inf
-    wait, runs = (job.cancelled - job.submit, -1) if cancelled else (0, job.runs)
     asked = -1 if job.estimate == job.runs else job.estimate
-    return (f"{job.name} {job.submit:.6f} {wait:.0f} {runs:.6f} {job.size} -1 -1 {job.size} {asked:.0f} -1 "
-            f"{5 if cancelled else 1} {user} 1 -1 1 1 -1 -1\n")
+    return f"{job.name} {job.submit:.6f} 0 {job.runs:.6f} {job.size} -1 -1 {job.size} {asked:.0f} -1 1 {user} 1 -1 1 1 -1 -1\n"
 
 
 def jobs_of(*rows):
@@ -111,12 +106,10 @@ class AgainstASimpleImplementation(JobsCase):
                 expected = start_times(jobs, agents * cpus, start == "easy", self.ends if tells_ends else {})
                 self.expect_starts(found, expected, within)
                 self.expect_starts(self.ends, {job.name: found[job.name] + job.runs for job in jobs if job.name in found}, 0.02)
-                waits = {job: expected.get(job.name, job.cancelled) - job.submit for job in jobs}
-                slowdowns = [max(1, (wait + job.runs) / max(job.runs, 10))
-                             for job, wait in waits.items() if job.name in expected]
+                waits = {job: expected[job.name] - job.submit for job in jobs}
+                slowdowns = [max(1, (wait + job.runs) / max(job.runs, 10)) for job, wait in waits.items()]
                 self.assertGreater(max(waits.values()), 60)
-                self.assertEqual([summary["jobs"][key] for key in ("submitted", "started", "withdrawn")],
-                                 [len(jobs), len(expected), len(jobs) - len(expected)])
+                self.assertEqual([summary["jobs"][key] for key in ("submitted", "started")], [len(jobs), len(jobs)])
                 figures = summary["job_waiting_ms"]
                 self.assertAlmostEqual(figures["mean"] / 1000, statistics.mean(waits.values()), delta=within)
                 self.assertAlmostEqual(figures["p90"] / 1000, sorted(waits.values())[math.ceil(len(jobs) * 0.9) - 1],

@@ -108,24 +108,28 @@ Recording openb_jobs(const TraceSource& source) {
   return made;
 }
 
-void drop_jobs_without_run_time(const TraceSource& source, SwfLog& log) {
-  const auto first = std::find_if(log.jobs.begin(), log.jobs.end(), lacks_run_time);
+// `which` completes the words "jobs that".
+void drop_swf_jobs(const TraceSource& source, SwfLog& log, bool (*is_dropped)(const SwfJob&),
+                   const std::string& which) {
+  const auto first = std::find_if(log.jobs.begin(), log.jobs.end(), is_dropped);
   if (first == log.jobs.end()) return;
-  const std::string such =
-      "neither run time nor CPU time, such as job " + std::to_string(first->number);
-  const auto dropped = std::erase_if(log.jobs, lacks_run_time);
+  const std::string such = which + ", such as job " + std::to_string(first->number);
+  const auto dropped = std::erase_if(log.jobs, is_dropped);
   const std::string path = source.path_of(source.from.jobs());
   if (log.jobs.empty()) {
     source.building.refuse(
         source.from, "jobs",
-        "all jobs of " + path + " have " + such + "; expected one that ran, or end: never");
+        path + " has only jobs that " + such + "; expected one that ran, or end: never");
   }
-  log.warnings.push_back(path + ": left out: " + std::to_string(dropped) + " jobs with " + such);
+  log.warnings.push_back(path + ": left out: " + std::to_string(dropped) + " jobs that " + such);
 }
 
 Recording swf_jobs(const TraceSource& source) {
   SwfLog log = parsed_file(source, "jobs", read_swf);
-  if (source.from.end() != scenario::Trace::NEVER) drop_jobs_without_run_time(source, log);
+  if (source.from.end() != scenario::Trace::NEVER) {
+    drop_swf_jobs(source, log, lacks_run_time, "have neither run time nor CPU time");
+    drop_swf_jobs(source, log, never_ran, "never ran");
+  }
   const SwfProcessor processor{.cpus_milli = source.from.cpus_per_processor(),
                                .mem_mib = source.from.mem_per_processor()};
   Recording made = Recording::with_labels({"queue", "partition", "user", "group"});

@@ -80,6 +80,9 @@ constexpr TraceNumber kUnknownValue{-1, 0};
 bool begins_comment(char c) { return c == ';' || c == '#'; }
 bool is_part(std::int64_t status) { return 2 <= status && status <= 4; }
 bool is_exit_code(std::int64_t status) { return status < -1 || 5 < status; }
+bool has_failed(const SwfJob& job) {
+  return job.status == 0 || job.status == 4 || is_exit_code(job.status);
+}
 
 // Fills `texts`. Returns the number of fields before a comment, which can be larger than kFields.
 std::size_t split_by_blanks(std::string_view row, Texts& texts) {
@@ -375,6 +378,13 @@ Result<std::vector<SwfJob>> parse_swf(std::string_view bytes, std::string_view f
   return std::move(log->jobs);
 }
 
+bool never_ran(const SwfJob& job) {
+  // A job that fails in the moment of its submission was rejected.
+  const bool rejected = has_failed(job) && job.wait <= 0 && job.wait_fraction == Duration{};
+  const bool took_no_time = job.run_time == 0 && job.run_fraction == Duration{};
+  return job.run_time < 0 || ((job.status == 5 || rejected) && took_no_time);
+}
+
 TraceJob job_of(const SwfJob& job, const SwfProcessor& processor) {
   TraceJob made;
   made.name = std::to_string(job.number);
@@ -385,13 +395,8 @@ TraceJob job_of(const SwfJob& job, const SwfProcessor& processor) {
   made.mem_mib = job.memory_kb > 0 ? (job.memory_kb + 1023) / 1024 : processor.mem_mib;
   made.duration = seconds(std::max<std::int64_t>(job.run_time, 0)) + job.run_fraction;
   if (job.time_requested > 0) made.estimate = seconds(job.time_requested);
-  const bool failed = job.status == 0 || job.status == 4 || is_exit_code(job.status);
-  made.outcome = failed ? TraceOutcome::Failed : TraceOutcome::Finished;
-  // A job that fails in the moment of its submission was rejected.
-  const bool rejected = failed && job.wait <= 0 && job.wait_fraction == Duration{};
-  const bool never_ran =
-      job.run_time < 0 || ((job.status == 5 || rejected) && made.duration == Duration{});
-  if (never_ran) {
+  made.outcome = has_failed(job) ? TraceOutcome::Failed : TraceOutcome::Finished;
+  if (never_ran(job)) {
     made.deadline = made.submit + seconds(std::max<std::int64_t>(job.wait, 0)) + job.wait_fraction;
   } else if (job.wait >= 0) {
     made.recorded_wait = seconds(job.wait) + job.wait_fraction;

@@ -73,6 +73,9 @@ struct SwfLog {
   return job.run_time < 0 && job.status != 5;
 }
 
+// Returns true if the job was cancelled while it waited, was rejected, or has no run time.
+[[nodiscard]] bool never_ran(const SwfJob& job);
+
 // One task for each processor. A job that never ran is withdrawn after its recorded waiting time.
 [[nodiscard]] TraceJob job_of(const SwfJob& job, const SwfProcessor& processor);
 

@@ -57,6 +57,17 @@ TEST(TraceFiles, PodsNeedNoTimesIfNoneAreUsed) {
       "s.yaml:5:46: qos 'LS' selects no job; expected a list of pods with this column");
 }
 
+TEST(TraceFiles, CancelledAndRejectedJobsAreLeftOutAndCounted) {
+  const Made made = read("format: swf, jobs: file",
+                         "1 0 9 -1 1 -1 -1 1 60 -1 5 1 1 -1 -1 -1 -1 -1\n"
+                         "2 0 0 0 1 -1 -1 1 60 -1 0 1 1 -1 -1 -1 -1 -1\n"
+                         "3 0 0 9 1 -1 -1 1 60 -1 5 1 1 -1 -1 -1 -1 -1\n");
+
+  ASSERT_TRUE(made.scenario) << made.error();
+  EXPECT_EQ(made.scenario->traces[0].jobs.size(), 1);
+  EXPECT_THAT(made.warnings, ElementsAre("file: left out: 2 jobs that never ran, such as job 1"));
+}
+
 TEST(TraceFiles, JobsWithoutARunTimeAreLeftOutAndCounted) {
   const Made made = read("format: swf, jobs: file", kLog);
   const Made endless = read("format: swf, jobs: file, end: never", kLog);
@@ -66,12 +77,13 @@ TEST(TraceFiles, JobsWithoutARunTimeAreLeftOutAndCounted) {
   EXPECT_EQ(made.scenario->traces[0].jobs.size(), 1);
   EXPECT_THAT(
       made.warnings,
-      ElementsAre("file: left out: 1 jobs with neither run time nor CPU time, such as job 1"));
+      ElementsAre("file: left out: 1 jobs that have neither run time nor CPU time, such as job 1"));
   EXPECT_EQ(endless.scenario->traces[0].jobs.size(), 2);
   EXPECT_THAT(endless.warnings, IsEmpty());
-  EXPECT_EQ(read("format: swf, jobs: file", std::string(kLog).substr(0, 47)).error(),
-            "s.yaml:4:30: all jobs of file have neither run time nor CPU time, such as job 1; "
-            "expected one that ran, or end: never");
+  EXPECT_EQ(
+      read("format: swf, jobs: file", std::string(kLog).substr(0, 47)).error(),
+      "s.yaml:4:30: file has only jobs that have neither run time nor CPU time, such as job 1; "
+      "expected one that ran, or end: never");
 }
 
 TEST(TraceFiles, WarningsHaveThePlaceInTheFile) {
