@@ -39,7 +39,8 @@ bool JobRunner::ImitatedTurns::decide(bool turn_ends, Calls& calls) {
   if (is_offered) listens_ = false;
   if (in_turn() || (is_offered && first_try)) return runner_.start_jobs(turn_ends, calls);
   runner_.changed_ = false;
-  return is_offered && waiting().front().tasks == 1 && runner_.start_only(waiting().front(), calls);
+  return is_offered && waiting().begin()->tasks == 1 &&
+         runner_.start_only(*waiting().begin(), calls);
 }
 
 void JobRunner::ImitatedTurns::on_turn(bool, Calls&) { idle_turn_ = kTimeMax; }

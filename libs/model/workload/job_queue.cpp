@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <queue>
 #include <tuple>
 
 #include "engine/base/check.hpp"
@@ -11,10 +12,6 @@
 namespace meseta {
 
 namespace {
-
-bool queued_before(const JobQueue::Job& a, const JobQueue::Job& b) {
-  return std::tie(b.priority, a.rank, a.id) < std::tie(a.priority, b.rank, b.id);
-}
 
 bool continues(const JobQueue::Share& before, std::uint32_t agent, std::uint32_t tasks) {
   return before.agent + before.agents == agent && before.tasks == tasks;
@@ -48,13 +45,34 @@ JobQueue::JobQueue(Options options, std::vector<Need> needs)
       counts_(options.blocks != nullptr ? needs_.size() : 0) {}
 
 void JobQueue::add(const Job& job) {
-  waiting_.insert(std::upper_bound(waiting_.begin(), waiting_.end(), job, queued_before), job);
+  queued_.insert(queued_.end(), job);
+  Jobs& alike = alike_[{job.need, job.tasks, job.estimate}];
+  alike.insert(alike.end(), job);
 }
 
 void JobQueue::remove(const Job& job) {
-  const auto found = std::lower_bound(waiting_.begin(), waiting_.end(), job, queued_before);
-  CHECK(found != waiting_.end() && found->id == job.id);
-  waiting_.erase(found);
+  const auto found = queued_.find(job);
+  CHECK(found != queued_.end());
+  const auto alike = alike_.find({found->need, found->tasks, found->estimate});
+  alike->second.erase(*found);
+  if (alike->second.empty()) alike_.erase(alike);
+  queued_.erase(found);
+}
+
+std::vector<JobQueue::Job> JobQueue::first_of_each_need() const {
+  std::vector<Job> firsts;
+  for (const auto& [likeness, jobs] : alike_) {
+    const Job& job = *jobs.begin();
+    if (firsts.empty() || firsts.back().need != job.need) firsts.push_back(job);
+    firsts.back() = std::min(firsts.back(), job, QueuedBefore());
+  }
+  std::ranges::sort(firsts, QueuedBefore());
+  return firsts;
+}
+
+const std::vector<JobQueue::Job>& JobQueue::waiting() const {
+  copy_of_queue_.assign(queued_.begin(), queued_.end());
+  return copy_of_queue_;
 }
 
 void JobQueue::stopping(std::uint32_t job, Time now) {
@@ -76,17 +94,23 @@ void JobQueue::ended(std::uint32_t job) {
 }
 
 std::optional<JobQueue::Start> JobQueue::start_only(Job job, std::span<Agent> agents, Time now) {
-  std::vector<Job> all = std::exchange(waiting_, {job});
-  std::vector<Start> starts = start(agents, now, false);
-  waiting_ = std::move(all);
-  if (starts.empty()) return std::nullopt;
+  Pass pass = begin_pass(agents, now);
+  if (!fits(job) || !try_start(job, pass)) return std::nullopt;
   remove(job);
-  return std::move(starts.front());
+  return std::move(end_pass(std::move(pass)).front());
 }
 
 std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, bool passing) {
-  std::vector<Start> starts;
-  if (waiting_.empty()) return starts;
+  if (queued_.empty()) return {};
+  Pass pass = begin_pass(agents, now);
+  while (!queued_.empty() && fits(*queued_.begin()) && try_start(*queued_.begin(), pass)) {
+    remove(*queued_.begin());
+  }
+  if (passing) start_with_passing(pass);
+  return end_pass(std::move(pass));
+}
+
+JobQueue::Pass JobQueue::begin_pass(std::span<Agent> agents, Time now) {
   if (options_.blocks != nullptr) {
     options_.blocks->join();
   } else {
@@ -94,42 +118,84 @@ std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, 
     open_ = open_agents(agents_, options_.fullest_first);
   }
   ++version_;
-  std::optional<Reservation> reservation;
-  std::size_t kept = 0;   // The jobs that go on waiting move to the front.
-  std::size_t tried = 0;  // So many of them are out of reach.
-  std::size_t next = 0;
-  std::vector<std::uint32_t> booked;  // The needs of `starts`.
-  for (; next < waiting_.size() && (passing || kept == 0); ++next) {
-    const Job job = waiting_[next];
-    waiting_[kept++] = job;
-    if (known(job.need).copies < job.tasks) continue;
-    // A reservation costs time, so it is made only when a job could pass.
-    while (!reservation && tried + 1 < kept) reservation = reserve(waiting_[tried++], now);
-    if (reservation && !options_.backfill) continue;
-    const Time end = job.estimate ? now + *job.estimate : kTimeMax;
-    const bool outlasts = reservation && end > reservation->at + options_.slack;
-    if (outlasts && job.tasks >= known(job.need).delaying) continue;
-    std::vector<Share> shares = options_.blocks != nullptr  ? place_in_blocks(job)
-                                : options_.rules != nullptr ? place_by_rules(job)
-                                                            : place(job);
-    if (shares.empty()) {
-      known(job.need).copies = job.tasks - 1;
+  return {.now = now};
+}
+
+std::vector<JobQueue::Start> JobQueue::end_pass(Pass pass) const {
+  for (std::size_t i = 0; i < pass.booked.size(); ++i)
+    unbook(pass.booked[i], pass.starts[i].shares);
+  return std::move(pass.starts);
+}
+
+// The first job of the queue cannot start. Each set of alike jobs gets a turn for its first job. A
+// start can change the answer for a set that was refused before, so the next job of that set gets a
+// turn then.
+void JobQueue::start_with_passing(Pass& pass) {
+  using Turn = std::pair<Jobs::const_iterator, const Jobs*>;
+  const auto is_later = [](const Turn& a, const Turn& b) {
+    return QueuedBefore()(*b.first, *a.first);
+  };
+  std::vector<Turn> firsts;
+  for (auto alike = alike_.begin(); alike != alike_.end();) {
+    const Job& job = *alike->second.begin();
+    // Free room only shrinks in a pass, and the later sets of this need are at least as wide.
+    if (known(job.need).copies < job.tasks) {
+      alike = alike_.lower_bound({job.need + 1, 0, std::nullopt});
       continue;
     }
-    if (outlasts && !leaves_room(shares, *reservation)) {
-      known(job.need).delaying = job.tasks;
-      unbook(job.need, shares);
-      continue;
-    }
-    run(job, shares, end);
-    starts.push_back({job.id, std::move(shares)});
-    if (options_.rules != nullptr) booked.push_back(job.need);
-    --kept;
+    firsts.emplace_back(alike->second.begin(), &alike->second);
+    ++alike;
   }
-  for (std::size_t i = 0; i < booked.size(); ++i) unbook(booked[i], starts[i].shares);
-  waiting_.erase(waiting_.begin() + static_cast<std::ptrdiff_t>(kept),
-                 waiting_.begin() + static_cast<std::ptrdiff_t>(next));
-  return starts;
+  std::priority_queue turns(is_later, std::move(firsts));
+  std::vector<const Jobs*> refused;
+  std::vector<Job> started;
+  auto unreserved = queued_.begin();  // The jobs before it are out of reach.
+  while (!turns.empty()) {
+    const Job job = *turns.top().first;
+    refused.push_back(turns.top().second);
+    turns.pop();
+    if (!fits(job)) continue;
+    // A reservation costs time, so it is made only when a job could pass.
+    while (!pass.reservation && unreserved->id != job.id)
+      pass.reservation = reserve(*unreserved++, pass.now);
+    if (pass.reservation && !options_.backfill) break;
+    if (!try_start(job, pass)) continue;
+    if (!pass.reservation) ++unreserved;
+    started.push_back(job);
+    for (const Jobs* const jobs : refused) {
+      if (const auto next = jobs->upper_bound(job); next != jobs->end()) turns.emplace(next, jobs);
+    }
+    refused.clear();
+  }
+  for (const Job& job : started) remove(job);
+}
+
+bool JobQueue::try_start(const Job& job, Pass& pass) {
+  std::optional<Reservation>& reservation = pass.reservation;
+  const Time end = job.estimate ? pass.now + *job.estimate : kTimeMax;
+  const bool outlasts = reservation && end > reservation->at + options_.slack;
+  if (outlasts && job.tasks >= known(job.need).delaying) return false;
+  std::vector<Share> shares = options_.blocks != nullptr  ? place_in_blocks(job)
+                              : options_.rules != nullptr ? place_by_rules(job)
+                                                          : place(job);
+  if (shares.empty()) {
+    known(job.need).refused = job.tasks;
+    return false;
+  }
+  if (outlasts && !leaves_room(shares, *reservation)) {
+    known(job.need).delaying = job.tasks;
+    unbook(job.need, shares);
+    return false;
+  }
+  run(job, shares, end);
+  pass.starts.push_back({job.id, std::move(shares)});
+  if (options_.rules != nullptr) pass.booked.push_back(job.need);
+  return true;
+}
+
+bool JobQueue::fits(const Job& job) {
+  const Known& of_need = known(job.need);
+  return job.tasks <= of_need.copies && job.tasks < of_need.refused;
 }
 
 JobQueue::Known& JobQueue::known(std::uint32_t need) {
@@ -148,10 +214,17 @@ JobQueue::Known& JobQueue::known(std::uint32_t need) {
 
 std::uint64_t JobQueue::copies(const Need& need, std::uint32_t agent,
                                const NodeCapacity& in) const {
-  if (!need.accepts(agents_[agent].model)) return 0;
-  const RuleBook* const rules = options_.rules;
   const Agent& on = agents_[agent];
-  return in.copies(need, rules == nullptr ? UINT32_MAX : rules->most(need.kind, on.site));
+  if (in.cpus < need.cpus || !need.accepts(on.model)) return 0;
+  return in.copies(need, options_.rules == nullptr ? UINT32_MAX : most_on(need, on));
+}
+
+std::uint32_t JobQueue::most_on(const Need& need, const Agent& on) const {
+  if (most_.size() <= need.kind) most_.resize(need.kind + std::size_t{1});
+  std::vector<std::uint32_t>& most = most_[need.kind];
+  while (most.size() <= on.site)
+    most.push_back(options_.rules->most(need.kind, static_cast<std::uint32_t>(most.size())));
+  return most[on.site];
 }
 
 std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent,
@@ -159,15 +232,21 @@ std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent,
   return blockers_.empty() || blockers_[agent] == 0 ? copies(need, agent, in) : 0;
 }
 
+// An agent that never takes such a task needs no count, as it has no room for one anyway.
 void JobQueue::find_blockers(const Need& need) {
+  const RuleBook& rules = *options_.rules;
+  const std::vector<bool> allowed =
+      rules.allowed_sites(need.kind, std::vector(rules.classes(), true));
   blockers_.assign(agents_.size(), 0);
+  const auto is_blocked = [&](const Agent& on) {
+    return !allowed[on.site] && most_on(need, on) > 0;
+  };
+  if (std::ranges::none_of(agents_, is_blocked)) return;
   for (const auto& [key, shares] : running_) {
     for (const Share& share : shares) ++blockers_[share.agent];
   }
-  for (std::uint32_t agent = 0; agent < agents_.size(); ++agent) {
-    const bool allowed = options_.rules->allows(need.kind, agents_[agent].site);
-    blockers_[agent] = allowed ? 0 : std::max(blockers_[agent], 1U);
-  }
+  for (std::uint32_t agent = 0; agent < agents_.size(); ++agent)
+    blockers_[agent] = allowed[agents_[agent].site] ? 0 : std::max(blockers_[agent], 1U);
 }
 
 // A spread can open an agent again, so it goes round until nothing changes.
@@ -210,23 +289,25 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   const Need& need = needs_[job.need];
   Reservation made{.job = job, .at = now};
   future_.resize(agents_.size());
+  std::vector<std::uint64_t> copies_on(agents_.size());
   if (options_.rules != nullptr) find_blockers(need);
   for (std::uint32_t agent = 0; agent < agents_.size(); ++agent) {
     future_[agent] = agents_[agent].free;
     future_[agent].add(agents_[agent].spare);
-    made.copies += future_copies(need, agent, future_[agent]);
+    made.copies += copies_on[agent] = future_copies(need, agent, future_[agent]);
   }
   for (const auto& [key, shares] : running_) {
     const Time end = key.first;
-    const bool fits = made.copies >= job.tasks;
-    if (end == kTimeMax || (fits && end > made.at + options_.slack)) break;
-    if (!fits) made.at = std::max(made.at, end);
+    const bool has_room = made.copies >= job.tasks;
+    if (end == kTimeMax || (has_room && end > made.at + options_.slack)) break;
+    if (!has_room) made.at = std::max(made.at, end);
     for (const Share& share : shares) {
       NodeCapacity& room = future_[share.agent];
-      made.copies -= future_copies(need, share.agent, room);
       room.add(share.room);
       if (!blockers_.empty() && blockers_[share.agent] > 0) --blockers_[share.agent];
-      made.copies += future_copies(need, share.agent, room);
+      if (room.cpus < need.cpus) continue;
+      const std::uint64_t copies = future_copies(need, share.agent, room);
+      made.copies += copies - std::exchange(copies_on[share.agent], copies);
     }
   }
   // If rules forbid the job although none runs, waiting does not help it.
@@ -242,7 +323,7 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
 // More room holds no fewer tasks, so it can go back from the last reservation, and then forward.
 std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job, Time now) {
   AgentBlocks& blocks = *options_.blocks;
-  const auto fits = [&] { return blocks.later() >= job.tasks; };
+  const auto has_room = [&] { return blocks.later() >= job.tasks; };
   blocks.watch(needs_[job.need]);
   // That is not so for cards. If a job ends in steps, its released cards count twice, and a card
   // with more than a whole is never chosen.
@@ -252,7 +333,7 @@ std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job,
   }
   auto next = running_.lower_bound(horizon_);
   Reservation made{.job = job, .at = now};
-  for (; fits() && next != running_.begin() && std::prev(next)->first.first > now; --next) {
+  for (; has_room() && next != running_.begin() && std::prev(next)->first.first > now; --next) {
     const auto& [ending, shares] = *std::prev(next);
     if (blocks.later_without(shares) < job.tasks) {
       made.at = ending.first;
@@ -262,12 +343,12 @@ std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job,
   }
   for (; next != running_.end(); ++next) {
     const Time end = next->first.first;
-    if (end == kTimeMax || (fits() && end > made.at + options_.slack)) break;
-    if (!fits()) made.at = std::max(made.at, end);
+    if (end == kTimeMax || (has_room() && end > made.at + options_.slack)) break;
+    if (!has_room()) made.at = std::max(made.at, end);
     blocks.expect(next->second);
   }
-  horizon_ = fits() ? Ending{made.at + options_.slack, UINT32_MAX} : Ending{kTimeMax, 0};
-  if (fits()) return made;
+  horizon_ = has_room() ? Ending{made.at + options_.slack, UINT32_MAX} : Ending{kTimeMax, 0};
+  if (has_room()) return made;
   known(job.need).reach = blocks.later();
   return std::nullopt;
 }

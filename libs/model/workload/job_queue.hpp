@@ -17,6 +17,9 @@
 // 4. If other tasks keep a job from an agent by a rule, its reservation counts on that agent only
 //    when all jobs there have ended. If rules forbid it while no job runs, it stays out of reach.
 //
+// Jobs are alike if they have the same need, tasks and estimate. Alike jobs get the same answer
+// until some job starts, so a call looks only at the first of them, however long the queue is.
+//
 // On single agents each call looks at all of them. With AgentBlocks it decides the same, but looks
 // only at what has changed: it moves the time of the last reservation until it is right again.
 #pragma once
@@ -26,6 +29,7 @@
 #include <optional>
 #include <set>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -64,6 +68,12 @@ class JobQueue {
     std::int64_t rank = 0;             // Jobs of one priority are ordered by rank, then by id.
     Priority priority = 0;             // Higher ones come first.
   };
+  struct QueuedBefore {
+    bool operator()(const Job& a, const Job& b) const {
+      return std::tie(b.priority, a.rank, a.id) < std::tie(a.priority, b.rank, b.id);
+    }
+  };
+  using Jobs = std::set<Job, QueuedBefore>;
   // The tasks of a job on one agent.
   struct Share {
     std::uint32_t agent = 0;
@@ -96,7 +106,11 @@ class JobQueue {
   // The same for one waiting job, whatever its place. No value if it does not fit.
   [[nodiscard]] std::optional<Start> start_only(Job job, std::span<Agent> agents, Time now);
 
-  [[nodiscard]] const std::vector<Job>& waiting() const { return waiting_; }
+  [[nodiscard]] const Jobs& queued() const { return queued_; }
+  // Returns the first waiting job of each need, in the order of the queue.
+  [[nodiscard]] std::vector<Job> first_of_each_need() const;
+  // Returns a copy of queued(), which the next call of this function replaces.
+  [[nodiscard]] const std::vector<Job>& waiting() const;
   [[nodiscard]] const Need& need(std::uint32_t index) const { return needs_[index]; }
 
  private:
@@ -111,13 +125,31 @@ class JobQueue {
   struct Known {
     std::uint64_t version = 0;
     std::uint64_t copies = 0;             // Tasks that fit now.
+    std::uint64_t refused = UINT64_MAX;   // The rules leave no room for so many tasks.
     std::uint64_t delaying = UINT64_MAX;  // So many tasks of a long job delay the reservation.
     std::uint64_t reach = UINT64_MAX;     // Tasks that fit when all running jobs have ended.
   };
 
+  using Likeness = std::tuple<std::uint32_t, std::uint32_t, std::optional<Duration>>;
+  // A Pass is the state of one call that starts jobs.
+  struct Pass {
+    Time now;
+    std::optional<Reservation> reservation = {};
+    std::vector<Start> starts = {};
+    std::vector<std::uint32_t> booked = {};  // The needs of `starts`, if there are rules.
+  };
+
+  [[nodiscard]] Pass begin_pass(std::span<Agent> agents, Time now);
+  void start_with_passing(Pass& pass);
+  [[nodiscard]] bool fits(const Job& job);
+  // Starts a job that fits, unless rules or the reservation forbid that. The caller removes it.
+  [[nodiscard]] bool try_start(const Job& job, Pass& pass);
+  [[nodiscard]] std::vector<Start> end_pass(Pass pass) const;
+
   [[nodiscard]] Known& known(std::uint32_t need);
   [[nodiscard]] std::uint64_t copies(const Need& need, std::uint32_t agent,
                                      const NodeCapacity& in) const;
+  [[nodiscard]] std::uint32_t most_on(const Need& need, const Agent& on) const;
   [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
   [[nodiscard]] std::vector<Share> place(const Job& job) const;
   // Adds them to the RuleBook. Empty if the rules leave too little room.
@@ -137,7 +169,11 @@ class JobQueue {
   std::vector<Known> known_;   // By need.
   std::vector<Count> counts_;  // By need, with AgentBlocks.
   std::uint64_t version_ = 0;
-  std::vector<Job> waiting_;
+  Jobs queued_;
+  std::map<Likeness, Jobs> alike_;  // It has the jobs of `queued_` again, and no empty set.
+  mutable std::vector<Job> copy_of_queue_;
+  // RuleBook::most() never changes, so its results are kept by kind and site.
+  mutable std::vector<std::vector<std::uint32_t>> most_;
   std::map<Ending, std::vector<Share>> running_;
   std::map<std::uint32_t, Time> ends_;  // By job.
   std::set<std::uint32_t> ruled_out_;   // Jobs, see rule 4.

@@ -142,7 +142,7 @@ void JobRunner::on_session() {
 
 LoadFollower::Outlook JobRunner::act(Calls& calls) {
   if (!starter_->catch_up(calls)) {
-    return {.waits = !queue_.waiting().empty(), .tried = false, .next = now()};
+    return {.waits = !queue_.queued().empty(), .tried = false, .next = now()};
   }
   const auto next_pass = [this] {
     const Duration due = slurm_ ? slurm_->next() : SlurmScheduler::kNever;
@@ -153,7 +153,7 @@ LoadFollower::Outlook JobRunner::act(Calls& calls) {
   // A pass that is overdue waits for offers.
   const Time pass = next_pass();
   if (pass > now()) next = std::min(next, pass);
-  return {.waits = !queue_.waiting().empty(),
+  return {.waits = !queue_.queued().empty(),
           .tried = (tried_ && pass == kTimeMax) || !calls.subscribed(),
           .next = std::min(next, starter_->next_end())};
 }
@@ -275,7 +275,7 @@ void JobRunner::retire(Job& job) {
 
 bool JobRunner::start_jobs(bool complete, Calls& calls) {
   changed_ = false;
-  if (queue_.waiting().empty()) return false;
+  if (queue_.queued().empty()) return false;
   if (slurm_) {
     if (!complete) return false;
     const Duration due = slurm_->next();
@@ -287,7 +287,7 @@ bool JobRunner::start_jobs(bool complete, Calls& calls) {
     tried_ = true;
     return !starts.empty();
   }
-  const std::uint32_t first = queue_.waiting().front().id;
+  const std::uint32_t first = queue_.queued().begin()->id;
   if (complete && now() >= end_of_patience()) passed_ = first;
   const bool passing = complete && (terms_.backfill || passed_ == first);
   const std::vector<JobQueue::Start> starts = queue_.start(held_.agents(), now(), passing);
@@ -321,14 +321,14 @@ void JobRunner::update_undecided() {
 }
 
 Time JobRunner::update_patience() {
-  const bool idle = running_ == 0 && !queue_.waiting().empty();
+  const bool idle = running_ == 0 && !queue_.queued().empty();
   idle_since_ = idle ? std::min(idle_since_, now()) : kTimeMax;
   return undecided_ ? kTimeMax : end_of_patience();
 }
 
 Time JobRunner::end_of_patience() const {
   const bool blocked = !slurm_ && !terms_.backfill && idle_since_ != kTimeMax &&
-                       !queue_.waiting().empty() && passed_ != queue_.waiting().front().id;
+                       !queue_.queued().empty() && passed_ != queue_.queued().begin()->id;
   return blocked ? idle_since_ + kPatience : kTimeMax;
 }
 

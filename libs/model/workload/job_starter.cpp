@@ -23,7 +23,7 @@ std::uint64_t JobRunner::JobStarter::look_at_room(const JobQueue::Job& job,
     const JobQueue::Agent& on = agents[agent];
     const std::uint32_t room = on.free.copies(need, job.tasks);
     std::uint32_t most = room;
-    if (book != nullptr)
+    if (book != nullptr && room > 0)
       most = book->allows(need.kind, on.site) ? book->most(need.kind, on.site) : 0;
     copies += std::min(room, most);
     seen.push_back({offers.agent_class(agent), most < room ? Obstacle::Rule : on.free.lack(need)});

@@ -24,7 +24,8 @@ void JobRunner::OfferCollector::give_back(Calls& calls) {
   const auto can_open = [&](const JobQueue::Job& job) {
     return rules()->can_open(runner_.queue_.need(job.need).kind);
   };
-  const bool soon = rules() != nullptr && std::any_of(waiting().begin(), waiting().end(), can_open);
+  const bool soon =
+      rules() != nullptr && std::ranges::any_of(runner_.queue_.first_of_each_need(), can_open);
   calls.decline({.offers = held().take_all(),
                  .refuse = std::max(runner_.options().refuse,
                                     soon ? terms().gathering : kFilterBetweenTurns)});

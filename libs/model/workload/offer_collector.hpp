@@ -40,9 +40,7 @@ class JobRunner::OfferCollector {
   [[nodiscard]] const Terms& terms() const { return runner_.terms_; }
   [[nodiscard]] HeldOffers& held() const { return runner_.held_; }
   [[nodiscard]] RuleBook* rules() const { return runner_.classes().rules(); }
-  [[nodiscard]] const std::vector<JobQueue::Job>& waiting() const {
-    return runner_.queue_.waiting();
-  }
+  [[nodiscard]] const JobQueue::Jobs& waiting() const { return runner_.queue_.queued(); }
   // Declines all held offers.
   void give_back(Calls& calls);
 

@@ -68,8 +68,8 @@ void JobRunner::OfferTurns::request(Calls& calls) {
   if (!requests_) return;
   if (rules() != nullptr) requests_->follow_rules(now());
   if (!requests_->outdated()) return;
-  const std::vector<JobQueue::Job>& jobs = waiting();
-  for (auto i = static_cast<std::uint32_t>(jobs.size()); i-- > 0;) {
+  const std::vector<JobQueue::Job> jobs = runner_.queue_.first_of_each_need();
+  for (std::uint32_t i = 0; i < jobs.size(); ++i) {
     requests_->set_first(jobs[i].need, {Time{}, i});
   }
   calls.request(*requests_->take());

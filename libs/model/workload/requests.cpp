@@ -71,10 +71,10 @@ void Requests::choose_agents(std::uint32_t demand) {
   const std::uint32_t kind = placer_->kind(demand);
   std::vector<bool> classes(rules_->classes());
   for (std::uint32_t of = 0; of < classes.size(); ++of) classes[of] = !placer_->verdict(demand, of);
-  std::vector<bool> open(rules_->sites());
-  for (std::uint32_t at = 0; at < open.size(); ++at) {
-    open[at] = classes[rules_->class_of(at)] &&
-               (lasting_ ? rules_->most(kind, at) > 0 : rules_->allows(kind, at));
+  std::vector<bool> open =
+      lasting_ ? std::vector<bool>(rules_->sites()) : rules_->allowed_sites(kind, classes);
+  for (std::uint32_t at = 0; lasting_ && at < open.size(); ++at) {
+    open[at] = classes[rules_->class_of(at)] && rules_->most(kind, at) > 0;
   }
   RuleBook::Choice choice = rules_->choice(open, entry.turn);
   DemandShape shape = *shape_of(demand);

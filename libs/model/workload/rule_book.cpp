@@ -64,6 +64,36 @@ void RuleBook::remove(std::uint32_t kind, std::uint32_t site) {
   ++changes_;
 }
 
+const std::vector<bool>& RuleBook::suitable_sites(std::uint32_t kind) const {
+  const std::uint32_t filter = rule_index_.filter_of(kind);
+  if (suits_.size() <= filter) suits_.resize(filter + std::size_t{1});
+  std::vector<bool>& suits = suits_[filter];
+  for (auto at = static_cast<std::uint32_t>(suits.size()); at < sites(); ++at)
+    suits.push_back(!rule_index_.lasting_violation(kind, at));
+  return suits;
+}
+
+// All agents of a class have the same standing, as no agent is cordoned or removed during a run.
+// Rules about zones also give them the same answer, so only the first agent is asked then.
+std::vector<bool> RuleBook::allowed_sites(std::uint32_t kind,
+                                          const std::vector<bool>& classes) const {
+  std::vector<bool> allowed = suitable_sites(kind);
+  for (std::uint32_t of = 0; of < classes.size(); ++of) {
+    const std::uint32_t first = first_sites_[of];
+    const std::uint32_t end = first_sites_[of + 1];
+    if (first == end) continue;
+    const auto violation = rule_index_.violation_by_tasks(kind, first);
+    const bool is_uniform = rule_index_.holds_for_class(kind, violation);
+    if (!classes[of] || (is_uniform && violation)) {
+      std::fill(allowed.begin() + first, allowed.begin() + end, false);
+    } else if (!is_uniform || rule_index_.layout().classes[of].terms.tasks_max ||
+               rule_index_.standing(first) != placement::Standing::Open) {
+      for (std::uint32_t at = first; at < end; ++at) allowed[at] = allowed[at] && allows(kind, at);
+    }
+  }
+  return allowed;
+}
+
 bool RuleBook::excludes_class(std::uint32_t kind, std::uint32_t of_class) const {
   const auto [excluded, added] =
       excluded_.insert(std::uint64_t{rule_index_.filter_of(kind)} << 32U | of_class, true);

@@ -51,6 +51,9 @@ class RuleBook {
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t site) const {
     return rule_index_.most(kind, site);
   }
+  // Returns, by site, whether allows() is true. It is false in the classes that `classes` lacks.
+  [[nodiscard]] std::vector<bool> allowed_sites(std::uint32_t kind,
+                                                const std::vector<bool>& classes) const;
   [[nodiscard]] bool excludes_class(std::uint32_t kind, std::uint32_t of_class) const;
   // Whether a launch can make an agent suit the kind.
   [[nodiscard]] bool can_open(std::uint32_t kind) const;
@@ -67,6 +70,7 @@ class RuleBook {
   [[nodiscard]] Duration turn() const { return grace_ > Duration{} ? grace_ + kLook * 2 : kLook; }
 
  private:
+  [[nodiscard]] const std::vector<bool>& suitable_sites(std::uint32_t kind) const;
   [[nodiscard]] AttributeConstraint host_test(std::uint32_t site, bool equals) const;
 
   placement::RuleIndex rule_index_;
@@ -75,6 +79,8 @@ class RuleBook {
   Lookup<AgentId, std::uint32_t> sites_;
   std::vector<std::uint32_t> first_sites_;        // By class, and one more.
   mutable Lookup<std::uint64_t, bool> excluded_;  // By filter and class.
+  // By filter and site: whether taints, constraints and volumes allow it. Empty until it is needed.
+  mutable std::vector<std::vector<bool>> suits_;
   std::uint64_t changes_ = 0;
   Duration grace_;
 };

@@ -1,6 +1,7 @@
 #include "model/workload/job_queue.hpp"
 
 #include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
 
 #include <map>
 #include <optional>
@@ -177,6 +178,39 @@ TEST(JobQueue, ARemovedJobLosesItsReservation) {
   EXPECT_EQ(machine.start(0), Ids{0});
   machine.queue.remove({.id = 1});
   EXPECT_EQ(machine.start(1), Ids{2});
+}
+
+// Nanoseconds that are far below the slack make all jobs unlike, so that each is looked at.
+RC_GTEST_PROP(JobQueue, AlikeJobsStartAsIfEachWereLookedAt, ()) {
+  const JobQueue::Options options{.backfill = *rc::gen::inRange(0, 4) > 0,
+                                  .fullest_first = *rc::gen::arbitrary<bool>(),
+                                  .slack = milliseconds(100)};
+  const auto below = [](std::uint32_t end) {
+    return *rc::gen::resize(100, rc::gen::inRange(0U, end));
+  };
+  Machine alike(4, options);
+  Machine unlike(4, options);
+  Ids running;
+  std::uint32_t id = 0;
+  for (std::int64_t now = 0; now < 200; now += 10) {
+    for (std::uint32_t left = below(8); left > 0; --left, ++id) {
+      const Duration estimate = seconds(20 + 100 * below(2));
+      JobQueue::Job job{.id = id, .need = below(2), .tasks = 1U << below(4), .estimate = estimate};
+      alike.queue.add(job);
+      job.estimate = estimate + nanoseconds(id);
+      unlike.queue.add(job);
+    }
+    const Ids started = alike.start(now);
+    RC_ASSERT(started == unlike.start(now));
+    running.insert(running.end(), started.begin(), started.end());
+    std::erase_if(running, [&](std::uint32_t job) {
+      if (below(3) > 0) return false;
+      alike.end(job);
+      unlike.end(job);
+      return true;
+    });
+  }
+  RC_ASSERT(alike.queue.waiting().size() == unlike.queue.queued().size());
 }
 
 }  // namespace
