@@ -1,5 +1,6 @@
 // Compiles OfferConstraints to a ConstraintFilter. Equal selectors and equal regexes are stored
 // once.
+#include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
@@ -49,8 +50,30 @@ class ConstraintCompiler {
         }
         group.push_back(std::move(constraint));
       }
+      index_last_group(role);
     }
     return {};
+  }
+
+  static void index_last_group(ConstraintFilter::Role& role) {
+    using Test = AttributePredicate::Kind;
+    const ConstraintFilter::Group& group = role.groups.back();
+    const auto tests_host = [&](const ConstraintFilter::Constraint& one, Test test) {
+      return one.kind == test &&
+             role.selectors[one.selector].kind == AttributeSelector::Kind::Hostname;
+    };
+    const auto avoids_host = [&](const auto& one) { return tests_host(one, Test::TextNotEquals); };
+    if (group.size() == 1 && tests_host(group.front(), Test::TextEquals)) {
+      role.named.insert(group.front().text, true);
+    } else if (std::any_of(group.begin(), group.end(), avoids_host)) {
+      ConstraintFilter::HostGroup& indexed = role.avoiding.emplace_back();
+      indexed.avoided.reserve(group.size());
+      for (const ConstraintFilter::Constraint& one : group)
+        avoids_host(one) ? void(indexed.avoided.insert(one.text, true))
+                         : indexed.others.push_back(one);
+    } else {
+      role.plain.push_back(static_cast<std::uint32_t>(role.groups.size() - 1));
+    }
   }
 
   static bool is_regex(AttributePredicate::Kind kind) {

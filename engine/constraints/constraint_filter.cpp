@@ -106,9 +106,17 @@ bool ConstraintFilter::excludes(const Text& role_name, const AgentFacts& agent) 
   const auto matches = [this](std::uint32_t regex, const Text& text) {
     return matches_remembered(regex, text);
   };
-  const bool wanted = std::any_of(role.groups.begin(), role.groups.end(), [&](const Group& group) {
+  const auto passes = [&](const Group& group) {
     return first_failing(group, asked_.found, matches) == group.size();
-  });
+  };
+  const bool wanted =
+      role.named.contains(agent.hostname) ||
+      std::ranges::any_of(role.avoiding,
+                          [&](const HostGroup& group) {
+                            return !group.avoided.contains(agent.hostname) && passes(group.others);
+                          }) ||
+      std::ranges::any_of(role.plain,
+                          [&](std::uint32_t group) { return passes(role.groups[group]); });
   answers_.remember_verdict(asked_, !wanted);
   return !wanted;
 }

@@ -64,9 +64,18 @@ class ConstraintFilter {
     Text text;
   };
   using Group = std::vector<Constraint>;
+  // A group that excludes hostnames, in a form whose cost does not grow with their number.
+  struct HostGroup {
+    Lookup<Text, bool> avoided;  // The hostnames that the group excludes.
+    Group others;
+  };
   struct Role {
     std::vector<AttributeSelector> selectors;  // Without duplicates.
     std::vector<Group> groups;
+    // excludes() uses these three, which have each of `groups` once.
+    Lookup<Text, bool> named;  // The hostnames of the groups that only ask for one hostname.
+    std::vector<HostGroup> avoiding;
+    std::vector<std::uint32_t> plain;  // Indices into `groups`.
   };
 
   static void find_all(const Role& role, const AgentFacts& agent,
