@@ -49,6 +49,7 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
                                                   : nullptr),
       world_(scenario, tally_, this->options(progress, options)),
       withheld_(world_, tally_) {
+  if (!options.lists_all_waits) tally_.list_few_placed_waits();
   if (options.all_checks) {
     views_ = std::make_unique<Views>();
     world_.add_checker(*views_);

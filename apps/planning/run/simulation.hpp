@@ -43,6 +43,8 @@ class Simulation final : private Observer {
     // Runs all checkers, and requires that master, agents and frameworks agree at the end. The
     // scenario must have full detail.
     bool all_checks = false;
+    // If it is false, the summary lacks most waits of placed tasks, which only waits.csv shows.
+    bool lists_all_waits = true;
   };
 
   // All arguments must outlive the simulation.

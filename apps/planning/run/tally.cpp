@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/int128.hpp"
+#include "model/results/summary_json.hpp"
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/victim_watch.hpp"
 
@@ -173,16 +174,23 @@ void Tally::on_wait(const Wait& wait) {
       waits_.skip();
       continue;
     }
+    // The JSON never shows this wait if enough earlier ones stay in every sample that keeps it.
+    if (lists_few_ && wait.launched &&
+        ++placed_waits_[waits_.halvings_of_next()] > kPendingReasonsMax) {
+      waits_.add(nullptr);
+      continue;
+    }
     Told told{wait, why};
     told.wait.task = name_of(i);
-    waits_.add(std::move(told));
+    waits_.add(std::make_shared<const Told>(std::move(told)));
   }
 }
 
 std::size_t Tally::other_classes(std::size_t known) const {
   std::size_t all = known;
   for (const auto& [position, told] : waits_.kept()) {
-    for (const ClassObstacle& one : told.wait.obstacles)
+    if (!told) continue;
+    for (const ClassObstacle& one : told->wait.obstacles)
       all = std::max(all, one.agent_class + std::size_t{1});
   }
   return all - known;
@@ -223,8 +231,8 @@ void Tally::fill_waits(Summary& summary, std::span<const std::string> class_name
   summary.waits.clear();
   for (const bool placed : {false, true}) {
     for (const auto& [position, told] : waits_.kept()) {
-      if (told.wait.launched != placed) continue;
-      summary.waits.push_back(report_of(told.wait, told.reason, summary, class_names));
+      if (!told || told->wait.launched != placed) continue;
+      summary.waits.push_back(report_of(told->wait, told->reason, summary, class_names));
     }
   }
 }

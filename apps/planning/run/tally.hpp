@@ -4,9 +4,11 @@
 // then. Otherwise a run would look better if it placed fewer tasks.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -61,6 +63,9 @@ class Tally final : public Census {
     follow_tasks();
   }
 
+  // From now on, of the tasks that were placed, the summary lists only those that its JSON shows.
+  void list_few_placed_waits() { lists_few_ = true; }
+
   // Also asks the watch why tasks waited. It must outlive this.
   void consult(const VictimWatch& victims) { victims_ = &victims; }
 
@@ -109,7 +114,10 @@ class Tally final : public Census {
     Wait wait;
     std::string reason;
   };
-  Sample<Told> waits_;
+  Sample<std::shared_ptr<const Told>> waits_;  // An element is null if no summary will list it.
+  bool lists_few_ = false;
+  // The waits of placed tasks so far, by Sample::halvings_of_next().
+  std::array<std::size_t, 65> placed_waits_{};
   std::map<std::string, Group> groups_;  // By reason.
   std::map<std::pair<std::uint32_t, std::uint32_t>, Obstacle> withheld_;
 };

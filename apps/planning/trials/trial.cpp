@@ -45,7 +45,7 @@ RunOutcome run_trial(RunPlan plan, std::uint64_t seed) {
   plan.scenario.seed = seed;
   Progress silent(false, 0);
   const auto module_failure = process_modules().note_failure();
-  Simulation simulation(plan.scenario, {.goals = plan.goals}, silent);
+  Simulation simulation(plan.scenario, {.goals = plan.goals, .lists_all_waits = false}, silent);
   const CrashReport crash(plan.again + " --seed " + std::to_string(seed), simulation.dispatcher());
   simulation.run();
   RunOutcome outcome = simulation.outcome();

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <utility>
@@ -22,6 +23,11 @@ class Sample {
 
   // Whether the next element will be kept, if it is added.
   [[nodiscard]] bool takes_next() const { return keeps(seen_); }
+  // Returns how often the sample can be halved, from its beginning, before it drops the next
+  // element.
+  [[nodiscard]] std::size_t halvings_of_next() const {
+    return static_cast<std::size_t>(std::countr_zero(lot_of(seen_)));
+  }
   void skip() { ++seen_; }
   void add(T element) {
     const std::uint64_t position = seen_++;
@@ -38,9 +44,12 @@ class Sample {
   [[nodiscard]] const std::vector<std::pair<std::uint64_t, T>>& kept() const { return kept_; }
 
  private:
-  [[nodiscard]] bool keeps(std::uint64_t position) const {
+  [[nodiscard]] static std::uint64_t lot_of(std::uint64_t position) {
     constexpr Site kSample{"report.sample"};
-    return (Choices(0).choose(kSample, position, 0) & dropped_bits_) == 0;
+    return Choices(0).choose(kSample, position, 0);
+  }
+  [[nodiscard]] bool keeps(std::uint64_t position) const {
+    return (lot_of(position) & dropped_bits_) == 0;
   }
 
   std::size_t elements_max_;

@@ -43,6 +43,7 @@ class Batch final : public Load {
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override {
     return parse_number_name(name);
   }
+  [[nodiscard]] bool resubmits_only_at_once() const override { return true; }
   // A scenario can have many thousands of batches, and end before they do.
   [[nodiscard]] std::uint32_t tasks_expected() const override {
     return std::min(options_.tasks, 4096U);

@@ -71,6 +71,9 @@ class Load {
   virtual void preempted(std::uint32_t task, Time now, Submissions& to) {
     ended(task, TaskState::Lost, now, to);
   }
+  // Returns true if it submits a task again only within ended() and preempted(). The runner can
+  // then forget a task that was not submitted again.
+  [[nodiscard]] virtual bool resubmits_only_at_once() const { return false; }
   // For how many tasks a table should have room. One that grows leaves as much memory unused.
   [[nodiscard]] virtual std::uint32_t tasks_expected() const { return 0; }
 };

@@ -11,7 +11,7 @@ void Runner::settle_pinning(Calls& calls) {
   if (!pinning_->begun()) {
     std::vector<Pinning::Task> pinned;
     for (std::uint32_t task = 0; task < tasks_.size(); ++task) {
-      if (tasks_[task].phase != Phase::Waiting || load_->agent(task).empty()) continue;
+      if (!is_waiting(task) || load_->agent(task).empty()) continue;
       pinned.push_back({task, tasks_[task].demand, load_->agent(task)});
     }
     pinning_->begin(std::move(pinned), now_);
@@ -36,7 +36,7 @@ void Runner::place_pinned(std::span<const Offer> offers, Calls& calls) {
     Accept accept = launch_on({offer.id}, {}, Duration{});
     Resources left = offer.resources;
     for (const Pinning::Task& task : pinning_->answer(offer.shape)) {
-      if (tasks_[task.number].phase != Phase::Waiting) continue;
+      if (!is_waiting(task.number)) continue;
       std::optional<Resources> copy = copy_of(pinning_->shape_of(task.demand), left, 0);
       if (!copy) continue;
       left -= *copy;

@@ -3,12 +3,26 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/vectors.hpp"
 #include "model/workload/runner.hpp"
 
 namespace meseta {
 
+void RunnerTasks::add_up_to(std::uint32_t task) {
+  for (; size_ <= task; ++size_) {
+    if (size_ % kPage == 0)
+      pages_.emplace_back().tasks.reserve(size_ > 0 ? kPage : std::min(expected_, kPage));
+    pages_.back().tasks.emplace_back();
+  }
+}
+
+void RunnerTasks::forget(std::uint32_t task) {
+  Page& page = pages_[task / kPage];
+  if (++page.forgotten == kPage) discard(page.tasks);
+}
+
 void Runner::submit(std::uint32_t task, std::uint32_t demand) {
-  if (task >= tasks_.size()) tasks_.resize(std::size_t{task} + 1);
+  tasks_.add_up_to(task);
   Task& fresh = tasks_[task];
   CHECK(fresh.phase == Phase::None || fresh.phase == Phase::Over);
   Queue& queue = queues_[demand];
@@ -36,8 +50,13 @@ void Runner::submit(std::uint32_t task, std::uint32_t demand) {
   reasons_.begin(demand);
 }
 
+bool Runner::is_waiting(std::uint32_t task) const {
+  const Task* const known = tasks_.find(task);
+  return known != nullptr && known->phase == Phase::Waiting;
+}
+
 void Runner::withdraw(std::uint32_t task) {
-  if (task >= tasks_.size() || tasks_[task].phase != Phase::Waiting) return;
+  if (!is_waiting(task)) return;
   tell_wait(task, false);
   const std::uint32_t demand = tasks_[task].demand;
   if (requests_ && !queues_[demand].hopeless) requests_->withdrawn(demand);
@@ -90,8 +109,8 @@ std::vector<Runner::Waiting> Runner::waiting() const {
   std::vector<Waiting> all;
   std::vector<std::optional<ClassObstacles>> of(queues_.size());
   for (std::uint32_t task = 0; task < tasks_.size(); ++task) {
+    if (!is_waiting(task)) continue;
     const Task& waits = tasks_[task];
-    if (waits.phase != Phase::Waiting) continue;
     if (!of[waits.demand]) of[waits.demand] = reasons_.obstacles(waits.demand);
     all.push_back({.task = load_->name(task, waits.attempt),
                    .demand = waits.demand,

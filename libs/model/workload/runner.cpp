@@ -15,11 +15,12 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
       classes_(classes),
       census_(census),
       placer_(options.placer, load_->demands(), classes),
+      tasks_(load_->tasks_expected()),
       queues_(load_->demands().size()),
       turns_(load_->demands()),
-      reasons_(placer_, classes, load_->demands().size()) {
+      reasons_(placer_, classes, load_->demands().size()),
+      forgets_tasks_(load_->resubmits_only_at_once()) {
   CHECK(queues_.size() <= kDemandsMax);
-  tasks_.reserve(load_->tasks_expected());
   const auto known = static_cast<std::uint32_t>(classes_.classes().size());
   for (std::uint32_t demand = 0; demand < queues_.size(); ++demand) {
     bool hopeless = known > 0;
@@ -244,13 +245,15 @@ void Runner::update(const StatusUpdate& status, Time now, Calls& calls) {
   now_ = now;
   const auto name = load_->parse(status.task);
   if (!name || name->task >= tasks_.size()) return;
-  Task& task = tasks_[name->task];
-  const bool live = task.phase == Phase::Launched || task.phase == Phase::Running;
+  const Task* const known = tasks_.find(name->task);
+  const bool live = known != nullptr && name->attempt == known->attempt &&
+                    (known->phase == Phase::Launched || known->phase == Phase::Running);
   const bool over = is_terminal(status.state) || is_lost(status.state);
-  if (name->attempt != task.attempt || !live) {
+  if (!live) {
     if (!over) calls.kill(status.task, status.agent);
     return;
   }
+  Task& task = tasks_[name->task];
   if (over) {
     // The copy of a task that the master did not launch has returned to the demand.
     if (requests_ && task.phase == Phase::Launched) requests_->outdate();
@@ -270,7 +273,7 @@ void Runner::prefetch(const Text& task, int step) const {
     return;
   }
   const auto name = load_->parse(task);
-  if (name && name->task < tasks_.size()) __builtin_prefetch(&tasks_[name->task]);
+  if (name) __builtin_prefetch(tasks_.find(name->task));
 }
 
 void Runner::add_live(std::uint32_t task) {
@@ -304,10 +307,12 @@ void Runner::end(std::uint32_t task, const StatusUpdate& status) {
   drop_live(task);
   tell_end(task, status.state, now_);
   if (waits_ == nullptr || status.reason != StatusReason::ContainerPreempted) {
-    return load_->ended(task, status.state, now_, *this);
+    load_->ended(task, status.state, now_, *this);
+  } else {
+    waits_->preempted(task);
+    load_->preempted(task, now_, *this);
   }
-  waits_->preempted(task);
-  load_->preempted(task, now_, *this);
+  if (forgets_tasks_ && tasks_[task].phase == Phase::Over) tasks_.forget(task);
 }
 
 // In the order of their numbers. The cost does not depend on tasks that have ended.

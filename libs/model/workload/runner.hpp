@@ -54,6 +54,42 @@ struct RunnerTask {
 };
 static_assert(sizeof(RunnerTask) == 32);
 
+// RunnerTasks has the tasks of a Runner by their numbers, in pages. It frees a page when all its
+// tasks are forgotten, so its memory follows the tasks that exist at once.
+class RunnerTasks {
+ public:
+  // A load with `expected` tasks gets no larger first page than it needs.
+  explicit RunnerTasks(std::uint32_t expected) : expected_(expected) {}
+
+  // Returns one more than the highest number so far.
+  [[nodiscard]] std::uint32_t size() const { return size_; }
+  // The task must have been added, and not forgotten.
+  [[nodiscard]] RunnerTask& operator[](std::uint32_t task) {
+    return pages_[task / kPage].tasks[task % kPage];
+  }
+  [[nodiscard]] const RunnerTask& operator[](std::uint32_t task) const {
+    return pages_[task / kPage].tasks[task % kPage];
+  }
+  // Returns null for a number that is too high, and can return null for a forgotten task.
+  [[nodiscard]] const RunnerTask* find(std::uint32_t task) const {
+    return task < size_ && !pages_[task / kPage].tasks.empty() ? &(*this)[task] : nullptr;
+  }
+  // Adds the tasks up to this number that are missing.
+  void add_up_to(std::uint32_t task);
+  void forget(std::uint32_t task);
+
+ private:
+  static constexpr std::uint32_t kPage = 512;
+  struct Page {
+    std::vector<RunnerTask> tasks;
+    std::uint32_t forgotten = 0;
+  };
+
+  std::vector<Page> pages_;
+  std::uint32_t size_ = 0;
+  std::uint32_t expected_;
+};
+
 class Runner final : public SchedulerPolicy, private Submissions {
  public:
   struct Options {
@@ -117,6 +153,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   // queue.cpp
   void submit(std::uint32_t task, std::uint32_t demand) override;
   void withdraw(std::uint32_t task) override;
+  [[nodiscard]] bool is_waiting(std::uint32_t task) const;
   void unlink(std::uint32_t task);
   void show_first(std::uint32_t demand);
   void tell_wait(std::uint32_t task, bool launched);
@@ -142,7 +179,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   Census& census_;
   Placer placer_;
 
-  std::vector<Task> tasks_;
+  RunnerTasks tasks_;
   std::vector<Queue> queues_;  // By demand.
   DemandTurns turns_;
   WaitReasons reasons_;
@@ -154,6 +191,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   std::uint32_t first_live_ = kNone;    // The live task with the latest launch.
   std::uint32_t waits_told_ = 0;
   Time now_;  // Time of the current callback.
+  bool forgets_tasks_;
   bool begun_ = false;
   bool refused_ = false;
   bool suppressed_ = false;

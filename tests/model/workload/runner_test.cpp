@@ -390,5 +390,34 @@ TEST_F(RunnerTest, OneThatPollsAsksAboutAllItsTasksAtEachIntervalWhileItIsSubscr
   EXPECT_EQ(polls(), 0);
 }
 
+TEST_F(RunnerTest, AForgottenTaskThatAppearsAgainIsKilled) {
+  constexpr std::uint32_t kTasks = 1'200;
+  begin(batch(kTasks));
+  for (std::uint32_t ended = 0; ended < kTasks - 4;) {
+    for (const auto& [task, agent] : offer_all({{1}})) {
+      if (task != "700") tell(task, TaskState::Finished);
+      ++ended;
+    }
+  }
+  tell("3", TaskState::Running);
+  EXPECT_EQ(stage_->said<Kill>().size(), 1U);
+  tell("700", TaskState::Lost);
+  EXPECT_EQ(runner_->waiting().size(), 5U);
+}
+
+TEST(RunnerTasks, FreeThePagesWhoseTasksAreAllForgotten) {
+  constexpr std::uint32_t kTasks = 100'000;
+  RunnerTasks tasks(1);
+  tasks.add_up_to(kTasks - 1);
+  tasks[5].attempt = 7;
+  std::uint32_t kept = 0;
+  for (std::uint32_t task = 0; task < kTasks; ++task) {
+    if (task != 5) tasks.forget(task);
+  }
+  for (std::uint32_t task = 0; task <= kTasks; ++task) kept += tasks.find(task) != nullptr ? 1 : 0;
+  EXPECT_LT(kept, 1'000U);
+  EXPECT_EQ(tasks.find(5)->attempt, 7U);
+}
+
 }  // namespace
 }  // namespace meseta::runner_test

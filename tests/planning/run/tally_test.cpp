@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "model/results/summary_json.hpp"
+
 namespace meseta::planning {
 namespace {
 
@@ -136,6 +138,24 @@ TEST(MainReason, IsTooLargeOnlyIfItFitsNowhere) {
   EXPECT_EQ(main_reason({{0, Obstacle::TooLarge, 5}, {1, Obstacle::WrongModel, 9}}), "too-large");
   EXPECT_EQ(main_reason({{0, Obstacle::WrongModel, 9}}), "wrong-model");
   EXPECT_EQ(main_reason({{0, Obstacle::TooLarge, 50}, {1, Obstacle::NoGpuCard, 1}}), "no-gpu-card");
+}
+
+TEST(Tally, ListingFewWaitsDoesNotChangeTheJson) {
+  std::vector<Summary> summaries(2, {.frameworks_detail = {{.name = "web"}}});
+  for (Summary& summary : summaries) {
+    Tally tally(1);
+    if (&summary == &summaries.back()) tally.list_few_placed_waits();
+    for (std::uint32_t i = 0; i < 2 * Tally::kWaitsMax; ++i) {
+      tally.waited({.framework = 0,
+                    .task = Text("t"),
+                    .waited = milliseconds(i),
+                    .launched = i % 10'000 != 0,
+                    .obstacles = {}});
+    }
+    tally.fill(summary, {});
+  }
+  EXPECT_EQ(summary_json(summaries.front()), summary_json(summaries.back()));
+  EXPECT_LT(summaries.back().waits.size(), summaries.front().waits.size() / 20);
 }
 
 }  // namespace
