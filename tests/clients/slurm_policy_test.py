@@ -380,6 +380,16 @@ class Trust(SlurmTest):
                 self.assertEqual("No confidence is claimed" in text, not claimed, text)
             self.assertEqual(json.loads(output("plan", "size", "--goal", goal, "--json"))["chance"]["low"] > 0, claimed)
 
+    def test_a_sweep_takes_more_than_two_seeds_only_if_they_can_matter(self) -> None:
+        self.imported(log([job(at=10 * i, hours=1 + i % 3) for i in range(9)]), site(2))
+        fault = "--set=faults=[{at: 1h, kind: lose, agents: n1, for: 1h}]"
+        noise = "--set=network.latency={uniform: {min: 1ms, max: 2s}}"
+        for flags, seeds in (((), 2), (("--seeds=1..3",), 3), (("--set=traces.use=shuffled",), 10), ((fault,), 10),
+                             ((noise, "--show=launch_latency.max"), 10)):
+            ran = self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=2,9", "--out=swept", *flags)
+            runs = Path(self.folder, "swept/runs.jsonl").read_text(encoding="utf-8").splitlines()
+            self.assertEqual([json.loads(run)["seed"] for run in runs], 2 * [*range(1, seeds + 1)], (flags, ran.stderr))
+
     def test_the_noise_of_a_real_log_gives_no_confidence(self) -> None:
         self.imported(*(file.read_text(encoding="utf-8") for file in sorted(Path("scenarios/examples/slurm").iterdir())))
         self.assertIn("No confidence is claimed", self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=24,30", "--seeds=1..4").stdout)

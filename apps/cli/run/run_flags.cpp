@@ -163,6 +163,8 @@ Result<planning::RunPlan> plan_run(const Flags& flags) {
   plan.goals = std::move(*goals);
   if (plan.out || plan.history) plan.configuration = encode_scenario(plan.scenario);
   TRY(check_outputs(plan, file->inputs));
+  plan.changed = std::ranges::any_of(
+      overrides, [](const std::string& one) { return !one.starts_with("detail="); });
   plan.again = planning::command_without_seed(plan, overrides) + " --seed " +
                std::to_string(plan.scenario.seed);
   return plan;

@@ -68,8 +68,7 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
                 .recorder = *std::move(recorder)};
   Summary& summary = report.summary;
   if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
-  const bool changed =
-      plan.again.find(" --set ") != std::string::npos || summary.recorded.jobs == 0;
+  const bool changed = plan.changed || summary.recorded.jobs == 0;
   if (!report.interrupted && !changed) {
     summary.replay = planning::replay_error_of(summary);
   } else if (!report.interrupted && planning::replays_imported_log(plan.scenario)) {
@@ -200,7 +199,8 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
                                    .checker = options.checker,
                                    .goals = plan.goals,
                                    .recorder = options.recorder,
-                                   .all_checks = options.all_checks},
+                                   .all_checks = options.all_checks,
+                                   .lists_all_waits = plan.out.has_value()},
                                   progress);
   const planning::CrashReport crash(plan.again, simulation.dispatcher());
   histories.on_failure([&simulation] { simulation.stop(); });

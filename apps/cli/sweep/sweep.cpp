@@ -82,7 +82,7 @@ void warn_of_cells(const planning::SweepPlan& plan) {
 }
 
 int sweep(const Flags& flags) {
-  const auto plan = plan_sweep(flags);
+  auto plan = plan_sweep(flags);
   if (!plan) return bad_input(plan.error().message);
   if (plan->speaks) warn_of_cells(*plan);
   std::optional<planning::RowFolder> folder;
@@ -90,7 +90,7 @@ int sweep(const Flags& flags) {
     if (auto made = make_folder(folder.emplace(*plan).path()); !made)
       return bad_input(made.error().message);
   }
-  auto swept = planning::sweep_rows(*plan, folder ? &*folder : nullptr);
+  auto swept = planning::sweep_needed_seeds(*plan, folder ? &*folder : nullptr);
   if (!swept) return bad_input(swept.error().message);
   const planning::SweepFindings findings(*plan, std::move(swept->rows));
   if (folder) {
@@ -133,7 +133,7 @@ Command sweep_command() {
            {.name = "seeds",
             .value = "A..B",
             .help = "Seeds of each cell, or a single one. A sweep has at most 100,000 runs.",
-            .standard = "1..10"},
+            .standard = "1..10, or 1..2 if these agree on a replayed log"},
            {.name = "set",
             .value = "PATH=VALUE",
             .help = "Replace a value of the scenario in all cells.",

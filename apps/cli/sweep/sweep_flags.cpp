@@ -57,7 +57,8 @@ Result<planning::SweepPlan> plan_sweep(const Flags& flags) {
                            .shown = flags.all("show"),
                            .out = flags.get("out"),
                            .json = flags.has("json"),
-                           .speaks = rank_of_process() == 0};
+                           .speaks = rank_of_process() == 0,
+                           .seeds_given = flags.has("seeds")};
   const auto seeds =
       planning::parse_seeds(flags.get("seeds").value_or("1..10"), planning::kSweepRunsMax);
   TRY(seeds);

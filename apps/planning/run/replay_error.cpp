@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "model/reader/full_detail.hpp"
 #include "model/reader/reader.hpp"
 #include "model/results/account_text.hpp"
 #include "modules/loader/modules.hpp"
@@ -85,8 +86,10 @@ MeasuredReplay measure_replay(const std::string& path, const Scenario& given) {
     trace.use = TraceSpec::Use::Recorded;
     trace.scale_milli.reset();
   }
+  // The error is that of the runs which it is shown with, so it has their detail if it can.
+  if (!needs_full_detail(scenario)) scenario.detail = given.detail;
   Progress silent(false, 0);
-  Simulation simulation(scenario, {}, silent);
+  Simulation simulation(scenario, {.lists_all_waits = false}, silent);
   simulation.run();
   return replay_of_outcome(simulation.outcome());
 }

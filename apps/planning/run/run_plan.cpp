@@ -43,6 +43,7 @@ std::string place_of(const std::string& path, const GoalSpec& goal, std::size_t 
 RunPlan with_policy(RunPlan plan, const std::string& allocator) {
   plan.scenario.policy.allocator = allocator;
   plan.compare_with.clear();
+  plan.changed = true;
   if (plan.out) plan.configuration = encode_scenario(plan.scenario);
   // A page that others see should not have the whole path of a script.
   std::error_code ignored;

@@ -34,6 +34,7 @@ struct RunPlan {
   bool chart = false;
   std::vector<std::string> compare_with;  // Allocation policies besides that of the scenario.
   bool detail_given = false;              // False if the scenario names no `detail`.
+  bool changed = false;  // True if the run differs from its file by more than `detail`.
 };
 
 // The plan of one of the runs that `plan` compares.

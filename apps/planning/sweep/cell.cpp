@@ -63,6 +63,8 @@ Result<std::string> encoded_cell(const std::string& path,
   cell.losses = plan->scenario.losses;
   cell.replays_log = has_recorded_waits(plan->scenario);
   cell.same_jobs = replays_same_jobs(plan->scenario);
+  cell.has_faults =
+      !plan->scenario.faults.empty() || plan->scenario.network.session_breaks_per_hour_milli > 0;
   cell.imported_from = plan->scenario.imported_from;
   cell.imported_at = plan->scenario.imported_at;
   cell.currency = plan->scenario.currency;

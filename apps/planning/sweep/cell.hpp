@@ -29,6 +29,7 @@ struct Cell {
   std::string imported_at = {};
   std::vector<std::string> goal_figures = {};  // Names of columns.
   bool same_jobs = false;  // True if each seed replays the same jobs at the same times.
+  bool has_faults = false;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -48,6 +49,7 @@ struct Cell {
     v("imported_at", self.imported_at);
     v("goal_figures", self.goal_figures);
     v("same_jobs", self.same_jobs);
+    v("has_faults", self.has_faults);
   }
 };
 

@@ -1,6 +1,7 @@
 #include "planning/sweep/recommendation.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <map>
 #include <optional>
@@ -20,6 +21,7 @@ struct Ranking {
   double mean = 0;
   std::size_t others = 0;
   std::vector<std::string> close = {};  // Not clearly different.
+  bool needs_seeds = false;  // True if more seeds could tell one of `close` from the best.
 };
 
 bool more_is_better(const std::string& name) {
@@ -181,6 +183,7 @@ std::optional<Ranking> ranking_of(const SweepFindings& findings,
     const bool clear = difference && difference->interval &&
                        (difference->interval->low > error || difference->interval->high < -error);
     if (!clear) ranking.close.push_back(name_of_rival(rivals[rival]));
+    if (!clear && difference && std::abs(difference->mean) > error) ranking.needs_seeds = true;
   }
   return ranking;
 }
@@ -333,6 +336,13 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   }
   return {text + setting_of(plan, good[0].labels, in_words) +
           " is the first, and the figures favour none."};
+}
+
+bool ranking_needs_seeds(const SweepFindings& findings) {
+  return std::ranges::any_of(findings.shown(), [&](std::size_t column) {
+    const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
+    return ranking && ranking->needs_seeds;
+  });
 }
 
 std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,

@@ -25,6 +25,10 @@ struct Recommendation {
 [[nodiscard]] Recommendation recommendation_of(const SweepFindings& findings,
                                                bool in_words = false);
 
+// Returns true if a shown figure differs between settings by more than the replay's error, but the
+// seeds are too few to show that clearly.
+[[nodiscard]] bool ranking_needs_seeds(const SweepFindings& findings);
+
 // Names the best by this figure, and those that the seeds cannot tell from it. `name` stands for
 // the figure. Empty if there is nothing to choose from.
 [[nodiscard]] std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,

@@ -1,10 +1,13 @@
 #include "planning/sweep/sweeper.hpp"
 
+#include <algorithm>
 #include <deque>
 #include <numeric>
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "planning/sweep/findings.hpp"
+#include "planning/sweep/recommendation.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/run_count.hpp"
 #include "text/terminal.hpp"
@@ -22,6 +25,14 @@ class Sweeper {
       : plan_(plan), folder_(folder), open_(plan.runs()) {
     std::iota(open_.begin(), open_.end(), 0);
     swept_.rows.resize(plan.runs());
+  }
+
+  // `earlier` has the rows of the first `seeds` seeds of each cell.
+  void take_over(SweptRows earlier, std::size_t seeds) {
+    swept_.simulated = earlier.simulated;
+    for (std::size_t i = 0; i < earlier.rows.size(); ++i)
+      note(i / seeds * plan_.seeds.count() + i % seeds, std::move(earlier.rows[i]));
+    std::erase_if(open_, [&](std::size_t run) { return run % plan_.seeds.count() < seeds; });
   }
 
   Result<SweptRows> sweep() {
@@ -116,7 +127,33 @@ class Sweeper {
   std::size_t done_ = 0;
 };
 
+bool seeds_agree(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
+    const std::size_t good = findings.seeds_that_meet_goals(cell);
+    if (findings.gives_confidence(cell) || (good != 0 && good != plan.seeds.count())) return false;
+  }
+  return !ranking_needs_seeds(findings);
+}
+
 }  // namespace
+
+Result<SweptRows> sweep_needed_seeds(SweepPlan& plan, RowFolder* folder) {
+  constexpr std::size_t kFirstSeeds = 2;
+  const auto repeats_log = [](const Cell& cell) {
+    return cell.replays_log && cell.same_jobs && !cell.has_faults;
+  };
+  if (plan.seeds_given || !std::ranges::all_of(plan.cells, repeats_log))
+    return sweep_rows(plan, folder);
+  const Seeds all =
+      std::exchange(plan.seeds, {plan.seeds.first, plan.seeds.first + kFirstSeeds - 1});
+  auto first = sweep_rows(plan, folder);
+  if (!first || seeds_agree(SweepFindings(plan, first->rows))) return first;
+  plan.seeds = all;
+  Sweeper sweeper(plan, folder);
+  sweeper.take_over(*std::move(first), kFirstSeeds);
+  return sweeper.sweep();
+}
 
 Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder) {
   return Sweeper(plan, folder).sweep();
