@@ -1,7 +1,7 @@
 // Measures what one change of a service costs a leader and a real router, by the size of the table,
-// and what the probes and checks of an idle agent cost.
+// what the probes and checks of an idle agent cost, and what the tables cost a new leader.
 //
-//     routers [--tiny]
+//     routers [--tiny | --only-leader]
 //
 // Each service has ten instances on 100 agents, which are connected by VXLAN. Needs root and nft.
 #include <sys/resource.h>
@@ -43,11 +43,12 @@ services::NetworkTables::Entry entry_of(std::uint32_t number, std::uint32_t roun
 double deliver(services::NetworkTables& tables, private_network::RouterKeeper& keeper) {
   const auto start = std::chrono::steady_clock::now();
   for (const services::NetworkTables::Delivery& delivery : tables.take_updates({})) {
-    const std::string bytes = to_bytes(delivery.update);
-    if (delivery.links.front() != 0) continue;
-    const auto update = services::read_network_update(bytes);
-    keeper.apply({&*update, 1});
-    CHECK(keeper.report().failure.empty());
+    delivery.encode([&](services::NetworkTables::Link link, const std::string& bytes) {
+      if (link != 0) return;
+      const auto update = services::read_network_update(bytes);
+      keeper.apply({&*update, 1});
+      CHECK(keeper.report().failure.empty());
+    });
   }
   return ms_since(start);
 }
@@ -84,6 +85,35 @@ double processor_seconds() {
   return sum;
 }
 
+// A new leader hears of its agents, 50 between two flushes, and encodes what it would send them.
+// Without `shares_bytes` it encodes the table again for each agent.
+void measure_new_leader(std::uint32_t agents, std::uint32_t count, bool shares_bytes) {
+  constexpr std::uint32_t kAgentsOfFlush = 50;
+  services::NetworkTables tables({}, {});
+  for (std::uint32_t i = 0; i < count; ++i) tables.put(entry_of(i, 0));
+  std::uint64_t sent = 0;
+  const auto send = [&](services::NetworkTables::Link, const std::string& bytes) {
+    sent += bytes.size();
+  };
+  const double before = processor_seconds();
+  for (std::uint32_t i = 0; i < agents; ++i) {
+    tables.hear({.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
+                {.key = std::string(42, 'B') + "A="});
+    if ((i + 1) % kAgentsOfFlush != 0) continue;
+    for (const services::NetworkTables::Delivery& delivery : tables.take_updates({})) {
+      if (shares_bytes || !delivery.update.whole) {
+        delivery.encode(send);
+        continue;
+      }
+      for (std::size_t nth = 0; nth < delivery.links.size(); ++nth)
+        send(0, to_bytes(delivery.update_for(nth)));
+    }
+  }
+  std::printf("a new leader with %u agents and %u services, encoded %s: %.3f s for %.1f MB\n",
+              agents, count, shares_bytes ? "once" : "for each", processor_seconds() - before,
+              static_cast<double>(sent) / 1e6);
+}
+
 // No peer answers, which costs as much: the probes go out either way.
 void measure_idle(const std::string& work, std::chrono::seconds span) {
   const PrivateNetwork network;
@@ -114,13 +144,20 @@ void measure_idle(const std::string& work, std::chrono::seconds span) {
 }  // namespace meseta::bench
 
 int main(int argc, char** argv) {
+  const std::string_view flag = argc > 1 ? argv[1] : "";
+  for (const bool shares_bytes : {true, false}) {
+    meseta::bench::measure_new_leader(flag == "--tiny" ? 50 : 200, flag == "--tiny" ? 2 : 1'000,
+                                      shares_bytes);
+    if (flag != "--tiny") meseta::bench::measure_new_leader(2'000, 1'000, shares_bytes);
+  }
+  if (flag == "--only-leader") return 0;
   if (!meseta::bench::can_make_containers() || meseta::system_program("nft").empty()) {
     std::puts("skipped: needs nft, and root with the right to make namespaces");
     return 0;
   }
   std::string work = (std::filesystem::temp_directory_path() / "meseta-XXXXXX").string();
   CHECK(mkdtemp(work.data()) != nullptr);
-  if (argc > 1 && std::string_view(argv[1]) == "--tiny") {
+  if (flag == "--tiny") {
     meseta::bench::measure(work, 2, 1);
     meseta::bench::measure_idle(work, std::chrono::seconds(1));
   } else {

@@ -194,10 +194,13 @@ void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
       follow_session(agent, now);
       deliver(agent, now);
     }
-    for (auto& [links, update] :
+    for (const services::NetworkTables::Delivery& delivery :
          follows_ ? tables_->take_updates(now) : std::vector<services::NetworkTables::Delivery>()) {
-      const auto sent = std::make_shared<const services::NetworkUpdate>(std::move(update));
-      for (const std::uint32_t agent : links) {
+      std::shared_ptr<const services::NetworkUpdate> sent;
+      for (std::size_t i = 0; i < delivery.links.size(); ++i) {
+        const std::uint32_t agent = delivery.links[i];
+        if (!sent || delivery.update.whole)
+          sent = std::make_shared<const services::NetworkUpdate>(delivery.update_for(i));
         sessions_[agent].updates.emplace_back(arrival(agent, now), sent);
         routers_[agent].behind_since = std::min(routers_[agent].behind_since, now);
       }

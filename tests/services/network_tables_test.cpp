@@ -225,5 +225,20 @@ TEST(NetworkMessages, NoCutOrStrangeUpdateIsRead) {
   EXPECT_FALSE(read_network_update(to_bytes(update)));
 }
 
+TEST_F(NetworkTablesTest, NewAgentsShareOneEncodingButEachIsNamedInIt) {
+  put("db");
+  // The encoded endpoints differ in length.
+  for (const NetworkTables::Link link : {300U, 1U, 70'000U}) hear(link);
+  const auto all = tables_.take_updates(now_);
+  ASSERT_EQ(all.size(), 1U);
+  std::size_t nth = 0;
+  all[0].encode([&](NetworkTables::Link link, const std::string& bytes) {
+    EXPECT_EQ(bytes, to_bytes(all[0].update_for(nth++)));
+    EXPECT_EQ(read_network_update(bytes).value_or(NetworkUpdate()).receiver,
+              (Endpoint{link, 5051}));
+  });
+  EXPECT_EQ(nth, 3U);
+}
+
 }  // namespace
 }  // namespace meseta::services

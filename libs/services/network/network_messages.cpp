@@ -83,6 +83,15 @@ std::string to_bytes(const NetworkUpdate& update) {
   return bytes + network_bytes(update.departed);
 }
 
+std::string with_receiver(std::string bytes, const NetworkUpdate& update,
+                          const Endpoint& receiver) {
+  std::string before;
+  Encoder encoder(before, kNetworkEncoding);
+  visit_all(encoder, update.revision, update.whole, update.has_all_peers, update.terms);
+  bytes.replace(before.size(), network_bytes(update.receiver).size(), network_bytes(receiver));
+  return bytes;
+}
+
 std::string to_bytes(const NetworkReport& report) {
   return network_bytes(report) + network_bytes(report.silent) + network_bytes(report.faults);
 }

@@ -107,6 +107,10 @@ struct NetworkReport {
 };
 
 [[nodiscard]] std::string to_bytes(const NetworkUpdate& update);
+// Returns the bytes of the update with another `receiver`, at the cost of a copy. `bytes` are those
+// of the update as it is.
+[[nodiscard]] std::string with_receiver(std::string bytes, const NetworkUpdate& update,
+                                        const Endpoint& receiver);
 [[nodiscard]] std::string to_bytes(const NetworkReport& report);
 // None: it is damaged. Texts of both reach the files of programs and terminals, and are checked.
 [[nodiscard]] std::optional<NetworkUpdate> read_network_update(std::string_view bytes);

@@ -7,6 +7,20 @@
 
 namespace meseta::services {
 
+NetworkUpdate NetworkTables::Delivery::update_for(std::size_t nth_link) const {
+  NetworkUpdate copy = update;
+  if (!receivers.empty()) copy.receiver = receivers[nth_link];
+  return copy;
+}
+
+void NetworkTables::Delivery::encode(
+    const std::function<void(Link, const std::string&)>& send) const {
+  const std::string bytes = to_bytes(update);
+  for (std::size_t i = 0; i < links.size(); ++i)
+    receivers.empty() ? send(links[i], bytes)
+                      : send(links[i], with_receiver(bytes, update, receivers[i]));
+}
+
 // An agent can report a revision of an earlier leader.
 NetworkTables::NetworkTables(NetworkTerms terms, Time now)
     : terms_(terms),
@@ -86,9 +100,10 @@ Ip NetworkTables::router_for(const Endpoint& endpoint, Ip wish) {
 void NetworkTables::hear(const Sender& sender, NetworkReport report) {
   const auto [found, is_new] = sessions_.try_emplace(sender.link);
   // An agent that has got another address brings its ids and its router along.
-  for (auto other = peers_.begin(); is_new && other != peers_.end(); ++other) {
-    if (other->first == sender.endpoint || other->second.peer.agents != sender.agents) continue;
-    forget_peer(other);
+  for (auto other = peers_by_agents_.lower_bound({sender.agents, {}});
+       is_new && other != peers_by_agents_.end() && other->first == sender.agents; ++other) {
+    if (other->second == sender.endpoint) continue;
+    forget_peer(peers_.find(other->second));
     break;
   }
   for (const std::uint64_t agent : sender.agents) {
@@ -105,6 +120,8 @@ void NetworkTables::hear(const Sender& sender, NetworkReport report) {
   if (peer.router == 0 && report.obstacle.empty())
     peer.router = router_for(sender.endpoint, report.router);
   if (known.peer != peer) {
+    peers_by_agents_.erase({known.peer.agents, sender.endpoint});
+    peers_by_agents_.emplace(sender.agents, sender.endpoint);
     changed_peers_.insert(sender.endpoint);
     has_changed_ = true;
   }
@@ -151,6 +168,7 @@ void NetworkTables::remove_agent(std::uint64_t agent) {
 
 void NetworkTables::forget_peer(std::map<Endpoint, Known>::iterator known) {
   routers_.erase(known->second.peer.router);
+  peers_by_agents_.erase({known->second.peer.agents, known->first});
   changed_peers_.insert(known->first);
   has_changed_ = true;
   peers_.erase(known);
@@ -220,8 +238,10 @@ std::vector<NetworkTables::Delivery> NetworkTables::take_updates(Time now) {
       all.front().links.push_back(link);
       continue;
     }
-    all.push_back({{link}, whole()});
-    all.back().update.receiver = session.sender.endpoint;
+    if (all.size() == 1)
+      all.emplace_back(Delivery{.update = whole()}).update.receiver = session.sender.endpoint;
+    all.back().links.push_back(link);
+    all.back().receivers.push_back(session.sender.endpoint);
   }
   if (all.front().links.empty()) all.erase(all.begin());
   return all;

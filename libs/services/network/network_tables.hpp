@@ -18,6 +18,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -47,6 +48,13 @@ class NetworkTables {
   struct Delivery {
     std::vector<Link> links;
     NetworkUpdate update;
+    // For a whole table, this has the `receiver` for each of `links`, and `update` names the first
+    // one. It is empty for a change, which names no receiver.
+    std::vector<Endpoint> receivers = {};
+
+    [[nodiscard]] NetworkUpdate update_for(std::size_t nth_link) const;
+    // Calls `send` with each link and its bytes. The update is encoded only once.
+    void encode(const std::function<void(Link, const std::string&)>& send) const;
   };
 
   NetworkTables(NetworkTerms terms, Time now);
@@ -127,6 +135,7 @@ class NetworkTables {
   std::map<Link, Session> sessions_;
   bool has_newcomers_ = false;  // A session may need the whole table.
   std::map<Endpoint, Known> peers_;
+  std::set<std::pair<std::vector<std::uint64_t>, Endpoint>> peers_by_agents_;
   std::map<Ip, Endpoint> routers_;
   std::deque<std::pair<Time, Endpoint>> lost_;
   std::set<std::uint64_t> departed_;  // Routers may still have these removed agents as peers.

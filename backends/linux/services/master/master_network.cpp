@@ -186,8 +186,8 @@ void MasterNetwork::flush() {
   if (!follows_) return;
   if (!spaces_.empty() || !kept_.empty()) look_up_daemons();
   for (const services::NetworkTables::Delivery& delivery : tables_->take_updates(now())) {
-    const std::string bytes = to_bytes(delivery.update);
-    for (const Link link : delivery.links) processes_.at(link).channel.send(bytes);
+    delivery.encode(
+        [this](Link link, const std::string& bytes) { processes_.at(link).channel.send(bytes); });
   }
   const std::size_t known = news_.routed.size();
   for (auto& entry : tables_->take_routed(now())) news_.routed.push_back(std::move(entry));

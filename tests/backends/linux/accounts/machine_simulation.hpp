@@ -258,9 +258,12 @@ class MachineSimulation {
 
   // An update that cannot be delivered breaks its session, so that none is ever skipped.
   void deliver_tables() {
-    for (const auto& [links, update] : tables_->take_updates(now_)) {
+    for (const auto& delivery : tables_->take_updates(now_)) {
       for (Computer& one : computers_) {
-        if (std::ranges::count(links, one.session) == 0) continue;
+        const auto link = std::ranges::find(delivery.links, one.session);
+        if (link == delivery.links.end()) continue;
+        const auto update =
+            delivery.update_for(static_cast<std::size_t>(link - delivery.links.begin()));
         private_network::RouterTable::Change unused;
         one.reaches_leader ? one.table.apply(update, unused) : void(one.session = 0);
       }
