@@ -102,6 +102,8 @@ struct Instance {
   // True if it was launched with `restart: on_failure`, on an agent that can tell an exit from a
   // stop.
   bool may_finish = false;
+  // True if it only keeps the place of an instance that has ended. No state() of a policy has one.
+  bool is_gap = false;
 
   // These methods read the observed state. The first three are false once it is being stopped.
   [[nodiscard]] bool is_starting() const { return phase == Phase::Launched; }

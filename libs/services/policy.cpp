@@ -80,6 +80,7 @@ void ServicesPolicy::obey(std::shared_ptr<AgentRules> rules) {
 }
 
 Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFacts& facts) {
+  close_gaps();
   auto lines = make_change(change, facts, state_);
   if (!lines) return lines;
   without_docker_.clear();  // An operator may have turned it on since.
@@ -102,6 +103,7 @@ void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
 }
 
 bool ServicesPolicy::set_ips(const std::map<AgentId, Text>& ips) {
+  close_gaps();
   bool moved = false;
   for (Service& service : state_.services) {
     if (!follow_agents(service, ips)) continue;
@@ -121,6 +123,7 @@ void ServicesPolicy::refilled(const Text& task, std::uint64_t ticket) {
 }
 
 void ServicesPolicy::hear(const DataAnswer& answer) {
+  close_gaps();
   Service* const service = mover_->hear(state_, answer);
   if (service == nullptr) return;
   for (Service& one : state_.services) {
@@ -163,6 +166,7 @@ void ServicesPolicy::touch_all() {
 // In the simulator this object outlives its process. It keeps only what is stored, so that faults
 // show if that is too little.
 void ServicesPolicy::started(Time now, Calls& calls) {
+  close_gaps();
   std::string stored;
   Encoder(stored, kStateEncoding).encode(std::exchange(state_, {}));
   Decoder decoder(kStateEncoding);
@@ -180,6 +184,7 @@ void ServicesPolicy::started(Time now, Calls& calls) {
 }
 
 void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
+  close_gaps();
   requests_.forget();
   agents_->reset();
   mover_->reset();
@@ -243,6 +248,7 @@ void ServicesPolicy::inverse_rescinded(std::span<const OfferId> offers, Time now
 }
 
 void ServicesPolicy::operation_update(const OperationStatus& status, Time now, Calls& calls) {
+  close_gaps();
   if (Service* const service = DataOffers::hear(state_, status)) {
     touch(*service);
     wake_soon(now, calls);
@@ -349,6 +355,7 @@ void ServicesPolicy::wake_soon(Time now, Calls& calls) {
 }
 
 void ServicesPolicy::woken(Time now, Calls& calls) {
+  close_gaps();
   next_change_ = host_->make_changes(state_, now);
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
   std::erase_if(state_.services, [&](const Service& one) {
@@ -363,6 +370,7 @@ void ServicesPolicy::woken(Time now, Calls& calls) {
 }
 
 std::string ServicesPolicy::unsettled() const {
+  close_gaps();
   if (next_change_ != kTimeMax) return "a change is still to be made";
   if (state_.held) return "the services are held after a restore";
   for (const Service& service : state_.services) {

@@ -48,7 +48,10 @@ class ServicesPolicy final : public SchedulerPolicy {
   ServicesPolicy(State state, std::shared_ptr<Host> host, std::shared_ptr<TextMatchers> matchers);
   ~ServicesPolicy() override;
 
-  [[nodiscard]] const State& state() const { return state_; }
+  [[nodiscard]] const State& state() const {
+    close_gaps();
+    return state_;
+  }
   [[nodiscard]] Host& host() const { return *host_; }
   // Only before it has started.
   void obey(std::shared_ptr<AgentRules> rules);
@@ -102,6 +105,12 @@ class ServicesPolicy final : public SchedulerPolicy {
   // Forgets the instance. `counts` is true if the scheduler did not request its end.
   void on_end(Service& service, const Instance& instance, const StatusUpdate& status, bool counts,
               Time now);
+  // Erasing an instance moves all later ones, so update() leaves a gap, and the gaps of a burst of
+  // ends are closed together. A gap looks like an instance that stops and has no agent. Any other
+  // function must close the gaps before it walks through instances, also after it has called
+  // update().
+  void leave_gap(Service& service, const Instance& instance);
+  void close_gaps() const;
   // Whether the end shows that the next launch must be another, and so is no failure.
   [[nodiscard]] bool learn_from(Service& service, const Instance& ended, const EndCause& cause);
 
@@ -178,7 +187,8 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] AddressPool& address_pool(Time now);
   [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
 
-  State state_;
+  mutable State state_;  // Only close_gaps() changes it in a const function.
+  mutable bool has_gaps_ = false;
   std::shared_ptr<Host> host_;
   OfferPool offers_;
   OfferRequests requests_;

@@ -1,5 +1,6 @@
 // What the policy does when a task has ended, or when its agent is away.
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "engine/base/check.hpp"
@@ -125,10 +126,33 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   on_end(service, instance, status, instance.live(), now);
 }
 
+// Jobs and services with slots keep no gaps, because their rules depend on positions. The last
+// element is never a gap, because it stands for the latest launch.
+void ServicesPolicy::leave_gap(Service& service, const Instance& instance) {
+  std::vector<Instance>& all = service.instances;
+  const auto place = all.begin() + (&instance - all.data());
+  *place = {.task = instance.task, .phase = Instance::Phase::Stopping, .is_gap = true};
+  while (!all.empty() && all.back().is_gap) all.pop_back();
+  if (service.terms.job || service.has_slots()) {
+    std::erase_if(all, std::mem_fn(&Instance::is_gap));
+  } else {
+    has_gaps_ = true;
+  }
+}
+
+void ServicesPolicy::close_gaps() const {
+  if (!std::exchange(has_gaps_, false)) return;
+  for (Service& service : state_.services) {
+    // Only a service that an update has touched can have gaps.
+    if (service.due.ns == INT64_MIN)
+      std::erase_if(service.instances, std::mem_fn(&Instance::is_gap));
+  }
+}
+
 void ServicesPolicy::on_end(Service& service, const Instance& instance, const StatusUpdate& status,
                             bool counts, Time now) {
   const Instance ended = instance;
-  service.instances.erase(service.instances.begin() + (&instance - service.instances.data()));
+  leave_gap(service, instance);
   const Time wall = host_->wall_time(now);
   const bool is_preempted = status.reason == StatusReason::ContainerPreempted;
   if (is_preempted || (ended.departure.reason == StopReason::Drain ||

@@ -50,6 +50,7 @@ bool give_up_absent(Service& service, Duration absence, Time now) {
 }  // namespace
 
 std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
+  close_gaps();
   std::vector<Reconcile::Claim> claims;
   for (const Service& service : state_.services) {
     for (const Instance& instance : service.instances) {

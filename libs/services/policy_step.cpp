@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "services/abilities/cluster_findings.hpp"
 #include "services/abilities/needs.hpp"
 #include "services/data/bindings.hpp"
@@ -209,13 +210,16 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
   declare(calls);
   if (state_.held) return step_while_held(now, calls);
   for (const auto& [task, status] : std::exchange(deferred_, {})) update(status, now, calls);
+  close_gaps();
   Time next = watch_silence(now, calls);
+  close_gaps();
   needed_by_ = needed_by_stopping(state_);
   if (owner_.in_cluster) offers_.set_horizon(host_->wall_time(now) + AgentRoster::kMaintenanceLead);
   offers_.avoid(failing_agents(state_));
   std::vector<OfferRequests::Need> needs;
   bool needs_new_ones = false;
   for (Service* const due : due_services(now)) {
+    CHECK(!has_gaps_);
     Service& service = *due;
     service.revision = ++revisions_;
     service.waits.clear();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "services/job_runs.hpp"
@@ -46,9 +47,20 @@ void Backoff::fail(const Terms& terms, Time now) {
 }
 
 Instance* Service::find(const Text& task) {
-  // Most updates are about the latest launches.
-  const auto found = std::find_if(instances.rbegin(), instances.rend(),
-                                  [&](const Instance& one) { return one.task == task; });
+  // Instances are in the order of their launches, except for those that were given up before.
+  constexpr std::size_t kFew = 16;
+  std::span<Instance> near = instances;
+  for (const std::uint64_t launch = near.size() > kFew ? launch_number_of(task) : 0;
+       near.size() > kFew;) {
+    const std::size_t half = near.size() / 2;
+    near = launch < launch_number_of(near[half].task) ? near.first(half) : near.subspan(half);
+  }
+  for (Instance& one : near) {
+    if (one.task == task && !one.is_gap) return &one;
+  }
+  const auto found = std::find_if(instances.rbegin(), instances.rend(), [&](const Instance& one) {
+    return one.task == task && !one.is_gap;
+  });
   return found == instances.rend() ? nullptr : &*found;
 }
 

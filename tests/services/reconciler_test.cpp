@@ -141,5 +141,13 @@ TEST_F(ReconcilerOfJobs, StopsEvenTheLostRunsOfARemovedJob) {
   EXPECT_TRUE(std::ranges::all_of(job().instances, &Instance::is_stopping));
 }
 
+TEST(Service, FindsEachInstanceAlsoIfOneIsOutOfOrder) {
+  State state;
+  Service& service = ready_service(state, spec_of("web", 100));
+  std::swap(service.instances[3], service.instances.back());
+  for (Instance& instance : service.instances) EXPECT_EQ(service.find(instance.task), &instance);
+  EXPECT_EQ(service.find(task_name("web", 101)), nullptr);
+}
+
 }  // namespace
 }  // namespace meseta::services

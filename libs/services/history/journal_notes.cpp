@@ -33,9 +33,16 @@ void trim_restart_counts(Service& service) {
   std::vector<RestartCount>& counts = service.journal.counts;
   if (counts.size() < std::min<std::size_t>(Journal::kCountsMax, service.terms.instances + 1))
     return;
-  std::set<std::uint64_t> present{0};
-  for (const Instance& one : service.instances) present.insert(launch_number_of(one.task));
-  std::erase_if(counts, [&](const RestartCount& one) { return !present.contains(one.latest); });
+  std::set<std::uint64_t> absent;
+  for (const RestartCount& one : counts) {
+    if (one.latest != 0) absent.insert(one.latest);
+  }
+  // Counts belong to replacements, which are among the latest launches.
+  for (auto one = service.instances.rbegin(); one != service.instances.rend() && !absent.empty();
+       ++one) {
+    if (!one->is_gap) absent.erase(launch_number_of(one->task));
+  }
+  std::erase_if(counts, [&](const RestartCount& one) { return absent.contains(one.latest); });
   if (counts.size() >= Journal::kCountsMax) counts.erase(counts.begin());
 }
 

@@ -4,7 +4,9 @@
 #include <map>
 #include <string>
 
+#include "engine/base/lookup.hpp"
 #include "placement/spread_counts.hpp"
+#include "services/offers/name_hash.hpp"
 #include "services/offers/service_rules.hpp"
 #include "services/rollout.hpp"
 
@@ -13,11 +15,14 @@ namespace meseta::services {
 struct InstanceCounts {
   struct Places {
     std::map<std::string, std::uint32_t> numbers;
+    Lookup<std::string, std::uint32_t, NameHash> known;  // A hash index of `numbers`.
     placement::SpreadCounts staying;
     placement::SpreadCounts all;  // With those that are being replaced.
 
     std::uint32_t number(const std::string& name) {
-      return numbers.try_emplace(name, static_cast<std::uint32_t>(numbers.size())).first->second;
+      const auto [number, is_new] = known.insert(name, static_cast<std::uint32_t>(known.size()));
+      if (is_new) numbers.emplace(name, *number);
+      return *number;
     }
     void add(std::uint32_t place, bool stays) {
       if (stays) staying.count(place, 1);

@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <tuple>
+#include <string_view>
 #include <utility>
 
+#include "engine/base/lookup.hpp"
+#include "services/offers/name_hash.hpp"
 #include "services/reconcile/finished_instances.hpp"
 #include "services/rollout.hpp"
 
@@ -13,31 +14,35 @@ namespace meseta::services {
 
 namespace {
 
-// The live instances, the one to keep longest first.
-std::vector<Instance*> by_worth(Service& service) {
-  std::vector<Instance*> live;
-  for (Instance& instance : service.instances) {
-    if (instance.live()) live.push_back(&instance);
-  }
-  const auto worth = [&](const Instance* one) {
-    return std::tuple(!is_acceptable(service, *one), one->departure.reason, !one->healthy,
-                      !one->proven, one->draining);
-  };
-  std::stable_sort(live.begin(), live.end(),
-                   [&](const Instance* a, const Instance* b) { return worth(a) < worth(b); });
-  // Among equals, the nth instance of each place comes before the next one of any place.
-  std::map<std::string_view, std::uint32_t> in_place;
-  std::map<std::string_view, std::uint32_t> on_host;
-  std::vector<std::tuple<decltype(worth(nullptr)), std::uint32_t, std::uint32_t, std::size_t>> keys;
+// Returns the instances again, with the one to keep longest first.
+std::vector<Instance*> by_worth(const Service& service, const std::vector<Instance*>& live) {
+  // A key has the flaws of an instance, its numbers in its place and on its host, and its position.
+  std::vector<std::array<std::uint32_t, 4>> keys;
   keys.reserve(live.size());
   for (const Instance* const one : live) {
-    const std::uint32_t in_same_place = one->place.empty() ? 0 : in_place[one->place]++;
-    keys.emplace_back(worth(one), in_same_place, on_host[one->hostname]++, keys.size());
+    auto flaws = static_cast<std::uint32_t>(one->departure.reason) +
+                 (is_acceptable(service, *one) ? 0U : 256U);
+    for (const bool flaw : {!one->healthy, !one->proven, one->draining})
+      flaws = 2 * flaws + (flaw ? 1 : 0);
+    keys.push_back({flaws, 0, 0, static_cast<std::uint32_t>(keys.size())});
   }
-  std::sort(keys.begin(), keys.end());
+  const auto is_before = [](const auto& a, const auto& b) {
+    return std::pair(std::uint64_t{a[0]} << 32U | a[1], std::uint64_t{a[2]} << 32U | a[3]) <
+           std::pair(std::uint64_t{b[0]} << 32U | b[1], std::uint64_t{b[2]} << 32U | b[3]);
+  };
+  std::sort(keys.begin(), keys.end(), is_before);
+  // Among equals, the nth instance of each place comes before the next one of any place.
+  Lookup<std::string_view, std::uint32_t, NameHash> in_place;
+  Lookup<std::string_view, std::uint32_t, NameHash> on_host;
+  for (auto& [flaws, nth_in_place, nth_on_host, position] : keys) {
+    const Instance& one = *live[position];
+    nth_in_place = one.place.empty() ? 0 : in_place[one.place]++;
+    nth_on_host = on_host[one.hostname]++;
+  }
+  std::sort(keys.begin(), keys.end(), is_before);
   std::vector<Instance*> ordered;
   ordered.reserve(keys.size());
-  for (const auto& key : keys) ordered.push_back(live[std::get<3>(key)]);
+  for (const auto& key : keys) ordered.push_back(live[key.back()]);
   return ordered;
 }
 
@@ -70,8 +75,16 @@ std::vector<bool> wanted_among(const Service& service, const std::vector<Instanc
 }  // namespace
 
 Assignments assign_replicas(Service& service, bool may_move) {
-  const std::vector<Instance*> live = by_worth(service);
-  const std::vector<bool> wanted = wanted_among(service, live, may_move);
+  std::vector<Instance*> live;
+  for (Instance& instance : service.instances) {
+    if (instance.live()) live.push_back(&instance);
+  }
+  // If all instances stay, their order does not matter.
+  std::vector<bool> wanted = wanted_among(service, live, false);
+  if (std::find(wanted.begin(), wanted.end(), false) != wanted.end()) {
+    live = by_worth(service, live);
+    wanted = wanted_among(service, live, may_move);
+  }
   const bool leaves_gap = service.stops_first() && service.terms.instances > 0;
   Assignments all{.list = {}, .budget = DisruptionBudget::of_replicas(service)};
   all.list.reserve(live.size());
