@@ -1,10 +1,13 @@
 #include "planning/dry_run/domain_losses.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <span>
 #include <sstream>
 #include <thread>
 
 #include "planning/dry_run/shortage.hpp"
+#include "planning/dry_run/spare_agents.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "services/agent_filter.hpp"
@@ -71,8 +74,29 @@ std::string certain_harm(const LossTrial& trial) {
   return lines;
 }
 
-std::string simulated_harm(ClusterCopy& copy, const std::set<AgentId>& agents,
-                           std::map<std::string, Stake> stakes) {
+// `lacking` has the services that do not recover, each with its cause.
+std::string harm_of(const std::map<std::string, Stake>& stakes,
+                    const std::map<std::string, std::string>& lacking) {
+  std::map<std::string, Stake> concerned = stakes;
+  for (const auto& [name, cause] : lacking) concerned.try_emplace(name);
+  std::string lines;
+  for (const auto& [name, stake] : concerned) {
+    if (!stake.data.empty()) {
+      lines += data_harm(name, stake);
+    } else if (const auto cause = lacking.find(name); cause != lacking.end()) {
+      lines +=
+          name + (stake.all ? " goes down and" : "") + " does not recover: " + cause->second + "\n";
+    } else if (stake.all) {
+      lines += name + " goes down until it has restarted elsewhere\n";
+    }
+  }
+  return lines;
+}
+
+// Simulates the loss. Returns the services that do not recover, each with its cause.
+std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
+                                                    const std::set<AgentId>& agents,
+                                                    std::map<std::string, Stake> stakes) {
   std::map<std::string, std::uint32_t> wanted;
   for (const services::Service& service : copy.state().services) {
     if (service.terms.job || service.removed) continue;
@@ -91,20 +115,87 @@ std::string simulated_harm(ClusterCopy& copy, const std::set<AgentId>& agents,
   copy.lose(agents);
   static_cast<void>(copy.run([&] { return std::all_of(wanted.begin(), wanted.end(), is_whole); },
                              [] { return false; }));
-  std::string lines;
+  std::map<std::string, std::string> lacking;
   for (const auto& one : wanted) {
     const services::Service& service = *copy.state().find(one.first);
     const Stake& stake = stakes[service.name];
-    if (!stake.data.empty()) {
-      lines += data_harm(service.name, stake);
-    } else if (!is_whole(one) || (stake.all && healthy_instances(service) == 0)) {
-      lines += service.name + (stake.all ? " goes down and" : "") +
-               " does not recover: " + shortage_of(copy, service) + "\n";
-    } else if (stake.all) {
-      lines += service.name + " goes down until it has restarted elsewhere\n";
+    if (!is_whole(one) || (stake.all && stake.data.empty() && healthy_instances(service) == 0))
+      lacking[service.name] = shortage_of(copy, service);
+  }
+  return lacking;
+}
+
+// Returns true if losing all domains of the group shows that the loss of each is repaired.
+//
+// A recovery shows that the room exists, but a smaller loss could fill it in a worse order. If a
+// domain has n instances, the other n - 1 can take the room on at most n - 1 agents before one of
+// them is placed. So each service must have n spare agents, and nothing else may need a new place.
+bool recovers_with_ample_room(ClusterCopy& copy, const ImageDomains& domains,
+                              std::span<const LossTrial> group) {
+  std::set<AgentId> agents;
+  std::map<std::string, Stake> stakes;
+  std::size_t instances_max = 0;
+  for (const LossTrial& trial : group) {
+    agents.insert(domains.agents.at(trial.domain).begin(), domains.agents.at(trial.domain).end());
+    std::size_t instances = 0;
+    for (const auto& [name, stake] : trial.stakes) {
+      Stake& sum = stakes[name];
+      sum = {sum.instances + stake.instances, sum.all || stake.all, stake.data};
+      instances += stake.instances;
+    }
+    instances_max = std::max(instances_max, instances);
+  }
+  std::uint64_t launches = copy.state().launches;
+  if (!lose_and_recover(copy, agents, stakes).empty()) return false;
+  for (const auto& [name, stake] : stakes) {
+    const services::Service& service = *copy.state().find(name);
+    if (service.has_slots()) continue;
+    launches += stake.instances;
+    if (!has_spare_agents(copy, service, agents, instances_max)) return false;
+  }
+  return copy.state().launches <= launches;
+}
+
+// Runs the pieces from 0 to `count` in processes of their own, and calls `take` with each result.
+// It starts no more of them once `take` has returned false.
+void run_losses(std::size_t count, const PieceOfWork& work,
+                const std::function<bool(std::size_t, const std::string&)>& take, Duration time_max,
+                DomainLosses& losses) {
+  const Stopwatch watch;
+  const unsigned at_once = std::clamp(std::thread::hardware_concurrency(), 1U, kLossesAtOnceMax);
+  Pieces pieces;
+  std::size_t next = 0;
+  while ((next < count || pieces.running() > 0) && watch.elapsed() < time_max) {
+    if (next < count && pieces.running() < at_once) {
+      ++losses.simulations;
+      if (const auto began = pieces.start(next++, work); !began)
+        losses.failure = began.error().message;
+    } else if (const auto done = pieces.wait(time_max - watch.elapsed()); done && done->result) {
+      if (!take(done->piece, *done->result)) count = next;
+    } else if (done) {
+      losses.failure = done->result.error().message;
     }
   }
-  return lines;
+}
+
+// Sets the lines of the trials whose group recovers with ample room.
+void lose_groups(ClusterCopy& copy, const ImageDomains& domains, std::span<LossTrial> trials,
+                 std::size_t size, Duration time_max, DomainLosses& losses) {
+  const auto group = [&](std::size_t nth) {
+    return trials.subspan(nth * size, std::min(size, trials.size() - nth * size));
+  };
+  const PieceOfWork work = [&](std::size_t nth) -> Result<std::string> {
+    return recovers_with_ample_room(copy, domains, group(nth)) ? "ample" : "";
+  };
+  // The groups are given up once two more of them have failed than have passed.
+  int patience = 2;
+  const auto take = [&](std::size_t nth, const std::string& result) {
+    if (result.empty()) return --patience > 0;
+    for (LossTrial& trial : group(nth)) trial.lines = harm_of(trial.stakes, {});
+    return ++patience > 0;
+  };
+  run_losses((trials.size() + size - 1) / size, work, take, time_max, losses);
+  losses.failure.clear();  // The domains of a group that has failed are lost one by one.
 }
 
 }  // namespace
@@ -132,26 +223,26 @@ Result<ImageDomains> image_domains(const ClusterImage& cluster, const std::strin
                 "'; expected agent, domain, region, zone or the name of an attribute");
 }
 
-DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains, Duration time_max) {
+DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains, Duration time_max,
+                       std::size_t group_size) {
   const Stopwatch watch;
   DomainLosses losses{.noun = domains.noun, .domains = domains.agents.size()};
   std::vector<LossTrial> trials = loss_trials(copy.state(), domains);
-  const PieceOfWork work = [&](std::size_t i) -> Result<std::string> {
-    return simulated_harm(copy, domains.agents.at(trials[i].domain), trials[i].stakes);
-  };
-  const unsigned at_once = std::clamp(std::thread::hardware_concurrency(), 1U, kLossesAtOnceMax);
-  Pieces pieces;
-  std::size_t next = 0;
-  while ((next < trials.size() || pieces.running() > 0) && watch.elapsed() < time_max) {
-    if (next < trials.size() && pieces.running() < at_once) {
-      if (const auto began = pieces.start(next++, work); !began)
-        losses.failure = began.error().message;
-    } else if (const auto done = pieces.wait(time_max - watch.elapsed()); done && done->result) {
-      trials[done->piece].lines = *done->result;
-    } else if (done) {
-      losses.failure = done->result.error().message;
-    }
+  if (group_size > 1) lose_groups(copy, domains, trials, group_size, time_max / 2, losses);
+  std::vector<LossTrial*> open;
+  for (LossTrial& trial : trials) {
+    if (!trial.lines) open.push_back(&trial);
   }
+  const PieceOfWork work = [&](std::size_t i) -> Result<std::string> {
+    const LossTrial& trial = *open[i];
+    return harm_of(trial.stakes,
+                   lose_and_recover(copy, domains.agents.at(trial.domain), trial.stakes));
+  };
+  const auto take = [&](std::size_t i, const std::string& lines) {
+    open[i]->lines = lines;
+    return true;
+  };
+  run_losses(open.size(), work, take, time_max - watch.elapsed(), losses);
   for (const LossTrial& trial : trials) {
     if (!trial.lines) losses.left_out.push_back(trial.domain);
     DomainLosses::Harm harm{.domain = trial.domain};

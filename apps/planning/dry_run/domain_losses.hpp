@@ -19,8 +19,9 @@ struct ImageDomains {
 [[nodiscard]] Result<ImageDomains> image_domains(const ClusterImage& cluster,
                                                  const std::string& kind);
 
-// Each loss has a process of its own, so `copy` stays as it is.
+// Each loss has a process of its own, so `copy` stays as it is. `group_size` domains are first lost
+// together. If that leaves ample room, they are not lost one by one.
 [[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains,
-                                     Duration time_max);
+                                     Duration time_max, std::size_t group_size);
 
 }  // namespace meseta::planning

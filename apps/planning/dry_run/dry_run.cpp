@@ -193,8 +193,9 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
     if (judged.contains(service.name) && is_at_team_limit(copy, service))
       made.exceeds_team_limit = true;
   }
-  if (made.misfits.empty())
-    made.losses = lose_each(copy, *domains, change.time_max - watch.elapsed());
+  if (!made.misfits.empty()) return made;
+  made.losses = lose_each(copy, *domains, change.time_max - watch.elapsed(),
+                          change.losses_together.value_or(domains->agents.size() / 32));
   return made;
 }
 

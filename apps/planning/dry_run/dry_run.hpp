@@ -23,6 +23,8 @@ struct DryRunChange {
   // By the ids that FrameworkCodec gives the real agents. Absent: the master does not tell.
   std::optional<services::ClusterAbilities> abilities = {};
   std::vector<services::QuotaLimit> limits = {};  // Those that the master has reported.
+  // The number of domains that are first lost together. Absent: one in 32 of all domains.
+  std::optional<std::size_t> losses_together = {};
 };
 
 struct DomainLosses {
@@ -36,6 +38,7 @@ struct DomainLosses {
   std::vector<Harm> harms;
   std::vector<std::string> left_out;  // Domains whose recovery was not simulated.
   std::string failure;                // Why, if not for lack of time.
+  std::size_t simulations = 0;
 };
 
 struct DryRun {

@@ -3,6 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
+#include <random>
+
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
 #include "tests/services/service_builders.hpp"
@@ -152,6 +155,63 @@ TEST(DryRun, ASingleInstanceGoesDownWithItsAgent) {
 
   ASSERT_EQ(losses.harms.size(), 1U);
   EXPECT_THAT(losses.harms[0].lines, ElementsAre("web goes down until it has restarted elsewhere"));
+}
+
+// Agents of several sizes in four zones, and services with constraints, spread and fixed ports.
+std::pair<ClusterImage, DryRunChange> random_cluster(std::uint32_t seed) {
+  std::mt19937 random(seed);
+  const auto below = [&](std::uint32_t end) { return static_cast<std::uint32_t>(random() % end); };
+  ClusterImage image = image_with_agents(8 + below(10));
+  for (ImageAgent& agent : image.agents) {
+    RegisterAgent& told = agent.registration;
+    told.total = unwrap(
+        parse_resources("mem:1024;ports:[80-80];cpus:" + std::to_string(2 + below(3) * below(4))));
+    told.info = make_ref(AgentInfo{.hostname = told.info->hostname,
+                                   .resources = told.total,
+                                   .domain = Text("eu/z" + std::to_string(below(4)))});
+  }
+  DryRunChange change{.domain_kind = "agent", .time_max = minutes(5)};
+  std::vector<services::ServiceSpec> specs;
+  for (std::uint32_t left = 1 + below(4); left > 0; --left) {
+    auto& spec = specs.emplace_back(services::spec_of("s" + std::to_string(left), 1 + below(6)));
+    change.named.insert(spec.name);
+    spec.task.resources = "cpus:" + std::to_string(1 + below(2) * below(4));
+    if (below(4) == 0)
+      spec.task.constraints = {{"zone", services::Constraint::Kind::Equals, below(2) == 0, "z1"}};
+    if (below(5) == 0) spec.task.ports = {{.host = 80}};
+    if (below(2) == 0) continue;
+    spec.task.spread = below(2) == 0 ? "zone" : "hostname";
+    spec.task.spread_max = below(3);
+  }
+  services::bring_up(change.state, std::move(specs));
+  return {std::move(image), std::move(change)};
+}
+
+std::vector<std::string> harm_lines(const DomainLosses& losses) {
+  std::vector<std::string> lines = losses.left_out;
+  for (const DomainLosses::Harm& harm : losses.harms) {
+    for (const std::string& line : harm.lines) lines.push_back(harm.domain + ": " + line);
+  }
+  return lines;
+}
+
+// The variable CASES sets the number of clusters.
+TEST(DryRun, LosingAgentsInGroupsGivesTheAnswerOfLosingEachAlone) {
+  const char* const cases = std::getenv("CASES");
+  std::size_t shortened = 0;
+  std::size_t harmed = 0;
+  for (std::uint32_t seed = 0; seed < (cases == nullptr ? 40 : std::stoul(cases)); ++seed) {
+    auto [image, change] = random_cluster(seed);
+    change.losses_together = 1;
+    const DomainLosses alone = unwrap(try_change(image, change)).losses;
+    change.losses_together = 2 + seed % 2;
+    const DomainLosses together = unwrap(try_change(image, change)).losses;
+    EXPECT_EQ(harm_lines(together), harm_lines(alone)) << "seed " << seed;
+    shortened += together.simulations < alone.simulations ? 1 : 0;
+    harmed += alone.harms.empty() ? 0 : 1;
+  }
+  EXPECT_GT(shortened, 5U);
+  EXPECT_GT(harmed, 5U);
 }
 
 }  // namespace
