@@ -209,6 +209,15 @@ bool RuleIndex::selects_itself(std::uint32_t kind) const {
   return false;
 }
 
+std::vector<std::uint32_t> RuleIndex::tallies_of(std::uint32_t kind) const {
+  const RuleTables::Kind& of = tables_->kinds[kind];
+  std::vector<std::uint32_t> all;
+  for (const auto* const some :
+       {&of.member_of, &of.shunned_by, &of.affinity, &of.anti_affinity, &of.spread})
+    all.insert(all.end(), some->begin(), some->end());
+  return all;
+}
+
 std::vector<std::uint32_t> RuleIndex::kinds_of(const Selector& selector) const {
   return tables_->kinds_of(selector);
 }

@@ -102,6 +102,10 @@ class RuleIndex {
   [[nodiscard]] std::uint32_t filter_of(std::uint32_t kind) const;
   // Whether its affinity, anti-affinity or spread counts tasks of its own kind.
   [[nodiscard]] bool selects_itself(std::uint32_t kind) const;
+  // Returns numbers for the counts of tasks that this kind is in or looks at. Tasks of two kinds
+  // without a common number do not affect each other by affinity, anti-affinity or spread.
+  [[nodiscard]] std::vector<std::uint32_t> tallies_of(std::uint32_t kind) const;
+  [[nodiscard]] std::size_t tallies() const { return tallies_.size(); }
   // In increasing order.
   [[nodiscard]] std::vector<std::uint32_t> kinds_of(const Selector& selector) const;
   [[nodiscard]] bool selects(const Selector& selector, std::uint32_t agent) const;

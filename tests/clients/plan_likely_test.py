@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """For a cluster of Kubernetes, plans say what kube-scheduler will do, and then what the best packing could."""
 
+import random
 import unittest
 from typing import Any
 
@@ -89,6 +90,29 @@ class Answers(KubernetesTest):
         self.assertEqual(self.plan("drain", "--agents", "a", "--seeds", str(answer["tasks_seed"]))["tasks"], answer["tasks"])
         shrink = self.plan("shrink", "--failure-domain", "none", "--keep", "b,c")
         self.assertEqual((shrink["steps"], shrink["stays"][0]["reason"], shrink["best_packing"]["remaining"]), ([], "scheduler", 2))
+        self.assertIn("With fewer agents, kube-scheduler can leave large", shrink["answer"])
+
+    def pool(self, name: str, cpus_of_pods: dict[str, list[int]]) -> list[Json]:
+        """The last letter of a node's name is its zone."""
+        nodes = [node(on, {ZONE: on[-1], "pool": name}) for on in cpus_of_pods]
+        return nodes + [sized_pod(f"{name}{cpus}-{on}-{nth}", on, cpus, nodeSelector={"pool": name})
+                        for on, all_cpus in cpus_of_pods.items() for nth, cpus in enumerate(all_cpus)]
+
+    def test_another_pool_does_not_change_which_nodes_can_go(self) -> None:
+        draw = random.Random(1)
+        sizes = ([], [1], [1, 1], [2], [3], [1, 2], [1, 3])
+        whole = [{**one, "spec": {**one["spec"], "nodeSelector": {"pool": "main"}}} if one["kind"] == "Pod" else one for one in WHOLE]
+        counts = set()
+        for case in range(12):
+            main = self.pool("main", {on: draw.choice(sizes[:5]) for on in ("a", "1a", "2a", "b", "1b", "c", "1c")})
+            full = self.pool("full", {f"full{nth}{zone}": draw.choice(sizes[3:]) for nth in range(4) for zone in "abc"})
+            gone = []
+            for cluster, kept in ((main, ()), (main + full, ("--keep", "full*"))):
+                self.imported([*cluster, *whole])
+                gone.append(len(self.plan("shrink", *kept)["steps"]))
+            self.assertEqual(gone[0], gone[1], case)
+            counts.add(gone[0])
+        self.assertGreater(len(counts), 1)
 
     def test_new_nodes_suffice_for_the_scheduler_and_go_to_all_zones(self) -> None:
         prices = self.write("prices.csv", "instance type,EUR/month\nplain,100\n")

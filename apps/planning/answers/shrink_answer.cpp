@@ -70,6 +70,13 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
         " With the best packing found, " + with_separators(plan.packed.size()) + " could go" +
         (figures.packed_saving > 0 ? ", for " + figures.monthly(figures.packed_saving) : "") + ".";
   }
+  const auto kept = std::ranges::find(plan.stays, "scheduler", &Shrinking::Stay::reason);
+  if (plan.steps.empty() && kept != plan.stays.end()) {
+    answer.sentence += " With fewer agents, " + kept->text + ".";
+    if (!figures.input.domains.of_class.empty())
+      answer.notes.emplace_back(
+          "The plan must keep room for a loss. `--failure-domain none` asks without that rule.");
+  }
   ConcernedTasks concerned(figures.state);
   for (const Shrinking::Step& step : plan.steps) concerned.add(step.moves);
   if (!figures.input.domains.of_class.empty()) concerned.add_running();

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "planning/search/agent_pools.hpp"
+
 namespace meseta::planning {
 
 namespace {
@@ -30,11 +32,17 @@ struct StrandedTask {
 // What kube-scheduler does with a selection, and one seed.
 class SchedulerTrial {
  public:
-  SchedulerTrial(Arrangement& cluster, const Survival& survival,
+  SchedulerTrial(Arrangement& cluster, const Reach& reach, const Survival& survival,
                  const LikelySelection::Options& options)
-      : cluster_(cluster), survival_(survival), options_(options), scheduler_(cluster) {}
+      : cluster_(cluster), survival_(survival), options_(options), scheduler_(cluster) {
+    if (options.shrinks) pools_.emplace(cluster, reach);
+  }
 
   [[nodiscard]] std::uint64_t work() const { return scheduler_.work(); }
+
+  [[nodiscard]] bool shares_pool(std::uint32_t agent, std::uint32_t task) const {
+    return !pools_ || pools_->of_agent[agent] == pool_of(task);
+  }
 
   // Changes the cluster, and writes the moves into `made`.
   std::vector<StrandedTask> change(const Selection& chosen, std::uint64_t seed,
@@ -74,24 +82,39 @@ class SchedulerTrial {
                                 std::uint64_t& left_today) {
     LikelySelection unused;
     std::vector<StrandedTask> stranded = change(chosen, seed, unused);
-    std::map<std::uint32_t, std::vector<std::uint32_t>> left;
+    std::map<std::uint32_t, TasksByPool> left;
     for (std::uint32_t domain = 0; domain < survival_.domains.size(); ++domain) {
       if (auto tasks = left_by_loss(domain); !tasks.empty()) left[domain] = std::move(tasks);
     }
     cluster_.roll_back(0);
-    for (const auto& [domain, tasks] : left) {
+    const std::vector<bool> reduced = pools_ ? pools_->reduced_by(chosen) : std::vector{true};
+    for (const auto& [domain, by_pool] : left) {
       const auto [today, added] = today_.try_emplace({seed, domain});
-      if (added && options_.shrinks) today->second = left_by_loss(domain).size();
-      left_today = std::max<std::uint64_t>(left_today, today->second);
-      for (std::size_t i = today->second; i < tasks.size(); ++i)
-        stranded.push_back({tasks[i], domain});
+      if (added && options_.shrinks) today->second = left_by_loss(domain);
+      for (const auto& [pool, tasks] : by_pool) {
+        std::vector<std::uint32_t>& known = today->second[pool];
+        // A pool that keeps its agents is as it is today, so this is another outcome for today.
+        if (!reduced[pool] && tasks.size() > known.size()) known = tasks;
+        for (std::size_t i = known.size(); i < tasks.size(); ++i)
+          stranded.push_back({tasks[i], domain});
+      }
+      std::uint64_t all_today = 0;
+      for (const auto& [pool, tasks] : today->second) all_today += tasks.size();
+      left_today = std::max(left_today, all_today);
     }
     return stranded;
   }
 
  private:
-  // Excused tasks compete like the others, so only their number is excused.
-  std::vector<std::uint32_t> left_by_loss(std::uint32_t domain) {
+  using TasksByPool = std::map<std::uint32_t, std::vector<std::uint32_t>>;
+
+  [[nodiscard]] std::uint32_t pool_of(std::uint32_t task) const {
+    const std::uint32_t agent = cluster_.state().tasks[task].agent;
+    return pools_ && agent != kNowhere ? pools_->of_agent[agent] : 0;
+  }
+
+  // Excused tasks compete like the others, so only their number in each pool is excused.
+  TasksByPool left_by_loss(std::uint32_t domain) {
     const Arrangement::Mark before = cluster_.mark();
     const std::vector<std::uint32_t>& agents = survival_.domains[domain].agents;
     scheduler_.use_seed(scheduler_.seed());
@@ -105,17 +128,22 @@ class SchedulerTrial {
     }
     cluster_.roll_back(before);
     const auto is_excused = [&](std::uint32_t task) -> bool { return survival_.excused[task]; };
-    const auto excused = std::ranges::count_if(moves.all, is_excused, &Move::task);
+    std::map<std::uint32_t, std::int64_t> excused;
+    for (const Move& move : moves.all) excused[pool_of(move.task)] += is_excused(move.task) ? 1 : 0;
     std::stable_partition(left.begin(), left.end(), is_excused);
-    left.erase(left.begin(), left.begin() + std::min(excused, std::ssize(left)));
-    return left;
+    TasksByPool by_pool;
+    for (const std::uint32_t task : left) {
+      if (--excused[pool_of(task)] < 0) by_pool[pool_of(task)].push_back(task);
+    }
+    return by_pool;
   }
 
   Arrangement& cluster_;
   const Survival& survival_;
   const LikelySelection::Options& options_;
   KubeScheduler scheduler_;
-  std::map<std::pair<std::uint64_t, std::uint32_t>, std::size_t> today_;  // By seed and domain.
+  std::optional<AgentPools> pools_;  // Without it, all agents are in pool 0.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, TasksByPool> today_;  // By seed and domain.
 };
 
 class LikelySearch {
@@ -126,7 +154,7 @@ class LikelySearch {
         reach_(reach),
         survival_(survival),
         options_(options),
-        trial_(cluster, survival, options),
+        trial_(cluster, reach, survival, options),
         chosen_(options.start),
         in_domain_(survival.domains.size() + 1) {}
 
@@ -244,9 +272,12 @@ class LikelySearch {
     for (std::size_t i = taken_.size() - before; i < least; ++i)
       take_one_for(stranded[i * stranded.size() / least]);
     if (taken_.size() > before || !options_.shrinks) return taken_.size() > before;
-    // The tasks of other agents have taken its room. With all agents, nothing has changed.
+    // The tasks of other agents have taken its room. With all agents of its pool, nothing has
+    // changed.
     for (const std::uint32_t agent : options_.reserve) {
-      if (!chosen_[agent] && taken_.size() < before + least) take(agent, stranded.front());
+      if (!chosen_[agent] && taken_.size() < before + least &&
+          trial_.shares_pool(agent, stranded.front().task))
+        take(agent, stranded.front());
     }
     return taken_.size() > before;
   }

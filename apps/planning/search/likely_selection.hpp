@@ -24,7 +24,8 @@ struct LikelySelection {
     std::vector<std::uint32_t> reserve;  // The agents that it may take. Earlier ones are preferred.
     SchedulerSeeds seeds;
     std::uint32_t effort_percent = 100;
-    // Budgets count, and a loss may leave as many tasks as it does today with the same seed.
+    // Budgets count, and in each pool of agents a loss may leave as many tasks as it does today
+    // with the same seed.
     bool shrinks = false;
   };
 

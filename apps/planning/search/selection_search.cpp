@@ -12,6 +12,7 @@ namespace {
 // A step is about one look at an agent for a task.
 constexpr std::int64_t kSearchStepsMin = 10'000'000;
 constexpr std::int64_t kSearchStepsMax = 180'000'000;
+constexpr std::int64_t kRoughSearchStepsMax = kSearchStepsMax / 10;
 constexpr std::int64_t kSearchStepsOfTask = 10'000;
 constexpr std::int64_t kAlgebraSteps = 300'000'000;
 
@@ -215,7 +216,7 @@ void SelectionSearch::run() {
     return;
   }
   const std::int64_t steps =
-      std::min(kSearchStepsMax,
+      std::min(options_.is_rough ? kRoughSearchStepsMax : kSearchStepsMax,
                kSearchStepsMin + kSearchStepsOfTask * std::ssize(input_.cluster.state().tasks)) /
       100 * options_.effort_percent;
   // What one phase leaves or overdraws goes to the next.

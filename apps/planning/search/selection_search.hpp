@@ -25,6 +25,8 @@ class SelectionSearch {
     std::function<bool(const Selection&, Exhaustion::Proof&)> thorough;
     bool equal_agents = false;  // It makes no difference which agents of a column are chosen.
     std::uint32_t effort_percent = 100;
+    // True if the search stops after a tenth of the usual maximum of steps.
+    bool is_rough = false;
   };
   // Why a chosen agent was not left out. Both are empty if that was not tried.
   struct Reason {

@@ -224,9 +224,12 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
   const Candidates candidates(cluster, reach, survival, choice);
   const SearchInput input{cluster, reach, survival, candidates};
   DrainTests tests(input, plan);
-  SelectionSearch search(input, {std::bind_front(&DrainTests::quick, &tests),
-                                 std::bind_front(&DrainTests::thorough, &tests), choice.singly,
-                                 options.effort_percent});
+  // kube-scheduler cannot reach a tight packing, so it would give back what a long search gains.
+  SelectionSearch search(input, {.quick = std::bind_front(&DrainTests::quick, &tests),
+                                 .thorough = std::bind_front(&DrainTests::thorough, &tests),
+                                 .equal_agents = choice.singly,
+                                 .effort_percent = options.effort_percent,
+                                 .is_rough = options.seeds.has_value()});
   search.run();
   tests.check_more(options.effort_percent);
   if (plan.unchecked_steps > 0 && !options.seeds) search.confirm();
