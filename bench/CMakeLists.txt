@@ -49,8 +49,9 @@ if(TARGET tiny_daemon)
   add_test(NAME bench.output COMMAND "${python}" bench/output.py --scale 0.01 --rounds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.convert COMMAND "${python}" bench/convert.py --tiny WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.dead_machine COMMAND "${python}" bench/dead_machine.py --seconds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(bench.dead_machine bench.traffic PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: ")
-  set_tests_properties(bench.convert bench.dead_machine bench.output bench.scale bench.serve bench.traffic bench.services bench.set_up bench.protocols
+  add_test(NAME bench.growth COMMAND "${python}" bench/growth/main.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(bench.dead_machine bench.growth bench.traffic PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: ")
+  set_tests_properties(bench.convert bench.dead_machine bench.growth bench.output bench.scale bench.serve bench.traffic bench.services bench.set_up bench.protocols
                        PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2 ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 

@@ -18,6 +18,8 @@ measure scale --rest 10 --span 2000
 measure simulator --only c2m --rounds 1
 measure peers --only cluster --rounds 1
 measure kubernetes
+measure growth ${BEFORE:+--before "$BEFORE"}
+measure routers --only-leader
 echo
 echo "It took $SECONDS s.${failed[*]:+ Not measured: ${failed[*]}}"
 [[ ${#failed[@]} -eq 0 ]]

@@ -69,11 +69,14 @@ class Master(Daemon):
         now, peak = (int(status[key].split()[0]) * 1024 / 1e9 for key in ("VmRSS", "VmHWM"))
         return f"{now:.2f} GB, at most {peak:.2f} GB"
 
+    def flags(self) -> list[str]:
+        return ["--master", f"127.0.0.1:{self.port}", "--ssl-enabled", "--ssl-ca-file", self.authority]
+
     def run(self, *command: str) -> tuple[float, bool, int]:
         """Returns the processor time of the command, whether it has succeeded, and the bytes of its memory."""
         # It stands for another machine, and so leaves the processors to the master.
-        with subprocess.Popen(["nice", "-n", "10", self.program, *command, "--master", f"127.0.0.1:{self.port}", "--ssl-enabled",
-                               "--ssl-ca-file", self.authority], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+        with subprocess.Popen(["nice", "-n", "10", self.program, *command, *self.flags()], stdout=subprocess.DEVNULL,
+                              stderr=subprocess.DEVNULL) as process:
             _, status, used = os.wait4(process.pid, 0)
             return used.ru_utime + used.ru_stime, status == 0, used.ru_maxrss * 1024
 
@@ -107,10 +110,10 @@ def timed(what: str, master: Master, goal: str = "") -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def started(flags: argparse.Namespace, program: str, agents: int, tasks: int) -> Iterator[Fleet]:
-    """One task in a hundred is an instance of a service, as a namespace has at most 10,000."""
+def started(flags: argparse.Namespace, program: str, agents: int, tasks: int, instances: int | None = None) -> Iterator[Fleet]:
+    """By default one task in a hundred is an instance of a service, as a namespace has at most 10,000."""
     print(f"{program}: {agents:,} agents, {tasks:,} tasks", flush=True)
-    each = min(tasks // 100, 10_000) // SERVICES
+    each = (instances or min(tasks // 100, 10_000)) // SERVICES
     with contextlib.ExitStack() as stack:
         leader = stack.enter_context(contextlib.closing(Master(program, flags.keys)))
         leader.await_metric("elected", 1)
@@ -136,6 +139,12 @@ def started(flags: argparse.Namespace, program: str, agents: int, tasks: int) ->
             fleet.ask("fill")
             leader.await_metric("tasks_running", tasks)
         yield fleet
+
+
+def make_certificate(keys: Path) -> None:
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2",
+                    "-subj", "/CN=master", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "key.pem", "-out", "cert.pem"],
+                   cwd=keys, check=True, capture_output=True)
 
 
 def measure_rest(flags: argparse.Namespace, master: Master) -> None:
@@ -264,9 +273,7 @@ def main() -> None:
         parser.error(f"expected {PROBE_AGENTS + 1} to {files * 0.8:.0f} agents (see `ulimit -Hn`), and at most 256 tasks for each")
     with tempfile.TemporaryDirectory() as keys:
         flags.keys = Path(keys)
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2",
-                        "-subj", "/CN=master", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "key.pem", "-out", "cert.pem"],
-                       cwd=keys, check=True, capture_output=True)
+        make_certificate(flags.keys)
         # Systems prefer different key exchanges, and one can cost ten times as much as another.
         sections = "openssl_conf = a\n[a]\nssl_conf = b\n[b]\nsystem_default = c\n[c]\n"
         Path(keys, "openssl.cnf").write_text(f"{sections}Groups = {flags.group}\n")

@@ -19,7 +19,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/kubernetes")
 import objects
 from control_plane import PATIENCE, ControlPlane
 from importing import cpu_seconds
-from kubernetes_dump import Dump
+from kubernetes_dump import SHRINKABLE_PODS, Dump, write_dump
 from objects import Json
 from planner import MESETA
 from real_cluster import unbound
@@ -49,9 +49,7 @@ def heading(text: str) -> None:
 
 
 def measure_large(folder: Path, nodes: int, indent: bool, runs: int) -> None:
-    with open(folder / "dump.json", "wb") as dump:
-        subprocess.run([sys.executable, Path(__file__).with_name("kubernetes_dump.py"), f"--nodes={nodes}", f"--pods={30 * nodes}",
-                        *["--indent"] * indent], stdout=dump, check=True)
+    write_dump(folder, nodes, 30, indent)
     spec = {"containers": [objects.container("new", {"cpu": "1", "memory": "4Gi"})]}
     Dump(0, 0).add_rules(spec, ["spread", "apart"], "team-0", "new")
     template = objects.make("Pod", "team-0/new", {"app": "new"}, spec=spec)
@@ -61,8 +59,11 @@ def measure_large(folder: Path, nodes: int, indent: bool, runs: int) -> None:
     for name, (question, *flags) in {"fit": ["fit", "--task", "cpus:1;mem:4096"], "fit --file": ["fit", "--file", "new.json"],
                                      "drain a node": ["drain", "--agents", "general-0000"],
                                      "drain a tenth": ["drain", "--agents", "*-???7"],
-                                     "drain a zone": ["drain", "--domain", "eu-1/eu-1a"], "shrink": ["shrink"]}.items():
-        measure(f"import, {name}", folder, [IMPORT, ["plan", question, "cluster.yaml", *flags]], 1 if question == "shrink" else runs)
+                                     "drain a zone": ["drain", "--domain", "eu-1/eu-1a"]}.items():
+        measure(f"import, {name}", folder, [IMPORT, ["plan", question, "cluster.yaml", *flags]], runs)
+    write_dump(folder, nodes, SHRINKABLE_PODS, indent)
+    heading(f"{nodes:,} nodes, {SHRINKABLE_PODS * nodes:,} pods")
+    measure("import, shrink", folder, [IMPORT, ["plan", "shrink", "cluster.yaml"]], 1)
 
 
 def manifests_of(pods: list[Json]) -> list[Json]:

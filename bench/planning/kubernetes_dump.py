@@ -4,6 +4,7 @@
 import argparse
 import json
 import random
+import subprocess
 import sys
 from dataclasses import dataclass
 from pathlib import Path
@@ -13,6 +14,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/kubernetes")
 import objects
 from objects import GPU, HOST, REGION, REQUIRED, TYPE, ZONE, Json, condition
 
+SHRINKABLE_PODS = 22  # With 30 pods on each node, the loss of a zone leaves no room to do without nodes.
 ZONES = ("eu-1a", "eu-1b", "eu-1c")
 # CPUs, GiB and cards of a node.
 POOLS = {"general": (16, 64, 0), "compute": (32, 64, 0), "memory": (16, 128, 0), "spot": (16, 64, 0), "gpu": (32, 256, 8)}
@@ -134,6 +136,14 @@ class Dump:
             self.everywhere[namespace] = app
         if len(used) >= 2 and rules and choose.random() < 0.4:
             self.items.append(objects.budget(f"{namespace}/{app}", {"app": app}, len(used), 1 + len(used) // 10))
+
+
+def write_dump(folder: Path, nodes: int, pods_per_node: int, indent: bool = False) -> str:
+    """Another process makes the dump, so that its memory is free again afterwards."""
+    with open(folder / "dump.json", "wb") as dump:
+        subprocess.run([sys.executable, __file__, f"--nodes={nodes}", f"--pods={pods_per_node * nodes}", *["--indent"] * indent],
+                       stdout=dump, check=True)
+    return "dump.json"
 
 
 def main() -> None:
