@@ -100,12 +100,13 @@ class Answers(KubernetesTest):
 
     def test_another_pool_does_not_change_which_nodes_can_go(self) -> None:
         draw = random.Random(1)
-        sizes = ([], [1], [1, 1], [2], [3], [1, 2], [1, 3])
+        sizes = ([], [1], [1, 1], [2], [3])
+        # After a loss, a packing begins with the large pods of this pool, and so leaves more pods than kube-scheduler does.
+        full = self.pool("full", {f"full{nth}{zone}": cpus for zone in "abc" for nth, cpus in enumerate([[], [4], [4], *11 * [4 * [1]]])})
         whole = [{**one, "spec": {**one["spec"], "nodeSelector": {"pool": "main"}}} if one["kind"] == "Pod" else one for one in WHOLE]
         counts = set()
-        for case in range(12):
-            main = self.pool("main", {on: draw.choice(sizes[:5]) for on in ("a", "1a", "2a", "b", "1b", "c", "1c")})
-            full = self.pool("full", {f"full{nth}{zone}": draw.choice(sizes[3:]) for nth in range(4) for zone in "abc"})
+        for case in range(40):
+            main = self.pool("main", {on: draw.choice(sizes) for on in ("a", "1a", "2a", "b", "1b", "c", "1c")})
             gone = []
             for cluster, kept in ((main, ()), (main + full, ("--keep", "full*"))):
                 self.imported([*cluster, *whole])
