@@ -383,12 +383,13 @@ class Trust(SlurmTest):
     def test_a_sweep_takes_more_than_two_seeds_only_if_they_can_matter(self) -> None:
         self.imported(log([job(at=10 * i, hours=1 + i % 3) for i in range(9)]), site(2))
         fault = "--set=faults=[{at: 1h, kind: lose, agents: n1, for: 1h}]"
-        noise = "--set=network.latency={uniform: {min: 1ms, max: 2s}}"
+        noise = "--set=network.latency={min: 1ms, max: 9s}"
         for flags, seeds in (((), 2), (("--seeds=1..3",), 3), (("--set=traces.use=shuffled",), 10), ((fault,), 10),
-                             ((noise, "--show=launch_latency.max"), 10)):
+                             ((noise, "--show=launch_latency.max"), 10), (("--set=goals=[job_waiting.mean < 9h]",), 10)):
             ran = self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=2,9", "--out=swept", *flags)
+            self.assertEqual((ran.returncode, "hardly differ, so" in " ".join(ran.stdout.split())), (0, seeds == 2), ran.stderr)
             runs = Path(self.folder, "swept/runs.jsonl").read_text(encoding="utf-8").splitlines()
-            self.assertEqual([json.loads(run)["seed"] for run in runs], 2 * [*range(1, seeds + 1)], (flags, ran.stderr))
+            self.assertEqual([json.loads(run)["seed"] for run in runs], 2 * [*range(1, seeds + 1)], flags)
 
     def test_the_noise_of_a_real_log_gives_no_confidence(self) -> None:
         self.imported(*(file.read_text(encoding="utf-8") for file in sorted(Path("scenarios/examples/slurm").iterdir())))

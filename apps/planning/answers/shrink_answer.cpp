@@ -71,12 +71,8 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
         (figures.packed_saving > 0 ? ", for " + figures.monthly(figures.packed_saving) : "") + ".";
   }
   const auto kept = std::ranges::find(plan.stays, "scheduler", &Shrinking::Stay::reason);
-  if (plan.steps.empty() && kept != plan.stays.end()) {
+  if (plan.steps.empty() && kept != plan.stays.end())
     answer.sentence += " With fewer agents, " + kept->text + ".";
-    if (!figures.input.domains.of_class.empty())
-      answer.notes.emplace_back(
-          "The plan must keep room for a loss. `--failure-domain none` asks without that rule.");
-  }
   ConcernedTasks concerned(figures.state);
   for (const Shrinking::Step& step : plan.steps) concerned.add(step.moves);
   if (!figures.input.domains.of_class.empty()) concerned.add_running();
@@ -118,6 +114,8 @@ void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
                            ", with the last one. After the others the room is enough too, but "
                            "quotas and rules for spread and affinity were not checked.");
   }
+  if (plan.steps.empty() && !figures.input.domains.of_class.empty())
+    answer.notes.emplace_back("`--failure-domain none` plans without room for a loss.");
   if (figures.headroom > 0) {
     answer.notes.push_back("No move leaves an agent with less than " +
                            print_odds(static_cast<std::int64_t>(figures.headroom)) +

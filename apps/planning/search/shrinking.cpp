@@ -286,6 +286,11 @@ void leave_room_for_scheduler(Arrangement& cluster, const Reach& reach, const Su
   plan.seeds = found.seeds;
   plan.left_today = found.left_today;
   plan.unchecked_steps = survival.domains.empty() || plan.steps.empty() ? 0 : plan.steps.size() - 1;
+  // These reasons were found for the best packing, and need not hold for a plan with more agents.
+  for (Shrinking::Stay& stay : plan.stays) {
+    if (!found.reasons.empty() && (stay.reason == "room" || stay.reason == "no-place"))
+      stay.text.insert(0, "after all removals of the best packing, ");
+  }
   for (auto& [agent, reason] : found.reasons) {
     plan.gap += price_of(agent);
     plan.stays.push_back({agent, "scheduler", std::move(reason)});

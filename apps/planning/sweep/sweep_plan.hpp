@@ -33,7 +33,8 @@ struct SweepPlan {
   bool speaks = true;  // False for all ranks but the first.
   ReplayError replay = {};
   std::map<std::string, ReplayError> wait_errors = {};  // Of the replay, by figure.
-  bool seeds_given = true;  // If it is false, a sweep of a replay can take fewer than `seeds`.
+  bool seeds_given = true;     // If it is false, a sweep of a replay can take fewer than `seeds`.
+  bool stopped_early = false;  // True if it has taken fewer.
 
   [[nodiscard]] std::size_t runs() const { return cells.size() * seeds.count(); }
   [[nodiscard]] std::size_t cell_of(std::size_t run) const { return run / seeds.count(); }

@@ -175,6 +175,9 @@ std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
   std::vector<std::string> lines = sweep_assumptions(plan);
   if (!findings.gives_confidence()) {
     lines.front() = kNoConfidenceText;
+    if (plan.stopped_early)
+      lines.front() +=
+          " The first two seeds hardly differ, so no more were run; --seeds 1..10 runs them.";
     return lines;
   }
   for (std::size_t cell = 0; cell < plan.cells.size() && plan.seeds.count() > 1; ++cell) {

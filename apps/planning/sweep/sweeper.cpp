@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "planning/run/replay_error.hpp"
 #include "planning/sweep/findings.hpp"
 #include "planning/sweep/recommendation.hpp"
 #include "planning/trials/in_parallel.hpp"
@@ -130,8 +131,14 @@ class Sweeper {
 bool seeds_agree(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
-    const std::size_t good = findings.seeds_that_meet_goals(cell);
-    if (findings.gives_confidence(cell) || (good != 0 && good != plan.seeds.count())) return false;
+    if (findings.gives_confidence(cell)) return false;
+    for (const std::size_t column : findings.shown()) {
+      const ReplayError* const replay = error_of_wait(plan.wait_errors, plan.columns[column].name);
+      const auto waits = findings.figure(cell, column);
+      if (replay == nullptr || !waits) continue;
+      const double tenth_of_error = static_cast<double>(replay->error.ns) / 1e10;
+      if (waits->max - waits->min > std::max(tenth_of_error, 1.0)) return false;
+    }
   }
   return !ranking_needs_seeds(findings);
 }
@@ -141,14 +148,15 @@ bool seeds_agree(const SweepFindings& findings) {
 Result<SweptRows> sweep_needed_seeds(SweepPlan& plan, RowFolder* folder) {
   constexpr std::size_t kFirstSeeds = 2;
   const auto repeats_log = [](const Cell& cell) {
-    return cell.replays_log && cell.same_jobs && !cell.has_faults;
+    return cell.replays_log && cell.same_jobs && !cell.has_faults && cell.goals.empty();
   };
   if (plan.seeds_given || !std::ranges::all_of(plan.cells, repeats_log))
     return sweep_rows(plan, folder);
   const Seeds all =
       std::exchange(plan.seeds, {plan.seeds.first, plan.seeds.first + kFirstSeeds - 1});
   auto first = sweep_rows(plan, folder);
-  if (!first || seeds_agree(SweepFindings(plan, first->rows))) return first;
+  plan.stopped_early = first && seeds_agree(SweepFindings(plan, first->rows));
+  if (!first || plan.stopped_early) return first;
   plan.seeds = all;
   Sweeper sweeper(plan, folder);
   sweeper.take_over(*std::move(first), kFirstSeeds);

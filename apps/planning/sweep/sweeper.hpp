@@ -18,7 +18,8 @@ struct SweptRows {
 // `folder` is null without --out. A run that crashes is a row with an error.
 [[nodiscard]] Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder);
 // Works like sweep_rows(), but begins with two seeds if the user has named none and each seed
-// replays the same log without faults. If more seeds cannot matter, it removes them from the plan.
+// replays the same log without faults or goals. If more seeds cannot matter, it removes them from
+// the plan.
 [[nodiscard]] Result<SweptRows> sweep_needed_seeds(SweepPlan& plan, RowFolder* folder);
 
 }  // namespace meseta::planning

@@ -113,15 +113,16 @@ void drop_swf_jobs(const TraceSource& source, SwfLog& log, bool (*is_dropped)(co
                    const std::string& which) {
   const auto first = std::find_if(log.jobs.begin(), log.jobs.end(), is_dropped);
   if (first == log.jobs.end()) return;
-  const std::string such = which + ", such as job " + std::to_string(first->number);
+  const std::string such = ", such as job " + std::to_string(first->number);
   const auto dropped = std::erase_if(log.jobs, is_dropped);
   const std::string path = source.path_of(source.from.jobs());
   if (log.jobs.empty()) {
     source.building.refuse(
         source.from, "jobs",
-        path + " has only jobs that " + such + "; expected one that ran, or end: never");
+        path + " has only jobs that " + which + such + "; expected one that ran, or end: never");
   }
-  log.warnings.push_back(path + ": left out: " + std::to_string(dropped) + " jobs that " + such);
+  log.warnings.push_back(path + ": left out jobs that " + which + ": " + std::to_string(dropped) +
+                         such);
 }
 
 Recording swf_jobs(const TraceSource& source) {

@@ -65,7 +65,7 @@ TEST(TraceFiles, CancelledAndRejectedJobsAreLeftOutAndCounted) {
 
   ASSERT_TRUE(made.scenario) << made.error();
   EXPECT_EQ(made.scenario->traces[0].jobs.size(), 1);
-  EXPECT_THAT(made.warnings, ElementsAre("file: left out: 2 jobs that never ran, such as job 1"));
+  EXPECT_THAT(made.warnings, ElementsAre("file: left out jobs that never ran: 2, such as job 1"));
 }
 
 TEST(TraceFiles, JobsWithoutARunTimeAreLeftOutAndCounted) {
@@ -77,7 +77,7 @@ TEST(TraceFiles, JobsWithoutARunTimeAreLeftOutAndCounted) {
   EXPECT_EQ(made.scenario->traces[0].jobs.size(), 1);
   EXPECT_THAT(
       made.warnings,
-      ElementsAre("file: left out: 1 jobs that have neither run time nor CPU time, such as job 1"));
+      ElementsAre("file: left out jobs that have neither run time nor CPU time: 1, such as job 1"));
   EXPECT_EQ(endless.scenario->traces[0].jobs.size(), 2);
   EXPECT_THAT(endless.warnings, IsEmpty());
   EXPECT_EQ(
