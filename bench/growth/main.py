@@ -40,21 +40,23 @@ def median_cost(costs: list[Cost]) -> Cost:
     return Cost(statistics.median(one.seconds for one in costs), statistics.median(one.mebibytes for one in costs), costs[0].answer)
 
 
+def unoptimised_share(command: list[str], folder: Path, work: Work, flags: argparse.Namespace) -> str:
+    profile = (flags.profiles or folder).resolve() / f"{work.name}.perf"
+    run(["perf", "record", "--quiet", "--event", "cpu-clock:u", "--freq", "500", "--output", str(profile), *command], folder)
+    return f"{share_of_profile(profile, Path(command[0]).parent):.0%}"
+
+
 def measure(work: Work, size: int, flags: argparse.Namespace, profiles: bool) -> tuple[list[Cost], str]:
     """Returns the cost for each program, and the share of the first one's time in unoptimised units. The programs take turns."""
     with contextlib.ExitStack() as stack:
         commands = []
-        for program in filter(None, (flags.program, flags.before)):
+        for program in [os.path.abspath(path) for path in (flags.program, flags.before) if path]:
             place = Place(program, Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="meseta-growth-"))), stack, flags.load)
             commands.append(([program, *work.prepare(place, size)], place.folder))
         rounds = [[run(command, folder) for command, folder in commands] for _ in range(flags.rounds)]
         costs = [median_cost(list(of_program)) for of_program in zip(*rounds, strict=True)]
-        if not profiles:
-            return costs, ""
-        command, folder = commands[0]
-        profile = (flags.profiles or folder) / f"{work.name}.perf"
-        run(["perf", "record", "--quiet", "--event", "cpu-clock:u", "--freq", "500", "--output", str(profile), *command], folder)
-        return costs, f"{share_of_profile(profile, Path(flags.program).parent):.0%}"
+        share = unoptimised_share(*commands[0], work, flags) if profiles else "-"
+    return costs, share
 
 
 def report(work: Work, flags: argparse.Namespace) -> None:
@@ -64,7 +66,7 @@ def report(work: Work, flags: argparse.Namespace) -> None:
     larger_costs, share = measure(work, larger, flags, not flags.tiny and shutil.which("perf") is not None)
     for name, usual, large in zip((work.name, "  before"), usual_costs, larger_costs, strict=False):
         is_first = name == work.name
-        last = share or "-" if is_first else f"{large.seconds / larger_costs[0].seconds:.1f} times as slow"
+        last = share if is_first else f"{large.seconds / larger_costs[0].seconds:.1f} times as slow"
         print(f"{name:13}{f'{larger:,} {work.unit}' if is_first else '':>18}{usual.seconds:9.2f}{large.seconds:9.2f}"
               f"{large.seconds / usual.seconds:8.1f}{usual.mebibytes:7.0f}{large.mebibytes:7.0f}  {large.answer}  {last}", flush=True)
 
@@ -73,15 +75,16 @@ def main() -> None:
     names = [work.name for work in WORKS]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", nargs="+", choices=names, default=names, metavar="WORK", help=f"Default: {' '.join(names)}.")
-    parser.add_argument("--program", type=os.path.abspath, default=os.environ.get("MESETA", str(ROOT / "build/meseta")),
-                        help="Default: build/meseta.")
-    parser.add_argument("--before", type=os.path.abspath, metavar="PROGRAM", help="Another meseta, which takes turns with the first.")
+    parser.add_argument("--program", default=os.environ.get("MESETA", str(ROOT / "build/meseta")), help="Default: build/meseta.")
+    parser.add_argument("--before", metavar="PROGRAM", help="Another meseta, which takes turns with the first.")
     parser.add_argument("--load", type=Path, default=ROOT / "build/bench/daemon", help="The program of bench/daemon.")
     parser.add_argument("--size", type=int, help="The larger size. Default: ten times the usual size.")
     parser.add_argument("--rounds", type=int, choices=range(1, 10), default=1, metavar="N", help="Runs for a median, 1 to 9. Default: 1.")
     parser.add_argument("--profiles", type=Path, metavar="DIR", help="Folder that keeps the profiles of perf. Default: none.")
     parser.add_argument("--tiny", action="store_true", help="Run a fifth of the usual size twice, as a test.")
     flags = parser.parse_args()
+    if flags.size is not None and (flags.size < 1 or len(flags.only) > 1):
+        parser.error("--size: expected a positive number, and one work in --only")
     if shutil.which("time") is None:
         print("skipped: needs GNU time")
         return

@@ -112,7 +112,7 @@ def zones(agents: int) -> list[object]:
 def large_service(place: Place, instances: int, more: dict[str, object]) -> list[str]:
     service = {"name": "web", "instances": instances, "command": "serve", "resources": "cpus:1;mem:1024", "spread": "zone",
                "update": {"at_once": instances // 20}}
-    scenario = {"duration": "30m", "cluster": zones(instances // 10), "services": [service], **more}
+    scenario: dict[str, object] = {"duration": "30m", "cluster": zones(instances // 10), "services": [service], **more}
     return ["run", place.write("service.yaml", scenario), "--json"]
 
 
