@@ -22,7 +22,7 @@ Quantities non_revocable(const Resources& total, Quantities scalars) {
 }  // namespace
 
 void Allocator::State::count_reserved(const Resources& total, bool there) {
-  teams.count_reserved(total, there);
+  if (teams.any()) teams.count_reserved(total, there);
   for_each_listed(total, [&](const Resource& resource) {
     if (!resource.reserved() || resource.kind != ValueKind::Scalar) return;
     const Text& role = resource.reservations->back().role;
@@ -132,10 +132,22 @@ Result<void> Allocator::set_quotas(const std::vector<QuotaConfig>& configs, bool
   return done;
 }
 
+void Allocator::State::enroll_in_teams(ClientSlot client) {
+  Quantities held = order->held(client) - volumes.sum({&client, 1});
+  for (const auto& [agent, of_agent] : holds.by_agent) {
+    for (const Hold& hold : of_agent) {
+      if (hold.client == client) hold.wanted.non_shared().add_scalars_to(held);
+    }
+  }
+  const FrameworkEntry& framework = frameworks[clients[client].framework];
+  teams.enroll(client, framework.principal, framework.space, held);
+}
+
 void Allocator::set_teams(std::span<const TeamTerms> teams, Time now) {
   State& state = *state_;
   state.advance_to(now);
   state.teams.set(teams);
+  state.known_clients.for_each([&](ClientSlot client) { state.enroll_in_teams(client); });
   state.present.for_each(
       [&](AgentSlot agent) { state.teams.count_reserved(state.agents[agent].total, true); });
   state.candidates.all();

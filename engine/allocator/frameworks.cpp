@@ -19,7 +19,8 @@ ClientSlot Allocator::State::client_made(std::uint32_t framework, const Text& ro
   known_clients.set(slot);
   order->add(slot, role, frameworks[framework].name, frameworks[framework].id);
   clients[slot].quota = quotas.hold(role);
-  teams.set_client(slot, frameworks[framework].principal, frameworks[framework].space);
+  if (teams.any())
+    teams.enroll(slot, frameworks[framework].principal, frameworks[framework].space, {});
   return slot;
 }
 
@@ -69,10 +70,9 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
                                frameworks[slot].space != subscription.space;
   frameworks[slot].principal = subscription.principal;
   frameworks[slot].space = subscription.space;
-  if (has_other_owner && !frameworks[slot].clients.empty()) {
-    for (const ClientSlot client : frameworks[slot].clients)
-      teams.set_client(client, subscription.principal, subscription.space);
-    if (teams.any()) candidates.all();
+  if (has_other_owner && teams.any() && !frameworks[slot].clients.empty()) {
+    for (const ClientSlot client : frameworks[slot].clients) enroll_in_teams(client);
+    candidates.all();
   }
   for (const Text& role : subscription.roles) client_made(slot, role);
   set_active(slot, subscription.active);

@@ -1,6 +1,7 @@
 // The resources of clients: grants, declines, launches and releases.
 #include <algorithm>
 
+#include "engine/allocator/listed.hpp"
 #include "engine/allocator/state.hpp"
 
 namespace meseta {
@@ -13,10 +14,10 @@ using Part = SharedVolumes::Part;
   Agent& agent = agents[holder.agent];
   const Resources& taken = unshared(holder.agent, resources);
   taken.add_scalars_to(sums.scalars);
-  if (!resources.simple()) {
+  if (has_special_scalars(resources)) {
     taken.add_scalars_to(sums.special);
     sums.ordinary += resources.ordinary();
-    teams.discharge(holder.client, resources);
+    teams.count_special_entries(holder.client, resources, false);
   }
   agent.take_back(taken);
   if (agent.sharing) volumes.take(holder.client, holder.agent, resources, Part::Offered);
@@ -27,8 +28,8 @@ void Allocator::State::discharge(ClientSlot client, const OfferSums& sums) {
   CHECK(clients[client].offered.contains(sums.scalars));
   clients[client].offered -= sums.scalars;
   order->discharge(client, sums.scalars);
-  quotas.discharge(clients[client].quota, sums.scalars - sums.special + sums.ordinary);
-  teams.discharge(client, sums.scalars - sums.special);
+  if (sums.special.empty()) return discharge_limits(client, sums.scalars);
+  discharge_limits(client, sums.scalars - sums.special + sums.ordinary);
 }
 
 Holder Allocator::State::take_offer_back(FrameworkId framework, const Text& role, AgentId agent,
@@ -82,19 +83,20 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
   const Time end = state.end_of_refusal(now, refuse);
   const Time grid = state.turns.end();
   const bool alone = state.active_clients.count() == (state.open_clients.test(client) ? 1 : 0);
+  const bool rations = state.rations();
   OfferSums sums;
   for (const auto& [agent, resources] : offers) {
     const AgentSlot slot = state.agent_slot(agent);
     const bool all = state.agents[slot].free.empty();
     state.free_offer({client, slot}, *resources, sums);
     state.refuse_offer(client, slot, *resources, end);
-    if (state.rations()) continue;
+    if (rations) continue;
     // If all clients have refused the resources now, nothing has changed.
     if (!state.agents[slot].mixed && ((alone && all) || state.everybody_refuses(slot))) continue;
     state.candidates.from(slot, grid, now);
   }
   state.discharge(client, sums);
-  if (state.rations()) state.candidates.all_from(grid, now);
+  if (rations) state.candidates.all_from(grid, now);
 }
 
 void Allocator::rescind(FrameworkId framework, const Text& role, AgentId agent,
@@ -142,10 +144,12 @@ void Allocator::release(FrameworkId framework, const Text& role, AgentId agent,
   const Resources& taken = state.unshared(slot, resources);
   const Quantities scalars = taken.scalars();
   state.order->discharge(client, scalars);
-  state.quotas.discharge(state.clients[client].quota,
-                         resources.simple() ? scalars : resources.ordinary());
-  resources.simple() ? state.teams.discharge(client, scalars)
-                     : state.teams.discharge(client, resources);
+  if (has_special_scalars(resources)) {
+    state.discharge_limits(client, resources.ordinary());
+    state.teams.count_special_entries(client, resources, false);
+  } else {
+    state.discharge_limits(client, scalars);
+  }
   state.agents[slot].take_back(taken);
   if (state.agents[slot].sharing) state.volumes.take(client, slot, resources, Part::Used);
   if (state.maintenance.planned(slot)) {
@@ -167,10 +171,10 @@ bool Allocator::offer(FrameworkId framework, const Text& role, AgentId agent,
       !record.free.contains(resources))
     return false;
   if (!state.teams.admits(client, resources)) return false;
-  state.teams.charge(client, resources);
-  state.order->charge(client, resources.scalars());
-  state.quotas.charge(state.clients[client].quota, resources.ordinary());
-  state.clients[client].offered += resources.scalars();
+  const Quantities scalars = resources.scalars();
+  state.order->charge(client, scalars);
+  state.charge_limits(client, resources);
+  state.clients[client].offered += scalars;
   record.give(resources);
   state.refresh_idle(slot);
   return true;
@@ -186,8 +190,7 @@ void Allocator::occupy(FrameworkId framework, const Text& role, AgentId agent,
   record.sharing = record.sharing || !resources.shared().empty();
   const Resources& taken = state.unshared(slot, resources);
   state.order->charge(client, taken.scalars());
-  state.quotas.charge(state.clients[client].quota, resources.ordinary());
-  state.teams.charge(client, resources);
+  state.charge_limits(client, resources);
   if (state.teams.is_limited(client)) state.teams.note_growth();
   if (record.sharing) state.volumes.add(client, slot, resources, Part::Used);
   record.give(taken);

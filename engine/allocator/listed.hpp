@@ -28,4 +28,13 @@ void for_each_listed(const Resources& resources, Visit&& visit) {
   Resources::visit_fields(resources, fields);
 }
 
+// Returns true if a scalar is reserved or revocable. Otherwise scalars() and ordinary() are equal.
+inline bool has_special_scalars(const Resources& resources) {
+  bool found = false;
+  for_each_listed(resources, [&](const Resource& one) {
+    found = found || (one.kind == ValueKind::Scalar && !one.ordinary());
+  });
+  return found;
+}
+
 }  // namespace meseta

@@ -127,8 +127,7 @@ void Allocator::Rooms::hold(const WaitingShape& waiting, AgentId agent, Resource
   state_.demands.of(waiting.client).offer(*waiting.entry, 1);
   ++state_.demands.turn;
   state_.refresh_client(waiting.client);
-  state_.quotas.charge(state_.clients[waiting.client].quota, copy.ordinary());
-  state_.teams.charge(waiting.client, copy);
+  state_.charge_limits(waiting.client, copy);
   state_.holds.wanted.add(waiting.role, copy.ordinary());
   ++state_.holds.count;
   std::vector<Hold>& held = state_.holds.by_agent[slot];

@@ -52,8 +52,7 @@ void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
   order->grant(client, scalars);
   if (agents[slot].sharing) volumes.add(client, slot, offer, SharedVolumes::Part::Offered);
   Client& record = clients[client];
-  quotas.charge(record.quota, offer.simple() ? scalars : offer.ordinary());
-  offer.simple() ? teams.charge(client, scalars) : teams.charge(client, offer);
+  agents[slot].mixed ? charge_limits(client, offer) : charge_limits(client, scalars);
   record.offered += scalars;
   append_made(grants, [&] {
     return Grant{frameworks[record.framework].id, agent_ids[slot], record.role, std::move(offer)};
@@ -146,8 +145,7 @@ void Allocator::State::examine_for(ClientSlot client, std::vector<Grant>& grants
   }
   if (!granted) return;
   order->grant(client, sum);
-  quotas.charge(record.quota, sum);
-  teams.charge(client, sum);
+  charge_limits(client, sum);
   record.offered += sum;
 }
 

@@ -71,6 +71,9 @@ class AllocatorBooks::State {
   Holder take_offer_back(FrameworkId framework, const Text& role, AgentId agent,
                          const Resources& resources);
   void free_offer(const Holder& holder, const Resources& resources, OfferSums& sums);
+  void charge_limits(ClientSlot client, const Quantities& ordinary);
+  void charge_limits(ClientSlot client, const Resources& resources);
+  void discharge_limits(ClientSlot client, const Quantities& ordinary);
   void discharge(ClientSlot client, const OfferSums& sums);
   void refuse_offer(ClientSlot client, AgentSlot agent, const Resources& resources, Time end);
   void free_again(AgentSlot agent, Time now);
@@ -129,6 +132,7 @@ class AllocatorBooks::State {
   // Returns true if what is held on one agent can decide the offers of another.
   [[nodiscard]] bool rations() const { return quotas.any() || teams.any(); }
   void count_reserved(const Resources& total, bool there);
+  void enroll_in_teams(ClientSlot client);
   void pool_again(AgentSlot agent);
   void find_unsatisfied();
   [[nodiscard]] Limits offer_limit(ClientSlot client) const;
@@ -225,6 +229,22 @@ inline const Resources& AllocatorBooks::State::unshared(AgentSlot slot,
                                                         const Resources& resources) {
   if (!agents[slot].sharing) return resources;
   return notes.unshared_part = resources.non_shared();
+}
+
+// Counts resources for the quotas and the teams of a client.
+inline void AllocatorBooks::State::charge_limits(ClientSlot client, const Quantities& ordinary) {
+  quotas.charge(clients[client].quota, ordinary);
+  teams.charge(client, ordinary);
+}
+
+inline void AllocatorBooks::State::charge_limits(ClientSlot client, const Resources& resources) {
+  charge_limits(client, resources.ordinary());
+  if (!resources.simple()) teams.count_special_entries(client, resources, true);
+}
+
+inline void AllocatorBooks::State::discharge_limits(ClientSlot client, const Quantities& ordinary) {
+  quotas.discharge(clients[client].quota, ordinary);
+  teams.discharge(client, ordinary);
 }
 
 // The part of an offer that is a reason to make it. A shared volume in use is added to offers, but

@@ -3,13 +3,30 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <tuple>
 
+#include "engine/allocator/listed.hpp"
 #include "engine/allocator/quota_check.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
+
+namespace {
+
+// The reservation of a service's volume has this label as its first one.
+bool is_service_volume(const Reservation& reservation) {
+  return !reservation.labels.empty() &&
+         reservation.labels.front().key.view() == kServiceVolumeLabel;
+}
+
+bool could_belong_to_team(const Reservation& reservation) {
+  return reservation.type == ReservationType::Dynamic &&
+         (!reservation.principal.empty() || is_service_volume(reservation));
+}
+
+}  // namespace
 
 Result<void> validate_teams(std::span<const TeamTerms> teams) {
   if (teams.size() > kTeamsMax)
@@ -32,13 +49,19 @@ bool TeamBooks::Team::has_reserved(const ReservationStack& stack) const {
   return std::ranges::any_of(stack, [&](const Reservation& one) {
     if (one.type != ReservationType::Dynamic) return false;
     if (std::ranges::count(terms.principals, one.principal) > 0) return true;
-    const auto marks = [](const Label& label) { return label.key.view() == kServiceVolumeLabel; };
     const auto has_role = [&](const Text& space) {
       return space == one.role || is_ancestor(space.view(), one.role.view());
     };
-    return std::ranges::any_of(one.labels, marks) &&
-           std::ranges::any_of(terms.namespaces, has_role);
+    return is_service_volume(one) && std::ranges::any_of(terms.namespaces, has_role);
   });
+}
+
+bool TeamBooks::ByReserver::operator()(const ReservationStack& a, const ReservationStack& b) const {
+  const auto key = [](const Reservation& one) {
+    return std::tuple<ReservationType, const Text&, const Text&, bool>(
+        one.type, one.principal, one.role, is_service_volume(one));
+  };
+  return std::ranges::lexicographical_compare(a, b, {}, key, key);
 }
 
 Quantities TeamBooks::Team::reserved_in(const Resources& resources) const {
@@ -71,71 +94,73 @@ void TeamBooks::set(std::span<const TeamTerms> teams) {
     Team& team = limited_.emplace_back(Team{.terms = all_[i]});
     for (const auto& [name, limit] : all_[i].limits) team.limits.set(name, limit);
   }
-  for (Holdings& client : clients_) enroll(client);
+  for (Holdings& client : clients_) client.teams.clear();
 }
 
-Quantities TeamBooks::counted_for(const Team& team, const Holdings& client) {
-  Quantities sum = client.unreserved;
-  for (const auto& [stack, amounts] : client.reserved) {
-    if (!team.has_reserved(stack)) sum += amounts;
-  }
-  return sum;
+TeamBooks::Holdings& TeamBooks::holdings_of(Client client) {
+  if (clients_.size() <= client) clients_.resize(client + 1);
+  return clients_[client];
 }
 
-// Finds the teams of a client, and adds what it holds to their sums.
-void TeamBooks::enroll(Holdings& client) {
-  client.teams.clear();
+void TeamBooks::enroll(Client client, const Text& principal, const Text& space,
+                       const Quantities& held) {
+  Holdings& holdings = holdings_of(client);
+  const auto counted_for = [&](const Team& team) {
+    Quantities sum = held;
+    for (const auto& [stack, amounts] : holdings.reserved) {
+      if (team.has_reserved(stack)) sum -= amounts;
+    }
+    return sum;
+  };
+  for (const std::uint32_t team : std::exchange(holdings.teams, {}))
+    limited_[team].consumed -= counted_for(limited_[team]);
   for (std::uint32_t i = 0; i < limited_.size(); ++i) {
     Team& team = limited_[i];
-    if (!team.terms.has_framework(client.principal.view(), client.space.view())) continue;
-    client.teams.push_back(i);
-    team.consumed += counted_for(team, client);
+    if (!team.terms.has_framework(principal.view(), space.view())) continue;
+    holdings.teams.push_back(i);
+    team.consumed += counted_for(team);
     has_grown_ = true;
   }
 }
 
-void TeamBooks::set_client(Client client, const Text& principal, const Text& space) {
-  if (clients_.size() <= client) clients_.resize(client + 1);
-  Holdings& holdings = clients_[client];
-  if (holdings.principal == principal && holdings.space == space) return;
-  for (const std::uint32_t team : holdings.teams)
-    limited_[team].consumed -= counted_for(limited_[team], holdings);
-  holdings.principal = principal;
-  holdings.space = space;
-  enroll(holdings);
-}
-
 void TeamBooks::drop_client(Client client) {
-  CHECK(clients_[client].unreserved.empty() && clients_[client].reserved.empty());
+  if (client >= clients_.size()) return;
+  for (const auto& [stack, amounts] : clients_[client].reserved) CHECK(amounts.empty());
   clients_[client] = {};
 }
 
 void TeamBooks::charge(Client client, const Resources& resources) {
-  resources.simple() ? charge(client, resources.scalars()) : count_entries(client, resources, true);
+  charge(client, resources.ordinary());
+  count_special_entries(client, resources, true);
 }
 
 void TeamBooks::discharge(Client client, const Resources& resources) {
-  resources.simple() ? discharge(client, resources.scalars())
-                     : count_entries(client, resources, false);
+  discharge(client, resources.ordinary());
+  count_special_entries(client, resources, false);
 }
 
-void TeamBooks::count_entries(Client client, const Resources& resources, bool held) {
-  Holdings& holdings = clients_[client];
-  Quantities unreserved;
-  resources.for_each([&](const Resource& one) {
-    if (one.kind != ValueKind::Scalar || one.shared) return;
-    if (!one.reserved()) return unreserved.add(one.name, one.scalar);
+Quantities& TeamBooks::reserved_sum(Client client, const ReservationStack& stack) {
+  auto& sums = holdings_of(client).reserved;
+  if (const auto found = sums.find(stack); found != sums.end()) return found->second;
+  // Empty amounts have stayed until now, because a declined offer is usually made again.
+  std::erase_if(sums, [](const auto& entry) { return entry.second.empty(); });
+  return sums[stack];
+}
+
+void TeamBooks::count_special_entries(Client client, const Resources& resources, bool add) {
+  for_each_listed(resources, [&](const Resource& one) {
+    if (one.kind != ValueKind::Scalar || one.ordinary() || one.shared) return;
     const auto count = [&](Quantities& sum) {
-      held ? sum.add(one.name, one.scalar) : sum.subtract(one.name, one.scalar);
+      add ? sum.add(one.name, one.scalar) : sum.subtract(one.name, one.scalar);
     };
-    const auto place = holdings.reserved.try_emplace(*one.reservations).first;
-    count(place->second);
-    if (place->second.empty()) holdings.reserved.erase(place);
-    for (const std::uint32_t team : holdings.teams) {
-      if (!limited_[team].has_reserved(*one.reservations)) count(limited_[team].consumed);
+    const bool has_reserver =
+        one.reserved() && std::ranges::any_of(*one.reservations, could_belong_to_team);
+    if (has_reserver) count(reserved_sum(client, *one.reservations));
+    for (const std::uint32_t index : teams_of(client)) {
+      Team& team = limited_[index];
+      if (!has_reserver || !team.has_reserved(*one.reservations)) count(team.consumed);
     }
   });
-  held ? charge(client, unreserved) : discharge(client, unreserved);
 }
 
 void TeamBooks::count_reserved(const Resources& total, bool add) {
@@ -156,6 +181,7 @@ void TeamBooks::await_agent(AgentId agent, const Resources& total) {
 }
 
 bool TeamBooks::stop_awaiting(AgentId agent) {
+  if (awaited_agents_.empty()) return false;
   const auto found = awaited_agents_.extract(agent);
   if (found) awaited_ -= found.mapped();
   return !found.empty();

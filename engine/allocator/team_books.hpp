@@ -10,8 +10,9 @@
 // a service in the role of one of its namespaces. A shared volume is not consumed by its users, so
 // it counts as a reservation of the team that has created it.
 //
-//  1. Every client has its own sums, so teams can be set at any time.
-//  2. A change costs one addition for the client, and one for each limited team that it is in.
+//  1. Teams can be set at any time. The allocator knows the sum that each client holds, but not who
+//     has reserved it. So the books always keep the parts that some team could have reserved.
+//  2. Any other change costs one addition for each limited team that the client is in.
 //
 // The books do not enforce anything. The allocator offers a client no more than its room, and the
 // master rescinds offers when the room shrinks (master/team_limits.hpp).
@@ -52,19 +53,22 @@ class TeamBooks {
     [[nodiscard]] Resources counted_in(const Resources& resources) const;
   };
 
-  // Replaces the teams, which validate_teams() must accept. Afterwards the caller must pass the
-  // totals of all agents to count_reserved() again.
+  // Replaces the teams, which validate_teams() must accept. Afterwards the caller must enroll all
+  // clients again, and pass the totals of all agents to count_reserved() again.
   void set(std::span<const TeamTerms> teams);
-  // Adds a client, or changes its owner. See TeamTerms::has_framework().
-  void set_client(Client client, const Text& principal, const Text& space);
+  // Moves a client into the limited teams of its owner; see TeamTerms::has_framework(). `held` must
+  // be the sum of all scalars that have been charged for the client, without shared volumes.
+  void enroll(Client client, const Text& principal, const Text& space, const Quantities& held);
   void drop_client(Client client);  // The client must hold nothing.
 
-  // These count resources that a client is offered or uses. The forms that take quantities are for
-  // resources without reservations.
-  void charge(Client client, const Quantities& scalars);
-  void discharge(Client client, const Quantities& scalars);
+  // These count resources that a client is offered or uses.
   void charge(Client client, const Resources& resources);
   void discharge(Client client, const Resources& resources);
+  // These do the same in two parts, for callers that have summed the ordinary scalars already. The
+  // special entries are the reserved and the revocable scalars.
+  void charge(Client client, const Quantities& ordinary);
+  void discharge(Client client, const Quantities& ordinary);
+  void count_special_entries(Client client, const Resources& resources, bool add);
   // Adds the reservations in a part of an agent's total, or subtracts them if `add` is false.
   void count_reserved(const Resources& total, bool add);
 
@@ -78,6 +82,7 @@ class TeamBooks {
   [[nodiscard]] const TeamTerms* team_of(const Text& principal) const;
   // Returns indexes into limited().
   [[nodiscard]] std::span<const std::uint32_t> teams_of(Client client) const {
+    if (client >= clients_.size()) return {};
     return clients_[client].teams;
   }
   [[nodiscard]] bool is_limited(Client client) const { return any() && !teams_of(client).empty(); }
@@ -98,35 +103,37 @@ class TeamBooks {
   [[nodiscard]] bool take_growth() { return std::exchange(has_grown_, false); }
 
  private:
-  struct Holdings {
-    Quantities unreserved;
-    std::vector<std::uint32_t> teams;
-    std::map<ReservationStack, Quantities> reserved;  // Has no empty amounts.
-    Text principal;
-    Text space;
+  // Orders stacks by the fields that Team::has_reserved() reads, so other labels make no new key.
+  struct ByReserver {
+    bool operator()(const ReservationStack& a, const ReservationStack& b) const;
   };
 
-  void enroll(Holdings& client);
-  void count_entries(Client client, const Resources& resources, bool held);
-  [[nodiscard]] static Quantities counted_for(const Team& team, const Holdings& client);
+  struct Holdings {
+    std::vector<std::uint32_t> teams;
+    // The scalars that a team could have reserved. An amount can be empty.
+    std::map<ReservationStack, Quantities, ByReserver> reserved;
+  };
+
+  [[nodiscard]] Holdings& holdings_of(Client client);
+  [[nodiscard]] Quantities& reserved_sum(Client client, const ReservationStack& stack);
 
   std::vector<TeamTerms> all_;
   std::map<Text, std::uint32_t> by_principal_;  // Has indexes into `all_`.
   std::vector<Team> limited_;
-  std::vector<Holdings> clients_;
+  std::vector<Holdings> clients_;  // Clients beyond its end have empty holdings.
   std::map<AgentId, Quantities> awaited_agents_;
   Quantities awaited_;
   bool has_grown_ = false;
 };
 
-inline void TeamBooks::charge(Client client, const Quantities& scalars) {
-  clients_[client].unreserved += scalars;
-  for (const std::uint32_t team : clients_[client].teams) limited_[team].consumed += scalars;
+inline void TeamBooks::charge(Client client, const Quantities& ordinary) {
+  if (!any()) return;
+  for (const std::uint32_t team : teams_of(client)) limited_[team].consumed += ordinary;
 }
 
-inline void TeamBooks::discharge(Client client, const Quantities& scalars) {
-  clients_[client].unreserved -= scalars;
-  for (const std::uint32_t team : clients_[client].teams) limited_[team].consumed -= scalars;
+inline void TeamBooks::discharge(Client client, const Quantities& ordinary) {
+  if (!any()) return;
+  for (const std::uint32_t team : teams_of(client)) limited_[team].consumed -= ordinary;
 }
 
 }  // namespace meseta

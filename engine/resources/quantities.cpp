@@ -81,11 +81,16 @@ void Quantities::set(const ResourceName& name, Quantity quantity) {
 }
 
 void Quantities::add(const ResourceName& name, Quantity quantity) {
-  set(name, get(name) + quantity);
+  if (!name.is_known()) return set(name, get(name) + quantity);
+  add(name.known(), quantity);
+  CHECK(get(name.known()) >= Quantity{});
 }
 
 void Quantities::subtract(const ResourceName& name, Quantity quantity) {
-  set(name, get(name).without(quantity));
+  if (!name.is_known()) return set(name, get(name).without(quantity));
+  Quantity& amount = known_[index(name.known())];
+  amount = amount.without(quantity);
+  CHECK(amount <= kQuantityMax);
 }
 
 void Quantities::add_others(const Quantities& other) {

@@ -13,7 +13,7 @@
 
 namespace meseta {
 
-// The key of the label that marks a reservation as the volume of a service.
+// A reservation is the volume of a service if its first label has this key.
 inline constexpr const char* kServiceVolumeLabel = "meseta.volume";
 
 struct TeamTerms {

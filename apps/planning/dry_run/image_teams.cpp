@@ -15,7 +15,7 @@ Quantities consumed_in_image(const TeamTerms& team, const ClusterImage& cluster)
   books.set({&team, 1});
   for (std::uint32_t i = 0; i < cluster.frameworks.size(); ++i) {
     const FrameworkInfo& info = cluster.frameworks[i].info;
-    books.set_client(i, info.principal, master::namespace_of(info));
+    books.enroll(i, info.principal, master::namespace_of(info), {});
   }
   for (const ImageAgent& agent : cluster.agents) {
     books.count_reserved(agent.registration.total, true);
