@@ -103,12 +103,12 @@ Result<void> check_visible(const ClusterImage& cluster, FrameworkId own,
   for (const services::Instance& instance : service.instances) {
     if (!instance.listed() || instance.agent.number >= cluster.agents.size()) continue;
     const ImageAgent& agent = cluster.agents[instance.agent.number];
+    if (agent.unseen.empty()) continue;
     const auto& tasks = agent.registration.tasks;
     const bool seen = std::any_of(tasks.begin(), tasks.end(), [&](const auto& one) {
       return one.framework == own && one.task->name == instance.task;
     });
-    if (!seen && !agent.unseen.empty())
-      return refuse("the master does not show you the instance " + instance.task.str());
+    if (!seen) return refuse("the master does not show you the instance " + instance.task.str());
   }
   for (const services::DataVolume& volume : service.volumes) {
     if (volume.phase != services::DataVolume::Phase::Ready || service.removed ||
