@@ -132,6 +132,7 @@ Result<void> Allocator::set_quotas(const std::vector<QuotaConfig>& configs, bool
   return done;
 }
 
+// The client order counts shared volumes but not holds. Teams count holds but not shared volumes.
 void Allocator::State::enroll_in_teams(ClientSlot client) {
   Quantities held = order->held(client) - volumes.sum({&client, 1});
   for (const auto& [agent, of_agent] : holds.by_agent) {
@@ -147,7 +148,8 @@ void Allocator::set_teams(std::span<const TeamTerms> teams, Time now) {
   State& state = *state_;
   state.advance_to(now);
   state.teams.set(teams);
-  state.known_clients.for_each([&](ClientSlot client) { state.enroll_in_teams(client); });
+  if (state.teams.any())
+    state.known_clients.for_each([&](ClientSlot client) { state.enroll_in_teams(client); });
   state.present.for_each(
       [&](AgentSlot agent) { state.teams.count_reserved(state.agents[agent].total, true); });
   state.candidates.all();

@@ -15,7 +15,8 @@ namespace meseta {
 
 namespace {
 
-// The reservation of a service's volume has this label as its first one.
+// Returns true if the first label marks a volume. Meseta gives such a reservation no other label,
+// and reading all labels would slow down each offer of a reservation with many.
 bool is_service_volume(const Reservation& reservation) {
   return !reservation.labels.empty() &&
          reservation.labels.front().key.view() == kServiceVolumeLabel;
@@ -142,7 +143,7 @@ void TeamBooks::discharge(Client client, const Resources& resources) {
 Quantities& TeamBooks::reserved_sum(Client client, const ReservationStack& stack) {
   auto& sums = holdings_of(client).reserved;
   if (const auto found = sums.find(stack); found != sums.end()) return found->second;
-  // Empty amounts have stayed until now, because a declined offer is usually made again.
+  // Empty amounts are erased only here, because a declined offer is usually made again.
   std::erase_if(sums, [](const auto& entry) { return entry.second.empty(); });
   return sums[stack];
 }

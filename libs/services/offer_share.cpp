@@ -40,10 +40,10 @@ Resources disk_of(std::uint32_t megabytes) {
 
 std::string_view volume_mark(const Resource& resource) {
   if (!resource.reserved()) return {};
-  for (const Label& label : resource.reservations->back().labels) {
-    if (label.key.view() == kVolumeLabel && label.value) return label.value->view();
-  }
-  return {};
+  const std::vector<Label>& labels = resource.reservations->back().labels;
+  if (labels.empty() || labels.front().key.view() != kVolumeLabel) return {};
+  const std::optional<Text>& mark = labels.front().value;
+  return mark ? mark->view() : std::string_view();
 }
 
 Result<Share> share_of(const Resources& offered, const Quantities& amounts,
