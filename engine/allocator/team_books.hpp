@@ -10,9 +10,10 @@
 // a service in the role of one of its namespaces. A shared volume is not consumed by its users, so
 // it counts as a reservation of the team that has created it.
 //
-//  1. Teams can be set at any time. The allocator knows the sum that each client holds, but not who
-//     has reserved it. So the books always keep the parts that some team could have reserved.
-//  2. Any other change costs one addition for each limited team that the client is in.
+//  1. Teams can be set at any time. The allocator knows how much each client holds, but not who
+//     has reserved those resources. So the books always count the reservations that some team could
+//     have made.
+//  2. A charge or a discharge costs one addition for each limited team that the client is in.
 //
 // The books do not enforce anything. The allocator offers a client no more than its room, and the
 // master rescinds offers when the room shrinks (master/team_limits.hpp).
@@ -57,17 +58,18 @@ class TeamBooks {
   // clients again, and pass the totals of all agents to count_reserved() again.
   void set(std::span<const TeamTerms> teams);
   // Moves a client into the limited teams of its owner; see TeamTerms::has_framework(). `held` must
-  // be the sum of all scalars that have been charged for the client, without shared volumes.
+  // be the sum of the scalars that are charged for the client now, without shared volumes.
   void enroll(Client client, const Text& principal, const Text& space, const Quantities& held);
   void drop_client(Client client);  // The client must hold nothing.
 
   // These count resources that a client is offered or uses.
   void charge(Client client, const Resources& resources);
   void discharge(Client client, const Resources& resources);
-  // These do the same in two parts, for callers that have summed the ordinary scalars already. The
-  // special entries are the reserved and the revocable scalars.
+  // These count only ordinary scalars. The caller passes the rest to count_special_entries().
   void charge(Client client, const Quantities& ordinary);
   void discharge(Client client, const Quantities& ordinary);
+  // Adds the reserved and the revocable scalars except shared volumes, or subtracts them if `add`
+  // is false.
   void count_special_entries(Client client, const Resources& resources, bool add);
   // Adds the reservations in a part of an agent's total, or subtracts them if `add` is false.
   void count_reserved(const Resources& total, bool add);
