@@ -25,12 +25,18 @@ class Cost:
     answer: str  # The digest of a run, or a hash of another command's output.
 
 
+class CommandFailed(Exception):
+    def __init__(self, command: list[str], errors: str) -> None:
+        super().__init__(f"'{' '.join(command)}' has failed: {errors.strip()}")
+        self.program = command[0]
+
+
 def run(command: list[str], folder: Path) -> Cost:
     # A child inherits the peak memory of its parent, so a small program measures it.
     ran = subprocess.run(["time", "--quiet", "--format", "%U %S %M", "--output", "cost", *command], cwd=folder, capture_output=True,
                          text=True, check=False)
     if ran.returncode not in (0, 1):
-        sys.exit(f"growth: '{' '.join(command)}' has failed: {ran.stderr}")
+        raise CommandFailed(command, ran.stderr)
     user, system, kibibytes = map(float, (folder / "cost").read_text().split())
     answer = json.loads(ran.stdout)["digest"] if "--json" in command else hashlib.sha256(ran.stdout.encode()).hexdigest()
     return Cost(max(user + system, 0.01), kibibytes / 1024, answer[:8])
@@ -42,6 +48,7 @@ def median_cost(costs: list[Cost]) -> Cost:
 
 def unoptimised_share(command: list[str], folder: Path, work: Work, flags: argparse.Namespace) -> str:
     profile = (flags.profiles or folder).resolve() / f"{work.name}.perf"
+    profile.parent.mkdir(parents=True, exist_ok=True)
     run(["perf", "record", "--quiet", "--event", "cpu-clock:u", "--freq", "500", "--output", str(profile), *command], folder)
     return f"{share_of_profile(profile, Path(command[0]).parent):.0%}"
 
@@ -71,6 +78,17 @@ def report(work: Work, flags: argparse.Namespace) -> None:
               f"{large.seconds / usual.seconds:8.1f}{usual.mebibytes:7.0f}{large.mebibytes:7.0f}  {large.answer}  {last}", flush=True)
 
 
+def report_with_or_without_before(work: Work, flags: argparse.Namespace) -> None:
+    """An earlier program may lack a feature that the work needs. The work is then measured without that program."""
+    try:
+        report(work, flags)
+    except CommandFailed as failure:
+        if failure.program != os.path.abspath(flags.before or "") or failure.program == os.path.abspath(flags.program):
+            raise
+        report(work, argparse.Namespace(**{**vars(flags), "before": None}))
+        print(f"  before: not measured, because {failure}", flush=True)
+
+
 def main() -> None:
     names = [work.name for work in WORKS]
     parser = argparse.ArgumentParser(description=__doc__)
@@ -92,8 +110,11 @@ def main() -> None:
     print(f"{'work':13}{'larger size':>18}{'seconds':>18}{'growth':>8}{'MiB':>14}  answer    unoptimised")
     for work in WORKS:
         if work.name in flags.only:
-            report(work, flags)
+            report_with_or_without_before(work, flags)
 
 
 if __name__ == "__main__":
-    main()
+    try:
+        main()
+    except CommandFailed as error:
+        sys.exit(f"growth: {error}")
