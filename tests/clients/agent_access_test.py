@@ -141,7 +141,7 @@ class Exposure(unittest.TestCase):
             "LAUNCH_CONTAINER", container_id=new_id(), command=TRUE, resources=SMALL) for login in logins]
 
     def statuses(self, daemon: Daemon) -> list[int]:
-        """Of a launch without a credential, by `writer`, and by `admin`."""
+        """Returns the HTTP statuses of a launch without a credential, by `writer`, and by `admin`."""
         return self.launches(started(self, daemon), "", basic("writer", "s"), basic("admin", "s"))
 
     def agent(self, *flags: str) -> Daemon:

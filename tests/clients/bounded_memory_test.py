@@ -21,7 +21,7 @@ IDLE = 10_000
 KEEPALIVE = "02"  # The timer that ends connections to a lost computer.
 VALUES_MAX = 16_000_000
 OBJECTS_MAX = 4_000_000
-PAGES_MAX = 64  # That are being written.
+PAGES_MAX = 64  # The most pages that the daemon writes at the same time.
 READING_SECONDS_MAX = 30  # The daemon closes a connection whose client reads nothing for this long.
 
 

@@ -37,7 +37,7 @@ fi
 [ -s "$PGDATA/PG_VERSION" ] || echo "$PASSWORD" | initdb --username "$POSTGRES_USER" --auth scram-sha-256 --pwfile /dev/stdin
 exec "$@" -h 127.0.0.1 -k ''
 """
-SHUTDOWN, WITHOUT_FLUSH = 0x8004587D, 2  # Of ext4, for ioctl(2).
+SHUTDOWN, WITHOUT_FLUSH = 0x8004587D, 2  # The request and the flag of ioctl(2) that shut down an ext4 file system.
 
 
 class PoweredDisk:

@@ -23,7 +23,8 @@ class Database(unittest.TestCase):
             self.skipTest("needs the package postgresql")
         ports = dict(zip(PORTS, {str(free_port()) for _ in range(2 * len(PORTS))}))
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
-        os.symlink(max(glob.glob("/usr/lib/postgresql/*/bin/psql")), f"{folder}/psql")  # That in /usr/bin is a slow script in Perl.
+        # The psql in /usr/bin is a slow Perl script.
+        os.symlink(max(glob.glob("/usr/lib/postgresql/*/bin/psql")), f"{folder}/psql")
         check_page(self, SESSION, folder, 28, lambda text: re.sub("|".join(PORTS), lambda port: ports[port[0]], text),
                    patience=150, prefix=without_root(folder))
 

@@ -33,7 +33,7 @@ def start_engine(*flags: str) -> Engine:
 
 class Docker(unittest.TestCase):
     FLAGS = ()
-    USER = "root"  # Of the framework.
+    USER = "root"  # The user of the framework.
     engine = None
 
     @classmethod

@@ -18,7 +18,7 @@ from images import SECRET, Image, digest, layer
 from two_computers import need
 from waiting import attempts
 
-BUSYBOX = "/bin/busybox"  # Of busybox-static.
+BUSYBOX = "/bin/busybox"  # The package busybox-static provides this program.
 # Flags of an engine that leave out what takes long, for tests that do not depend on it. runc compiles the filter for each process.
 NO_BRIDGE = ("--bridge=none", "--iptables=false")
 NO_SECCOMP = ("--seccomp-profile", str(pathlib.Path(__file__).resolve().with_name("seccomp_allow_all.json")))

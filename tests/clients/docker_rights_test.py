@@ -92,7 +92,7 @@ class Processes(Docker):
         wait_until((self.root() / "twice").exists)
 
     def root(self) -> pathlib.Path:
-        """Of the task's container."""
+        """Returns the root folder of the task's container."""
         return pathlib.Path(f"/proc/{self.inspect()['State']['Pid']}/root")
 
     def processes(self, file: str) -> str:

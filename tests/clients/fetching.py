@@ -30,7 +30,7 @@ class Server(http.server.ThreadingHTTPServer):
         self.first = {}
         self.asked = []
         self.ranges = []
-        self.headers = []  # Of each request.
+        self.headers = []  # The headers of each request.
         self.delay = 0
         self.over = threading.Event()
         if context:

@@ -35,7 +35,7 @@ class FullDisk(WornAgentCase):
         self.addCleanup(self.disk.close)
 
     def trouble(self) -> str:
-        """Of the agent, as its master knows it."""
+        """Returns why the agent is degraded, as its master knows it."""
         return self.master.page("/slaves")["slaves"][0].get("degraded", "")
 
     def agents(self) -> str:

@@ -31,7 +31,7 @@ echo 127.0.0.1 localhost node-1 node-2 node-3 > /run/hosts && cp --remove-destin
 id meseta || useradd --system meseta
 ip link set lo up && ip address add 10.0.0.1/32 dev lo && ip route add default dev lo src 10.0.0.1
 """
-# Of systemd, `init`, `join` and `leave` need only that it starts and stops the command of a unit.
+# The commands `init`, `join` and `leave` use systemd only to start and stop the command of a unit.
 MOCKS = {"sudo": 'exec "$@"',
          "systemctl": """case $1 in
   enable) setsid $(sed -n 's/^ExecStart=//p' /etc/systemd/system/$3.d/machine.conf) < /dev/null > /run/$3.log 2>&1 &

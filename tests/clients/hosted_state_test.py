@@ -84,7 +84,7 @@ class OneMaster(HostedCase):
         self.call("/shop/up", self.stack(service()))
         self.settled()
         is_journal = "CAST(name AS TEXT) LIKE 'services.journal/%'"
-        self.sql(f"UPDATE entry SET value = x'00' WHERE {is_journal}")  # That only costs the events.
+        self.sql(f"UPDATE entry SET value = x'00' WHERE {is_journal}")  # A damaged journal only loses the events.
         entries = self.sql(f"SELECT name, value FROM entry WHERE NOT {is_journal}")
         self.assertEqual(len(entries), 4)
         for name, value in entries:
@@ -148,7 +148,7 @@ class OneMaster(HostedCase):
         self.assertEqual(self.unknown(), [])
 
     def timeouts(self) -> list[int]:
-        """Of the frameworks, in days."""
+        """Returns the failover timeouts of the frameworks, in days."""
         return [one["failover_timeout"] // 86400 for one in self.cluster.page("/frameworks")["frameworks"]]
 
     def restore(self) -> None:

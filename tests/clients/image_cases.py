@@ -26,7 +26,7 @@ class Case:
     """
 
     script: str
-    result: str  # Of `docker run` without --user.
+    result: str  # The result of `docker run` without --user.
     row: str = ""  # Explains the difference in docs/reference/images.md.
     mesos: str | None = None
     docker: str | None = None

@@ -57,7 +57,7 @@ class ChainsCase(SimulationCase):
         return {**cluster(), "traces": [{"format": "tasks", "jobs": "jobs.csv"}], "frameworks": frameworks, **more}
 
     def logged(self, *rows: tuple[int, int, int, int]) -> Fields:
-        """Of rows (submit, processors, preceding job, think time)."""
+        """Returns a scenario with a log of these rows: (submit, processors, preceding job, think time)."""
         self.write("log.swf", "; MaxProcs: 512\n" + "".join(
             f"{i + 1} {submit} -1 100 {size} -1 -1 -1 -1 -1 1 1 1 -1 -1 -1 {after} {think}\n"
             for i, (submit, size, after, think) in enumerate(rows)))

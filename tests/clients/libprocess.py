@@ -32,7 +32,7 @@ class Message:
     sender: str
     receiver: str = ""  # Only the id.
     body: bytes = b""
-    version: str = NEWEST  # Of the receiver.
+    version: str = NEWEST  # The version of the receiver.
     request_line: str = ""
     headers: dict[str, str] = dataclasses.field(default_factory=dict, repr=False)
 

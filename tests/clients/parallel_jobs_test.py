@@ -49,7 +49,7 @@ def swf_row(job, user):
 
 
 def jobs_of(*rows):
-    """Of rows (submit, size, runs). They are named 1, 2 and so on."""
+    """Returns a job for each row (submit, size, runs). The jobs are named 1, 2 and so on."""
     return [Job(str(i + 1), submit, size, runs, runs) for i, (submit, size, runs) in enumerate(rows)]
 
 

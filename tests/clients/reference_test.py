@@ -55,7 +55,7 @@ def families(*sections: str) -> set[str]:
 
 
 def pattern(metric: str) -> str:
-    """Of the keys that it stands for: RESOURCE is any resource."""
+    """Returns a pattern for the keys that the metric stands for. RESOURCE is any resource."""
     return re.sub(r"[A-Z]{2,}", "[^/]+", metric)
 
 

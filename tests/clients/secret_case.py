@@ -49,7 +49,7 @@ def health(its: Json) -> Json:
 
 
 def new_marker() -> str:
-    """Of a size that base64 does not pad."""
+    """Returns a unique text of a size that base64 does not pad."""
     return "m" + uuid.uuid4().hex
 
 

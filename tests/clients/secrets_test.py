@@ -77,7 +77,7 @@ class WithoutRoot(secret_case.InEachContainerizer):
     def before_framework(self) -> None:
         if os.geteuid() != 0:
             return
-        programs = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))  # That the user can reach.
+        programs = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))  # The user can reach this folder.
         for part in ("", "-init", "-fetch", "-pull"):
             shutil.copy(MESETA + part, programs)
         for daemon in (self.agent, self.master):

@@ -12,7 +12,7 @@ from service_case import QUICK_MASTER, Json, ServiceCase
 
 class ApiCase(ServiceCase):
     cluster: Daemon
-    principal = ""  # Of the next requests. Its secret is its name.
+    principal = ""  # The principal of the next requests. Its secret is its name.
 
     def begin(self, *flags: str) -> None:
         self.cluster = started(self, Cluster(*QUICK_MASTER, *flags))

@@ -26,7 +26,7 @@ class SimulationCase(unittest.TestCase):
         return path
 
     def output(self, *arguments: str) -> str:
-        """Of a command that must succeed."""
+        """Returns the output of a command that must succeed."""
         done = meseta(*arguments)
         self.assertEqual(done.returncode, 0, done.stdout[-3000:] + done.stderr)
         return done.stdout

@@ -42,7 +42,7 @@ class StackCase(ServiceCase):
             self.process = self.scheduler()
 
     def last_lines(self, name: str) -> list[str]:
-        """Of each instance, sorted. Empty for one that has printed nothing yet."""
+        """Returns the last line of each instance, sorted. The line is empty if the instance has printed nothing yet."""
         outputs = ["".join(agent.output(task) or "" for agent in self.agents.values()) for task in self.tasks(name)]
         return sorted(output.strip().rpartition("\n")[2] for output in outputs)
 

@@ -13,7 +13,7 @@ from rights import CONTAINERS, can_make_containers
 
 HOST_IP = "192.0.2.1"
 OUTSIDE_IP = "192.0.2.2"
-FAR_IP = "198.51.100.7"  # Of the outside, too, but behind the default route.
+FAR_IP = "198.51.100.7"  # A second address of the outside computer, which lies behind the default route.
 NEW_NETWORK, NEW_MOUNTS = 0x40000000, 0x20000
 LIBC = ctypes.CDLL(None, use_errno=True)
 

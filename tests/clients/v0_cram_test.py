@@ -14,7 +14,7 @@ from libprocess import Message, Peer
 from module_case import BUILD, loading
 from waiting import wait_until
 
-HASH = "$5$salt$bEBBoES6mN1a92myl9KKCGagU2AfTOAQKb4/uLgoJ8C"  # Of `builder`.
+HASH = "$5$salt$bEBBoES6mN1a92myl9KKCGagU2AfTOAQKb4/uLgoJ8C"  # The hash of the password `builder`.
 COMPLETED, FAILED, ERROR = "AuthenticationCompleted", "AuthenticationFailed", "AuthenticationError"
 
 

@@ -98,7 +98,7 @@ class SafetyCase(unittest.TestCase):
         return driver
 
     def listener(self, backlog: int = 16) -> socket.socket:
-        """Of a driver that does nothing by itself."""
+        """Returns the listening socket of a driver that does nothing by itself."""
         listener = self.enterContext(socket.create_server(("127.0.0.1", 0), backlog=backlog))
         listener.settimeout(PATIENCE)
         return listener

@@ -35,7 +35,7 @@ def of_parent(source: str, target: str, mode: str = "RW") -> dict:
 
 
 class VolumeCase(unittest.TestCase):
-    USER = ""  # Of the framework.
+    USER = ""  # The user of the framework.
     WITHOUT_ROOT = False
 
     def flags(self) -> tuple[str, ...]:

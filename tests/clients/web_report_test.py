@@ -25,7 +25,7 @@ PIXEL = """const [id, x, y] = arguments, canvas = document.querySelector(`#${id}
 
 
 def amount(text):
-    """Of `1,200`, `58.3 %` or `4m 23s`: the value, and the size of its last digit."""
+    """Returns the value of a text such as `1,200`, `58.3 %` or `4m 23s`, and the size of its last digit."""
     parts = re.findall(r"([\d,]+(?:\.(\d+))?) ?([%a-zµ]*)", text)
     return sum(float(number.replace(",", "")) * FACTORS[unit] for number, _, unit in parts), FACTORS[parts[-1][2]] / 10 ** len(parts[-1][1])
 

@@ -15,7 +15,7 @@ from simulated import SimulationCase
 
 class JobCase(SimulationCase):
     def logged(self, rows: list[tuple[int, int, int, int]], start: str = "easy", **more: object) -> Fields:
-        """Of rows (submit, seconds, processors, status)."""
+        """Returns a scenario with a log of these rows: (submit, seconds, processors, status)."""
         self.write("log.swf", "".join(f"{i + 1} {submit} -1 {runs} {wide} -1 -1 {wide} {2 * runs} -1 {status} 1 1 -1 -1 -1 -1 -1\n"
                                       for i, (submit, runs, wide, status) in enumerate(rows)))
         return {"cluster": [{"name": "node", "count": 12, "resources": "cpus:4;mem:8192"},

@@ -25,7 +25,7 @@ class Reading(ApiCase):
         cls.worker.registered()
 
     def answers(self, kind: str, **content: object) -> list[Json]:
-        """Of the master and of the agent."""
+        """Returns the answers of the master and of the agent."""
         answers = [server.post(kind, **content).json for server in (self.leader, self.worker)]
         self.assertEqual([answer["type"] for answer in answers], [kind, kind])
         return [answer[kind.lower()] for answer in answers]

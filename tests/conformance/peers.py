@@ -26,7 +26,7 @@ class Scheduler:
         self.port, self.login = port, login
         self.info: Json = {"user": "", "name": "case", **({"principal": login[0]} if login else {}), **info}
         self.acknowledges = True
-        self.offers: list[Json] = []  # Of an event whose first offer was taken.
+        self.offers: list[Json] = []  # The remaining offers of an event whose first offer was taken.
         self.stream: Stream
 
     @property

@@ -31,7 +31,7 @@ def lasting_objects() -> list[Json]:
 class RandomCluster(random.Random):
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
-        self.density = self.choice((0.4, 0.8, 1.3))  # Of the rules.
+        self.density = self.choice((0.4, 0.8, 1.3))  # A factor for how often a rule occurs.
         self.crowding = 1 + seed % 2  # A factor for pods, for the rules between them, and for priorities.
         self.free: dict[str, dict[str, int]] = {}
         self.needs: dict[str, dict[str, int]] = {}  # By application.

@@ -7,7 +7,7 @@ from pathlib import Path
 from objects import Json
 
 FILE = Path(__file__).with_name("recordings.jsonl.xz")
-OBSERVATIONS = FILE.with_name("observations.jsonl.xz")  # Of clusters with controllers. See forecast.py.
+OBSERVATIONS = FILE.with_name("observations.jsonl.xz")  # These come from clusters with controllers. See forecast.py.
 
 
 def write(records: list[Json], file: Path = FILE) -> None:

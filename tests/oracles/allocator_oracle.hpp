@@ -113,7 +113,8 @@ class AllocatorOracle {
   void look_at_others(Time not_before);
   void look_at_others_freed(Time now);
   void look_at_others_changed(Time now);
-  [[nodiscard]] bool headroom_grew(Amounts pool_before) const;  // Of a resource that is owed.
+  // Returns true if the headroom of a resource that is owed has grown.
+  [[nodiscard]] bool headroom_grew(Amounts pool_before) const;
   void look_changed(AgentId agent, Time now);
   [[nodiscard]] bool active(const Client& client) const;
   [[nodiscard]] bool nobody_is_active() const;
@@ -152,8 +153,9 @@ class AllocatorOracle {
   std::vector<Filter> filters_;
   std::map<std::pair<Client, AgentId>, Resources> turns_;  // The rest that the client left.
   Time turns_end_;
-  std::set<Client> blocked_;                                   // In the present run.
-  std::set<Resource> offered_volumes_;                         // Of the present agent.
+  std::set<Client> blocked_;  // In the present run.
+  // The volumes that were offered on the present agent.
+  std::set<Resource> offered_volumes_;
   std::map<std::string, std::pair<Amounts, Amounts>> quotas_;  // Guarantee, limit.
   std::uint64_t grants_ = 0;
   std::map<std::string, std::uint64_t> granted_;  // The number of the latest grant, by node.

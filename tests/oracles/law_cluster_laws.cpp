@@ -228,7 +228,7 @@ void LawCluster::judge_order(const Held& grant, bool owed) {
   }
 }
 
-// Of the roles without resources the least recently granted one comes first. So each other role
+// Among the roles without resources, the least recently granted one comes first. So each other role
 // comes before this one at most once since its latest grant.
 void LawCluster::judge_passing_over(const Held& grant) {
   if (!quotas_.empty()) return passed_over_.clear();

@@ -106,7 +106,7 @@ class Change {
     }
   }
   template <class Other>
-  void operator()(const Other&) {}  // Of agents and frameworks.
+  void operator()(const Other&) {}  // Ignores the changes of agents and frameworks.
 
  private:
   template <class Id>

@@ -27,7 +27,7 @@ struct PreemptionCase {
   std::vector<Resources> agents;
   std::vector<Task> tasks;
   std::map<Text, Quantity> guarantees;
-  // Of the role `own`.
+  // The quota limit of the role `own`.
   std::optional<Quantity> limit;
   bool lends = false;
   DemandShape shape;

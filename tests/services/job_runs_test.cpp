@@ -131,7 +131,7 @@ TEST_F(JobRuns, WithoutAScheduleEachVersionRunsOnce) {
   define("");
   EXPECT_FALSE(runs_at(days(1)));
   define("", 0, "two");
-  end(TaskState::Finished);  // Of version 1.
+  end(TaskState::Finished);  // This ends the run of version 1.
   EXPECT_TRUE(runs_at(days(1)));
 }
 

@@ -64,7 +64,7 @@ TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
   begin();
   put("web");
   hear(1, {.applied = tables_.take_updates(now_).front().update.revision});
-  hear(2, {.applied = UINT64_MAX});  // Of another leader.
+  hear(2, {.applied = UINT64_MAX});  // This revision comes from another leader.
   EXPECT_TRUE(tables_.take_routed(now_ + seconds(29)).empty());
   EXPECT_TRUE(tables_.problems(now_ + seconds(29)).empty());
   EXPECT_EQ(tables_.take_routed(now_ + seconds(30)).size(), 1U);

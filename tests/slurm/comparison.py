@@ -21,7 +21,7 @@ class Wait:
     account: str
     recorded: float
     simulated: float
-    interval: int  # Of backfilling.
+    interval: int  # The interval of backfilling.
 
     def error(self) -> float:
         return self.simulated / max(self.recorded, 1) - 1

@@ -120,7 +120,8 @@ class Pair {
     return first;
   }
 
-  // Of what is free, of any amounts, on several agents, as a framework answers several offers.
+  // Adds filters on several agents, as when a framework declines several offers. A filter covers
+  // the free resources or arbitrary amounts.
   void add(const Step& step) {
     const Time end = now_ + seconds(kSpansS[step.c % kSpansS.size()]);
     for (AgentSlot agent = 0; agent < kAgents; ++agent) {

@@ -18,7 +18,7 @@ namespace {
 // Framework n of a static fill is alone in role `r<n>`, and takes one task of each offer while one
 // fits.
 struct Filler {
-  std::int64_t cpus = 1;  // Of a task.
+  std::int64_t cpus = 1;  // The CPUs of one task.
   std::int64_t mem = 1;
   std::int64_t weight = 1;
   std::int64_t tasks = 0;
@@ -37,11 +37,11 @@ std::ostream& operator<<(std::ostream& out, const Filler& filler) {
 }
 
 struct Fill {
-  std::int64_t cpus = 0;  // Of the agent.
+  std::int64_t cpus = 0;  // The CPUs of the agent.
   std::int64_t mem = 0;
   std::vector<Filler> fillers;
 
-  // Of one task, in parts of cpus * mem.
+  // Returns the dominant share of one task, in parts of cpus * mem.
   [[nodiscard]] std::int64_t share(const Filler& filler) const {
     return std::max(filler.cpus * mem, filler.mem * cpus);
   }
@@ -68,7 +68,8 @@ void check_part(const Fill& fill, std::size_t i) {
           " tasks, which is less than its weight's part of all but one task of each");
 }
 
-// Of what j holds, less its last task and by the ratio of weights, i could not run more tasks.
+// Checks that framework i could not run more tasks with the resources of another framework, after
+// one task of that framework is subtracted and the rest is scaled by the ratio of their weights.
 void check_envy(const Fill& fill, std::size_t i) {
   const Filler& mine = fill.fillers[i];
   for (std::size_t j = 0; j < fill.fillers.size(); ++j) {

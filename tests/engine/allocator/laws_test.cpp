@@ -27,7 +27,7 @@ struct World {
                                     "cpus:3;mem:64;cpus(e):1;cpus(a/b):1.5",
                                     "cpus:6;mem:2048"};
   std::string framework = "framework-";
-  std::int64_t unit = 1000;  // Of weight.
+  std::int64_t unit = 1000;  // The unit of weights.
 };
 
 constexpr std::array<const char*, 4> kDemands{"cpus:1;mem:64", "cpus:0.5;mem:512", "cpus:2;mem:128",

@@ -24,7 +24,7 @@ Quota between(std::int64_t least, std::int64_t most) {
   return {.guarantee = cpus(least), .limits = limit(most).limits};
 }
 
-// Of cpus: `need web, need eng, ..., owed`, and what a role may do.
+// Tree holds quotas, and gives what a role needs, is owed and may do as text, in CPUs.
 struct Tree {
   Quotas quotas;
 

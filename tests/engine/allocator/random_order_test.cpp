@@ -43,7 +43,7 @@ class Clients {
     return clients;
   }
 
-  // Of kDraws orders, how many have it at `place`.
+  // Returns how many of kDraws orders have the client at `place`.
   int times(ClientSlot client, std::size_t place = 0) {
     int found = 0;
     for (int i = 0; i < kDraws; ++i) found += asked()[place] == client ? 1 : 0;

@@ -22,7 +22,8 @@ TEST(Text, TheEmptyOneNeedsNoMemoryAndIsEqualToAnyOther) {
   EXPECT_EQ(none.digest(), Digest{});
 }
 
-// Of one byte; the longest that is kept in the handle; the shortest that is not; a long one.
+// The parameter is the size of the text: one byte, the longest text that is kept in the handle, the
+// shortest text that is not, and a long text.
 class TextOfSize : public testing::TestWithParam<std::size_t> {
  protected:
   const std::string bytes_ = std::string("\xff\0-task-by-its-whole-name", 25).substr(0, GetParam());
@@ -90,7 +91,7 @@ TEST(Text, CopiesOfALongOneShareIt) {
 }
 
 RC_GTEST_PROP(TextProperty, OrdersAsStringsDo, ()) {
-  // Of few letters, so that prefixes and equals are common.
+  // The strings use few letters, so that prefixes and equal strings are common.
   const auto any = rc::gen::container<std::string>(rc::gen::element('a', '\0', '\xff'));
   const std::string a = *any;
   const std::string b = *any;

@@ -187,7 +187,8 @@ TEST(ConstraintFilter, RemembersAgentsByWhatTheConstraintsLookAt) {
   EXPECT_EQ(racks.remembered_bytes(), one_class);
   EXPECT_TRUE(racks.excludes(kEng, facts("rack:b", "h1")));
   EXPECT_EQ(racks.remembered_bytes(), 2 * one_class);
-  // Of another kind, and hence of another class, though its text is as empty as an absent one's.
+  // The attribute `ssd` is a number here. The agent is therefore in another class, although the
+  // text of a number is as empty as the text of an absent attribute.
   EXPECT_FALSE(racks.excludes(kEng, facts("rack:a;ssd:7")));
 }
 

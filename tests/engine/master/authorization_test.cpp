@@ -68,7 +68,7 @@ TEST(MasterAuthorization, TheUserOfATaskIsItsOwnElseItsExecutorsElseTheFramework
       options({{Action::RunTasks, any(), some({"own"})}, {Action::RunTasks, none(), any()}}));
   m.elect();
   const AgentId agent = m.admit_agent(kAgent);
-  m.admit_framework(kFramework);  // Of alice.
+  m.admit_framework(kFramework);  // The framework belongs to alice.
   TaskInfo own = task_info("own", agent, "cpus:0.1;mem:32");
   own.user = Text("own");
   TaskInfo executors = task_info("executors", agent, "cpus:0.1;mem:32");
@@ -90,7 +90,7 @@ TEST(MasterAuthorization, AnExecutorIsLaunchedAsItsOwnUserElseTheFrameworksWhoev
       options({{Action::RunTasks, any(), some({"guest"})}, {Action::RunTasks, none(), any()}}));
   m.elect();
   const AgentId agent = m.admit_agent(kAgent);
-  m.admit_framework(kFramework);  // Of alice.
+  m.admit_framework(kFramework);  // The framework belongs to alice.
   TaskInfo own = task_info("own", agent, "cpus:0.1;mem:32");
   own.user = Text("guest");
   TaskInfo hosted = own;

@@ -19,7 +19,7 @@ using ::testing::HasSubstr;
 
 struct Formatted {
   Scenario scenario;
-  std::vector<TraceJob> jobs;  // That the framework selects.
+  std::vector<TraceJob> jobs;  // The jobs that the framework selects.
   std::vector<std::string> warnings;
   std::string error;
 };

@@ -19,7 +19,7 @@ struct Question {
   std::string free = "cpus:4;gpus:2";
   std::string task = "cpus:1";  // Empty: an ordinary offer.
   std::uint32_t cards = 0;
-  std::uint32_t used_milli = 0;  // Of each of the first two cards.
+  std::uint32_t used_milli = 0;  // The used part of each of the first two cards.
 };
 
 class Asker {

@@ -82,7 +82,7 @@ frameworks: [{name: f, role: r, trace: {start: apart}}]
     return most;
   }
 
-  std::string more_;  // Of the scenario.
+  std::string more_;  // Further lines of the scenario.
   std::vector<std::string> settings_;
   std::vector<std::string> warnings_;
   Watch watch_;

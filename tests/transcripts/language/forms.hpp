@@ -25,8 +25,8 @@ std::string form(const Want& want, Names& names);
 std::string form(const Offer& offer, Names& names);
 std::string form(const InverseOffer& offer, Names& names);
 std::string form(const DrainTerms& terms);       // Begins with a space unless it is empty.
-std::string form(const Supervision& terms);      // The same.
-std::string form(const StatusDetails& details);  // The same.
+std::string form(const Supervision& terms);      // Begins with a space unless it is empty.
+std::string form(const StatusDetails& details);  // Begins with a space unless it is empty.
 std::string form(CheckKind kind);                // `http`.
 std::string form(const Machine& machine);        // `h1`, `h1/10.0.0.1`, `/10.0.0.1`.
 std::string form(const Unavailability& unavailability);

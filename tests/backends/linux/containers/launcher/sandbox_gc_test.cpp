@@ -36,7 +36,7 @@ class SandboxGcTest : public testing::Test {
   }
 
   TempFolder work_;
-  // Of an executor.
+  // The sandbox of an executor.
   const std::string group_ = new_sandbox_path({work_.path(), "agent", "framework", "group"});
 };
 

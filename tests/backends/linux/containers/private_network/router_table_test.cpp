@@ -18,7 +18,7 @@ services::NetworkEntry network_entry(const std::string& space, std::uint32_t num
           .members = {{ip + 1, 1, true}, {ip + 2, 2, true}}};
 }
 
-// That of agent 1.
+// Returns the table of agent 1, with these entries.
 RouterTable router_table_with(std::vector<services::NetworkEntry> entries) {
   RouterTable table;
   RouterTable::Change change;

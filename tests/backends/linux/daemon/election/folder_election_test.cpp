@@ -11,7 +11,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kTakeoverMax = seconds(3);  // Much less on an idle machine.
-constexpr Duration kTimeout = seconds(1);      // Of leases.
+constexpr Duration kTimeout = seconds(1);      // The timeout of a lease.
 
 class FolderElectionTest : public testing::Test {
  protected:
@@ -58,7 +58,7 @@ class FolderElectionTest : public testing::Test {
 
   TempFolder folder_;  // The reactor's threads write there until it ends.
   Reactor reactor_;
-  Reactor hanging_;  // Of a process that hangs: it does not run.
+  Reactor hanging_;  // This reactor never runs, like that of a process that hangs.
   EventLog log_{LogLevel::Off};
   Candidate a_;
   Candidate b_;

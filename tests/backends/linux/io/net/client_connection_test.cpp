@@ -75,7 +75,7 @@ class ClientConnectionTest : public testing::Test {
   Descriptor listener_{::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
   std::string address_;
   std::future<std::string> request_;
-  ErrorKind kind_ = ErrorKind::Other;  // Of the latest get() that has failed.
+  ErrorKind kind_ = ErrorKind::Other;  // The kind of the latest error of get().
 };
 
 TEST_F(ClientConnectionTest, AGetReadsABodyUpToItsLimitHoweverItIsFramed) {
