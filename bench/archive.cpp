@@ -79,7 +79,7 @@ void tar_to_tar(const std::string& from, const std::string& to) {
   sync_disk_of(to);
 }
 
-// Of this process and of its children that have ended.
+// Returns the processor time of this process and of its children that have ended.
 double processor_seconds() {
   double sum = 0;
   for (const auto who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {

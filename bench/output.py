@@ -26,7 +26,7 @@ def programs(scale: float) -> dict[str, list[str]]:
 
 
 def processor_ms(program: list[str], times: bool) -> float:
-    """Of meseta-init and the program. It is started as init_protocol.hpp says."""
+    """Returns the processor time of meseta-init and the program, which are started as init_protocol.hpp says."""
     with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
         names = {1: "stdout", 2: "stderr", 3: "report", 4: "lock", 5: "stdout_times", 6: "stderr_times"}
         files = [(os.POSIX_SPAWN_OPEN, number, f"{folder}/{name}", os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)

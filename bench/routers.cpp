@@ -28,7 +28,7 @@ constexpr std::uint16_t kPort = 5051;
 
 // In each round its first instance has another address.
 services::NetworkTables::Entry entry_of(std::uint32_t number, std::uint32_t round) {
-  constexpr std::uint32_t kAddresses = 100;  // Of a service.
+  constexpr std::uint32_t kAddresses = 100;  // The number of addresses for each service.
   const services::Ip first = services::IpRange().first + kAddresses * (number + 1);
   services::NetworkEntry entry{
       .space = "shop", .service = "web" + std::to_string(number), .address = first};

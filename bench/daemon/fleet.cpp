@@ -187,7 +187,7 @@ class Fleet {
   std::vector<double> latencies_;  // In milliseconds.
   std::uint64_t launched_ = 0;
   std::uint64_t reconciled_ = 0;
-  std::size_t ends_ = 0;  // Of subscriptions.
+  std::size_t ends_ = 0;  // The number of subscriptions that have ended.
   bool returning_ = false;
 };
 

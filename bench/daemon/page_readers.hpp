@@ -35,7 +35,7 @@ class PageReaders {
   void read_page();
 
   Options options_;
-  std::mutex mutex_;  // Of `readings_`.
+  std::mutex mutex_;  // Guards `readings_`.
   PageReadings& readings_;
   std::atomic<bool> stopped_ = false;
   std::vector<std::jthread> threads_;

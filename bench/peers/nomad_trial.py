@@ -147,7 +147,7 @@ def sizes_mib(file: str) -> dict[str, float]:
 
 
 def processor_seconds() -> float:
-    """Of all other processes, also those that have ended."""
+    """Returns the processor time of all other processes, including those that have ended."""
     total = sum(os.times()[2:4])
     for pid in others():
         with contextlib.suppress(OSError):

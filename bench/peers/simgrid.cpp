@@ -22,7 +22,7 @@ constexpr double kPerSecond = 1e9;
 
 struct Machine {
   std::uint32_t number = 0;
-  std::int64_t duration = 0;  // Of the task that was assigned last.
+  std::int64_t duration = 0;  // The duration of the task that was assigned last.
   s4u::SemaphorePtr assigned;
   s4u::Mailbox* mailbox = nullptr;
 };

@@ -32,7 +32,8 @@ class FullCluster {
   void end_launched();
 
   [[nodiscard]] const MasterStats& stats() const { return master_.stats(); }
-  [[nodiscard]] const Digest& digest() const { return digest_; }  // Of the agents of all launches.
+  // Returns a digest of the agents of all launches.
+  [[nodiscard]] const Digest& digest() const { return digest_; }
 
  private:
   struct Task {

@@ -108,7 +108,7 @@ def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
         path.write_text(whole, encoding="utf-8")
     plain = folder / f"plain-{path.name}"
     text, asks = ON_DEMAND.subn("", path.read_text(encoding="utf-8"))
-    # That is the same, and an earlier program knows it.
+    # The replacement has the same meaning, and an earlier program understands it.
     plain.write_text(text.replace("costs: {profile: none}", "costs: {receive: 0s}"), encoding="utf-8")
     programs = {"": flags.meseta} | ({", tuned": flags.tuned} if flags.tuned else {})
     files = ({"on demand": path} if asks else {}) | {"all offers": plain}
