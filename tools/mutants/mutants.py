@@ -33,7 +33,7 @@ from mutate import Mutation  # noqa: E402
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 FOLDERS = ["allocator", "limiter", "authorizer", "master", "agent"]
-BYTES_MAX = 8 << 30  # Of memory, as a mutant may allocate without end.
+BYTES_MAX = 8 << 30  # The limit on memory. A mutant may allocate without end.
 SPARE_SECONDS = 10
 SEARCH_SECONDS_MAX = 900
 
@@ -180,7 +180,7 @@ def changed_since(commit: str, root: str) -> set[str] | None:
 
 
 def folder_of(program: str) -> str:
-    """Of its tests: tests/engine_master_test has those of tests/engine/master/."""
+    """Returns the folder of the program's tests: tests/engine_master_test has those of tests/engine/master/."""
     return "tests/" + os.path.basename(program).removesuffix("_test").replace("_", "/") + "/"
 
 

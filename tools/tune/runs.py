@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 @dataclass(frozen=True)
 class Simulation:
     weight: int
-    arguments: str  # Of meseta, in the repository's root.
+    arguments: str  # The arguments of meseta, which runs in the repository's root.
 
 
 @dataclass(frozen=True)
@@ -60,7 +60,7 @@ CLUSTERS = [
 
 PAGES = ["state", "state-summary", "tasks", "slaves", "frameworks", "roles", "metrics/snapshot", "metrics"]
 
-SECONDS_MAX = 900  # Of one run.
+SECONDS_MAX = 900  # The time limit of one run.
 
 
 def environment() -> dict[str, str]:
