@@ -5,7 +5,7 @@ import {bytes, number, percent} from '../common/format.js';
 import {localTime} from './service_table.js';
 import {bar, muted, stack} from './widgets.js';
 
-const STEP_MS = 300000; // Of the leader's history.
+const STEP_MS = 300000; // The time between two points of the leader's history.
 const MEGABYTE = 2 ** 20;
 
 const known = (value, format) => value === undefined ? '-' : format(value);

@@ -140,7 +140,7 @@ function ofNamespace(app, namespace, name) {
     conditions.node.hidden = conditions.rows.length === 0;
     log.update(followed.flatMap(one => one.all || []).filter(wanted));
     ended.update();
-    // Of two rows with the same second, the later one is first.
+    // If two rows have the same second, the later one is first.
     const rows = {...withUse(found, use), ends: found.ends.filter(one => one.failed).reverse(),
       events: found.events.map((one, number) => ({...one, number})).reverse()};
     for (const [key, one] of Object.entries(tables)) one.show(rows[key]);

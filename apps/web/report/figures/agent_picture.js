@@ -6,7 +6,7 @@ import {hideTooltip, showTooltip} from '../parts/tooltip.js';
 import {UNITS} from '../parts/units.js';
 
 const GROUPS_MAX = 12;
-const SIZES = [96, 72, 56, 44, 34, 26, 20, 15, 12, 9, 7, 6, 5, 4, 3];  // Of a box with its gap, in pixels.
+const SIZES = [96, 72, 56, 44, 34, 26, 20, 15, 12, 9, 7, 6, 5, 4, 3];  // The possible sizes of a box with its gap, in pixels.
 const HEIGHT = 480;  // The boxes are as large as this allows.
 const HEADING = 24;
 const LETTER = 6.6;

@@ -1,6 +1,6 @@
 // Bars as pixels. A canvas takes many times longer for tens of thousands of rectangles.
 
-// Of `#rrggbb`.
+// Returns the pixel value for a colour that is written as `#rrggbb`.
 const pixelOf = (colour, alpha = 255) =>
   new Uint32Array(Uint8Array.of(...[1, 3, 5].map(at => parseInt(colour.slice(at, at + 2), 16)), alpha).buffer)[0];
 
