@@ -9,7 +9,7 @@ import uuid
 
 from connection import Connection, Json, Refused
 
-NEEDS = {"cpus": 0.5, "mem": 64.0}  # Of one task.
+NEEDS = {"cpus": 0.5, "mem": 64.0}  # The resources of one task.
 RECONCILE_INTERVAL = 15 * 60  # Seconds.
 TERMINAL = {"TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST"}
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from connection import Connection, Json, Refused
 
-NEEDS = {"cpus": 1.0, "mem": 128.0}  # Of one worker.
+NEEDS = {"cpus": 1.0, "mem": 128.0}  # The resources of one worker.
 RECONCILE_INTERVAL = 15 * 60  # Seconds.
 TERMINAL = {"TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST"}
 
