@@ -61,7 +61,7 @@ class BookedServices final : public services::AgentRules {
   void recount(const services::Service& service) override {
     std::vector<std::uint32_t> sites;
     for (const services::Instance& instance : service.instances) {
-      // One that was given up has no host name.
+      // Lost instances do not count. An instance that the scheduler has abandoned has no hostname.
       if (instance.is_lost() || instance.hostname.empty()) continue;
       sites.push_back(book_.site(Text(instance.hostname)));
     }
@@ -79,8 +79,12 @@ class BookedServices final : public services::AgentRules {
   }
 
   RuleBook& book_;
-  std::vector<Ref<AgentInfo>> labelled_;                      // By site.
-  std::map<std::string, std::vector<std::uint32_t>> booked_;  // The sites of each service.
+  // Each agent's info with its labels added as attributes, indexed by the agent's position in the
+  // scenario (its site).
+  std::vector<Ref<AgentInfo>> labelled_;
+  // For each service name, the agents (sites) on which the book currently counts the service's
+  // instances.
+  std::map<std::string, std::vector<std::uint32_t>> booked_;
 };
 
 }  // namespace

@@ -1,4 +1,6 @@
-// booked_services.hpp lets the services of a scenario obey its RuleBook, and count in it.
+// booked_services.hpp connects the services of a scenario to the scenario's RuleBook. The services
+// then obey the placement rules, and their instances are counted when the rules are checked for
+// other tasks.
 #pragma once
 
 #include <memory>
@@ -10,10 +12,13 @@
 
 namespace meseta {
 
-// One for each service and job. Their own constraints and spread are left to their scheduler.
+// Adds one task kind to `layout` for each service and job that occurs in `changes`. The kind has
+// only the service's labels, because the services scheduler itself enforces the service's
+// constraints and spread.
 void add_service_kinds(std::span<const services::Change> changes, placement::Layout& layout);
 
-// The book must have these kinds, and outlive the result.
+// Returns the adapter through which the services scheduler consults and updates `book`. The book
+// must contain the kinds that add_service_kinds() adds, and must outlive the adapter.
 [[nodiscard]] std::shared_ptr<services::AgentRules> booked_services(RuleBook& book);
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// InvariantWatch is the check of a custom policy's invariants. It reports when they cease to hold,
-// and not again until they have held in between.
+// InvariantWatch checks the invariants of a custom policy. It reports a violation once, and reports
+// again only if a check in between has found all invariants satisfied.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@ class InvariantWatch {
  public:
   using Report = std::function<void(const std::string& what)>;
 
-  // The invariants must outlive this.
+  // `invariants` must outlive this object.
   InvariantWatch(const Invariants& invariants, Report report)
       : invariants_(invariants), report_(std::move(report)) {}
 

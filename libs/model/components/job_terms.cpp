@@ -21,7 +21,8 @@ namespace {
 
 constexpr std::int64_t kOffersPerAgentMax = 100;
 
-// With `max_offer` the master offers one part of an agent in each interval.
+// Returns the number of offers that are needed to cover a whole agent, up to kOffersPerAgentMax.
+// With `max_offer`, the master offers only one part of an agent in each allocation interval.
 std::int64_t offers_per_agent(const Scenario& scenario) {
   const Limits largest = unwrap(parse_max_offer(scenario.policy.max_offer));
   std::int64_t offers = 1;
@@ -56,7 +57,8 @@ Limits limits_of_framework(const PolicySpec& policy, const FrameworkSpec& framew
   return limits;
 }
 
-// Whether the master could refuse a task that fits, withhold free room, or take back an offer.
+// Returns true if the policy lets the master refuse a task that fits, withhold free resources, or
+// rescind an offer.
 bool master_decides(const PolicySpec& policy) {
   const auto guarantees = [](const QuotaConfig& quota) { return !quota.guarantees.empty(); };
   return std::ranges::any_of(policy.quotas, guarantees) || !policy.max_offer.empty() ||
@@ -64,7 +66,8 @@ bool master_decides(const PolicySpec& policy) {
          policy.acls != Acls{} || process_modules().authorizer();
 }
 
-// Blocks know only CPUs, memory, disk and cards.
+// Returns true if JobWay::Blocks can run all jobs of the trace. That mode tracks only CPUs, memory,
+// disk and GPU cards, and cannot pin a job to an agent.
 bool fits_blocks(const TraceSpec& trace) {
   return std::ranges::all_of(trace.jobs, [](const TraceJob& job) {
     return (job.cpus_milli > 0 || job.mem_mib > 0) && job.resources.empty() && job.agent.empty();
@@ -83,7 +86,10 @@ bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const Tr
   return allowed.copies(need, UINT32_MAX) + each <= each * agents.count;
 }
 
-// Under a limit the master chooses the agents and shapes that it offers, so they must not matter.
+// Returns true if the framework's resource limit, if it has one, is compatible with JobWay::Blocks.
+// Under a limit, the master chooses which agents and shapes to offer, and this choice must not
+// affect the result. So all tasks and all agents must be identical, one agent must remain spare,
+// and there must be no faults.
 bool fits_limit(const Scenario& scenario, const FrameworkSpec& framework) {
   const Limits limits = limits_of_framework(scenario.policy, framework);
   const std::vector<TraceJob>& jobs = scenario.traces[framework.trace->trace].jobs;
@@ -115,19 +121,21 @@ CostSpec::OfMaster master_cost_of(const Scenario& scenario, std::string_view typ
 }
 
 JobRunner::Terms::Delays delays_of_whole_jobs(const Scenario& scenario, bool alone) {
-  // Of the simulated launcher.
+  // The start and kill times of the simulated launcher.
   constexpr Duration kMeanStart = milliseconds(3);
   constexpr Duration kKillMin = milliseconds(1);
   constexpr Duration kKillMax = milliseconds(20);
   const Duration batch = scenario.policy.allocation_batch.value_or(Duration{});
   const Duration hops = mean_latency(scenario.network.latency) * 2;
-  // A master serves all launches of a job before its updates. A task waits for half of these, which
-  // say STARTING and RUNNING, and for the acknowledgements between them.
+  // A master processes all launches of a job before the job's status updates. Each task sends two
+  // updates, STARTING and RUNNING. On average, a task waits for half of all these updates and of
+  // the acknowledgements between them.
   const auto base = [&](std::string_view type) { return master_cost_of(scenario, type).base; };
   const Duration updates = base(Update::kName) + base(UpdateForward::kName) + base(Ack::kName) / 2;
   const CostSpec::OfMaster accept = master_cost_of(scenario, Accept::kName);
-  // An allotment has made the first two hops, and its end makes those of the last update. The host
-  // must have seen the end before.
+  // With allotments, the real messages already take the two network hops of the launch and the two
+  // hops of the last update, so the delays omit those hops. The delay of an end is 1 ns instead of
+  // 0, so that the JobHost sees the end first.
   constexpr Duration kAtOnce{1};
   return {.start = alone ? hops + kMeanStart : kMeanStart,
           .known = hops,
@@ -156,7 +164,8 @@ JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
 
 JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework) {
   const PolicySpec& policy = scenario.policy;
-  // Two more intervals, in which other frameworks decline what they were offered first.
+  // `gathering` includes two extra allocation intervals, in which other frameworks can decline the
+  // resources that were offered to them first.
   JobRunner::Terms terms{
       .backfill = framework.trace->start == TraceLoad::Start::Easy,
       .gathering = policy.allocation_interval * (offers_per_agent(scenario) + 2) +

@@ -1,4 +1,5 @@
-// job_terms() is what a framework with parallel jobs must know of the rest of its scenario.
+// job_terms() derives the settings of a framework that runs parallel jobs from the rest of the
+// scenario.
 #pragma once
 
 #include <cstdint>
@@ -8,15 +9,17 @@
 
 namespace meseta {
 
-// Whether all tasks of a job start together.
+// Returns true if the framework replays a trace and starts all tasks of each job at the same time.
 [[nodiscard]] bool starts_jobs_whole(const FrameworkSpec& framework);
 
-// How the jobs of a framework get their room: by a launch for each task, by an allotment for each
-// job, or from offers that it never answers.
+// How the jobs of a framework get their resources. With Tasks, the framework launches each task.
+// With Allotments, the master allots the resources of a whole job at once. With Blocks, the
+// framework keeps its offers without answering them and places jobs in those offers itself.
 enum class JobWay : std::uint8_t { Tasks, Allotments, Blocks };
 [[nodiscard]] JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework);
 
-// `framework` is one of the scenario's, and starts jobs whole.
+// Returns the JobRunner settings for `framework`, which must belong to `scenario` and satisfy
+// starts_jobs_whole().
 [[nodiscard]] JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// mean_latency() is the time that stands for a message which a simulation leaves out.
+// mean_latency() estimates the mean network latency. A simulation uses it as the delay of each
+// message that is not simulated.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +9,7 @@
 
 namespace meseta {
 
-// The same for each seed.
+// Returns the mean of 256 samples of `latency`. The result does not depend on the seed of the run.
 [[nodiscard]] inline Duration mean_latency(const Distribution& latency) {
   constexpr Site kMean{"jobs.latency"};
   constexpr std::int64_t kDraws = 256;

@@ -1,8 +1,8 @@
-// PolicyCount is the census entry of a framework with a custom policy.
+// PolicyCount counts the tasks of a framework with a custom policy, and reports them to the Census.
 //
-// Policies that come with Meseta count their tasks themselves. For others this reads the messages
-// of their driver. A task counts from the ACCEPT call that launches it, as earlier waiting times
-// are unknown.
+// Meseta's built-in policies count their own tasks. For other policies, this class observes the
+// messages of the scheduler driver. A task counts as submitted at the ACCEPT call that launches it,
+// because any earlier waiting time is unknown.
 #pragma once
 
 #include <cstdint>
@@ -17,10 +17,11 @@ namespace meseta {
 
 class PolicyCount {
  public:
-  // `framework`: its index in the census, which must outlive this.
+  // `framework` is the framework's index in `census`. The census must outlive this object.
   PolicyCount(std::uint32_t framework, Census& census) : framework_(framework), census_(census) {}
 
-  // The driver has handled the event, and these are its wants.
+  // Updates the counts after the driver has handled `event`. `wants` holds the actions that the
+  // driver requested in response.
   void handled(const Event& event, Time now, std::span<const Want> wants);
 
  private:
@@ -34,7 +35,7 @@ class PolicyCount {
 
   std::uint32_t framework_;
   Census& census_;
-  std::map<Text, Task> tasks_;  // Launched, and not ended.
+  std::map<Text, Task> tasks_;  // The tasks that were launched and have not ended, by name.
 };
 
 }  // namespace meseta

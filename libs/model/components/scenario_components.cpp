@@ -25,7 +25,7 @@ namespace {
 
 constexpr std::size_t kViolationsMax = 100;
 
-// The component of a framework: a driver with its policy.
+// The component that a framework's process runs: a scheduler driver together with its policy.
 struct Scheduler : Component {
   Scheduler(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
             std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch)
@@ -42,12 +42,16 @@ struct Scheduler : Component {
   void prefetch(const Event& event, int step) const override { driver.prefetch(event, step); }
 
   std::shared_ptr<SchedulerPolicy> policy;
-  std::shared_ptr<PolicyCount> count;     // Null if the policy counts its tasks itself.
-  std::shared_ptr<InvariantWatch> watch;  // Null unless it is a custom one with invariants.
+  // Counts the policy's tasks. Null if the policy counts its own tasks.
+  std::shared_ptr<PolicyCount> count;
+  // Checks the policy's invariants. Null unless the policy is a custom policy with invariants.
+  std::shared_ptr<InvariantWatch> watch;
   Driver driver;
 };
 
-// The same for the framework of services, whose host decides how it subscribes.
+// The component for the framework that runs services. In addition to what a Scheduler does, it
+// delivers agents' answers about data to the policy, and reports routes and successful
+// subscriptions to the host, which decides how the framework subscribes.
 struct ServicesProcess final : Scheduler {
   ServicesProcess(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
                   std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch,
@@ -76,8 +80,9 @@ struct ServicesProcess final : Scheduler {
   SimulatedServices& host;
 };
 
-// TraceReplay gives a task without resources 0.001 MB. Its recorded agent gets as much more, so
-// that it pushes no other task from a full agent.
+// TraceReplay gives 0.001 MB of memory to each task that requests no resources. This function adds
+// the same amount to the agent on which the trace recorded the task, so that the task does not
+// displace another task from a full agent.
 void add_room_for_empty_tasks(const Scenario& scenario, std::vector<Ref<AgentInfo>>& agents,
                               Quantities& total) {
   if (scenario.rules.empty()) return;
@@ -149,7 +154,8 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
       master_options_(master_options(scenario.policy)) {
   master_options_.allocator.seed = seed;
   if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
-  // Only pages show ended tasks, and no cluster is served in this detail.
+  // Completed tasks are kept only for the master's HTTP pages, and a simulation with `detail:
+  // placement` serves no pages.
   if (scenario.detail == Scenario::Detail::Placement) {
     master_options_.completed_tasks_per_framework_max = 0;
     master_options_.allotments = true;

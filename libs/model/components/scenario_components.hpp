@@ -1,8 +1,8 @@
-// ScenarioComponents is the factory of a scenario's masters, agents and frameworks. Which component
-// does a process of a scenario run?
+// ScenarioComponents is the factory for a scenario's masters, agents and frameworks. It creates the
+// engine component that each process of the scenario runs.
 //
-// The answer depends on nothing but the scenario and the seed. So simulations, real runs and
-// replays of a history create the same components.
+// The components depend only on the scenario and the seed. Simulations, real runs and history
+// replays therefore create identical components.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +24,10 @@
 
 namespace meseta {
 
-// The component of one process. Exactly one of the three pointers is set, and shows what it is.
+// The engine component that one process runs. Exactly one of `master`, `agent` and `driver` is not
+// null, depending on the type of the component.
 struct ProcessComponent {
-  std::unique_ptr<Component> component;  // Owns what the pointers refer to.
+  std::unique_ptr<Component> component;  // Owns the object to which the pointers below refer.
   const Master* master = nullptr;
   const Agent* agent = nullptr;
   const Driver* driver = nullptr;
@@ -34,10 +35,10 @@ struct ProcessComponent {
 
 class ScenarioComponents : public ComponentFactory {
  public:
-  // The scenario must be valid. It and the census must outlive this object.
+  // The scenario must be valid. The scenario and the census must outlive this object.
   ScenarioComponents(const Scenario& scenario, std::uint64_t seed, Census& census);
 
-  // Number of processes with this role.
+  // Returns the number of masters, agents or schedulers in the scenario, depending on `role`.
   [[nodiscard]] std::uint32_t count(Boot::Role role) const;
   [[nodiscard]] ProcessComponent create(Boot::Role role, std::uint32_t index);
   std::unique_ptr<Component> make(const Boot& boot) override;
@@ -50,37 +51,42 @@ class ScenarioComponents : public ComponentFactory {
   [[nodiscard]] const FrameworkSpec& spec(std::uint32_t index) const {
     return *frameworks_[index].spec;
   }
-  // The policy of a framework. It outlives the framework's processes: a restarted process continues
-  // with it. Null before the first process.
+  // Returns the policy of the framework with this index, or null if no process of the framework has
+  // been created yet. The policy outlives the framework's processes, so a restarted process
+  // continues with the same policy object.
   [[nodiscard]] const SchedulerPolicy* policy(std::uint32_t index) const {
     return policies_[index].get();
   }
-  // The tasks that the framework believes it has, also those that its policy does not know.
+  // Returns the tasks that the framework believes it has. This includes tasks that are known only
+  // to the wrapper from front(), and not to the policy itself.
   [[nodiscard]] std::vector<Reconcile::Claim> claims(std::uint32_t index) const {
     return fronts_[index]->claims();
   }
-  // The framework that runs the scenario's services and jobs, if there are any, and its state. That
-  // is null before its first process.
+  // Returns the index of the framework that runs the scenario's services and jobs, or nullopt if
+  // the scenario has no services or jobs.
   [[nodiscard]] std::optional<std::uint32_t> services_index() const;
+  // Returns the state of the scenario's services and jobs. Returns null if there are none, or if no
+  // process of their framework has been created yet.
   [[nodiscard]] const services::State* services() const;
-  // Resources of all agents together.
+  // Returns the total resources of all agents.
   [[nodiscard]] const Quantities& total() const { return total_; }
 
-  // Whether jobs wait for jobs. Then, after each event, a backend posts wake_alarm() to the
-  // frameworks of take_unaware() that are up.
+  // Returns true if some jobs depend on other jobs. In that case, after each event, the backend
+  // must post wake_alarm() to each running framework that take_unaware() returns.
   [[nodiscard]] bool chained() const { return chains_ != nullptr; }
   [[nodiscard]] std::vector<std::uint32_t> take_unaware();
   [[nodiscard]] static Alarm wake_alarm() {
     return {static_cast<std::uint32_t>(Driver::AlarmKind::Policy)};
   }
 
-  // Gets each invariant that a custom policy violates. Without it, the first are kept in
-  // violations().
+  // A callback that receives each invariant violation of a custom policy. If no callback is set,
+  // the first 100 violations are kept in violations().
   using OnViolation = std::function<void(std::uint32_t framework, const std::string& what)>;
   void on_violation(OnViolation report) { on_violation_ = std::move(report); }
   [[nodiscard]] const std::vector<std::string>& violations() const { return violations_; }
 
-  // The drivers that are created from now on reconcile only after a subscription.
+  // Disables periodic reconciliation for the drivers that are created after this call. Those
+  // drivers reconcile only after they subscribe.
   void leave_out_reconciliation() { reconciles_ = false; }
 
   [[deprecated("use create")]] [[nodiscard]] ProcessComponent play(Boot::Role role,
@@ -94,8 +100,8 @@ class ScenarioComponents : public ComponentFactory {
     Ref<FrameworkInfo> info;
   };
 
-  // The policy that the driver of a framework calls. A backend may return a wrapper of `policy`,
-  // for example one that misbehaves.
+  // Returns the policy that the framework's driver calls, by default `policy` itself. A backend may
+  // override this to return a wrapper around `policy`, for example to inject misbehavior.
   virtual std::shared_ptr<SchedulerPolicy> front(std::uint32_t /*framework*/,
                                                  std::shared_ptr<SchedulerPolicy> policy) {
     return policy;
@@ -108,18 +114,25 @@ class ScenarioComponents : public ComponentFactory {
   const Scenario& scenario_;
   Choices choices_;
   Census& census_;
-  AgentClasses classes_;  // Shared by all policies.
+  AgentClasses classes_;  // The scenario's agent classes, which all policies share.
   MasterOptions master_options_;
   std::vector<Ref<AgentInfo>> agents_;
   std::vector<Framework> frameworks_;
-  std::vector<std::shared_ptr<SchedulerPolicy>> policies_;  // By framework.
-  std::vector<std::shared_ptr<SchedulerPolicy>> fronts_;    // By framework, see front().
-  std::vector<std::shared_ptr<PolicyCount>> counts_;      // By framework; of custom policies only.
-  std::vector<std::shared_ptr<InvariantWatch>> watches_;  // By framework; of custom policies only.
+  // The policy of each framework, by framework index.
+  std::vector<std::shared_ptr<SchedulerPolicy>> policies_;
+  // The result of front() for each framework, by framework index.
+  std::vector<std::shared_ptr<SchedulerPolicy>> fronts_;
+  // The task counter of each framework, by framework index. It is null unless the framework has a
+  // custom policy that does not count its own tasks.
+  std::vector<std::shared_ptr<PolicyCount>> counts_;
+  // The invariant checker of each framework, by framework index. It is null unless the framework
+  // has a custom policy with invariants.
+  std::vector<std::shared_ptr<InvariantWatch>> watches_;
   OnViolation on_violation_;
   std::vector<std::string> violations_;
   Quantities total_;
-  JobChains* chains_ = nullptr;  // The census owns them.
+  // The dependencies between jobs, or null if there are none. The census owns the object.
+  JobChains* chains_ = nullptr;
   bool reconciles_ = true;
 };
 

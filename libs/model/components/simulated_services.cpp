@@ -17,8 +17,9 @@ namespace {
 
 constexpr Duration kLongerThanAnyRun = days(7'300);
 
-// Faults can delay the first version of a service until after its update. If that is to a broken
-// one, there would be nothing to return to, and no scheduler could recover.
+// Returns true if the change would deploy a broken version of a service that has no stable version
+// yet. This can happen when faults delay the first version. There would be no version to roll back
+// to, so no scheduler could recover.
 bool breaks_too_early(const services::Change& change, const services::State& state) {
   return std::any_of(change.subjects.begin(), change.subjects.end(), [&](const auto& subject) {
     const services::Service* const service = state.find(subject.name);
@@ -43,14 +44,16 @@ SimulatedServices& SimulatedServices::of(const ScenarioComponents& cast) {
   return static_cast<SimulatedServices&>(policy.host());
 }
 
-// A simulated process stays ended after a refusal, so no pause depends on the time.
+// A simulated process does not retry after the master refuses its subscription. The retry pause
+// therefore never applies, and next() can be called with a time of zero.
 Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& terms,
                                                         const services::State& state) {
   if (subscription_) {
     static_cast<void>(subscription_->next(state, Time{}));
     return subscription_->info();
   }
-  // Real hosts make the first change before they subscribe. Here the policy makes it later.
+  // Real hosts apply the first change before they subscribe. Here the policy applies it later, so
+  // the roles are computed from a copy of the state that includes the change.
   services::State wanted = state;
   unwrap(services::make_change(left_.front(), wanted));
   subscription_ = std::make_shared<services::FrameworkSubscription>(
@@ -76,7 +79,8 @@ Text SimulatedServices::payload(const services::Service& service, const services
     case Ending::Works:
       break;
   }
-  // Unlike a task that hangs, it ends at once when it is killed.
+  // A service instance gets a very long run time instead of hanging, because a task that hangs
+  // would not end immediately when it is killed.
   return encode({.runs = service.terms.job ? behavior.after : kLongerThanAnyRun});
 }
 

@@ -1,5 +1,5 @@
-// SimulatedServices is the host of the services policy in a scenario: tasks follow a script, and
-// the changes of the scenario take the place of a user.
+// SimulatedServices is the services::Host of a simulated scenario. Tasks follow a script instead of
+// running programs, and the scenario's list of changes replaces the commands of a user.
 #pragma once
 
 #include <functional>
@@ -22,20 +22,22 @@ class SimulatedTeam;
 
 class SimulatedServices final : public services::Host {
  public:
-  // `changes` are ordered by time, and must outlive this.
+  // `changes` must be ordered by time, and must outlive this object.
   explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false,
                              services::AgentTimeouts timeouts = {});
 
-  // A DataAnswer reaches the scheduler as a framework message of this executor, so a history has
-  // it.
+  // The executor name of the framework messages that carry a DataAnswer to the scheduler. The
+  // answers travel as framework messages so that the history records them.
   static constexpr const char* kDataAnswer = "meseta.data";
 
-  // The framework of the services must have run.
+  // Returns the host of the scenario's services. A process of the services framework must already
+  // have been created.
   [[nodiscard]] static SimulatedServices& of(const ScenarioComponents& cast);
   [[nodiscard]] SimulatedTeam& team() { return *team_; }
 
-  // The info with which a new process of the framework subscribes: `terms`, with the roles and the
-  // capabilities that the services need. The first call comes before the first change.
+  // Returns the FrameworkInfo with which a new process of the framework subscribes. It is `terms`
+  // plus the roles and capabilities that the services need. The first call must come before the
+  // scenario's first change is applied.
   [[nodiscard]] Ref<FrameworkInfo> subscription_info(const FrameworkInfo& terms,
                                                      const services::State& state);
   void note_subscribed(FrameworkId id);
@@ -50,7 +52,8 @@ class SimulatedServices final : public services::Host {
   [[nodiscard]] bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override;
 
-  // See route_news.hpp. The first is for each new process that will hear them.
+  // Starts to track routes, with no entry routed yet. Call this for each new scheduler process that
+  // will receive the notifications of route_news.hpp through hear_of_route().
   void await_routes() { routed_.emplace(); }
   void hear_of_route(std::uint64_t news);
 
@@ -67,7 +70,8 @@ class SimulatedServices final : public services::Host {
   Time start_ = kTimeMax;
   std::string space_;
   std::shared_ptr<SimulatedTeam> team_;
-  std::shared_ptr<services::FrameworkSubscription> subscription_;  // It outlives the processes.
+  // The subscription state, which is kept across restarts of the framework's process.
+  std::shared_ptr<services::FrameworkSubscription> subscription_;
   std::optional<std::set<std::uint64_t>> routed_;
   Orders orders_;
 };

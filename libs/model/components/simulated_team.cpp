@@ -15,7 +15,7 @@ namespace {
 constexpr Duration kBackupInterval = seconds(30);
 constexpr std::size_t kBackupsMax = 32;
 
-// By mark.
+// Returns the phase of each volume in `state`, keyed by the volume's mark.
 std::map<std::string, services::DataVolume::Phase> volume_phases(const services::State& state) {
   std::map<std::string, services::DataVolume::Phase> phases;
   for (const services::Service& service : state.services) {
@@ -94,7 +94,8 @@ void SimulatedTeam::return_to_backup(services::State& state, Time now) {
   for (const auto& [mark, phase] : volume_phases(lost)) {
     if (kept[mark] == services::DataVolume::Phase::Creating) lost_.insert(mark);
   }
-  // Faults set this clock back by weeks, which no operator would leave so during a restore.
+  // Faults can set the clock back by weeks, but an operator would correct the clock before a
+  // restore. So use a time that is no earlier than the last launch number, read as milliseconds.
   state.note_restored(
       std::max(now, Time{milliseconds(static_cast<std::int64_t>(lost.launches)).ns}));
   state.held = !state.services.empty();

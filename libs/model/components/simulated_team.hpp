@@ -1,9 +1,9 @@
-// SimulatedTeam is the users of the services in a simulation.
+// SimulatedTeam simulates the people who operate the services in a simulation.
 //
-// They remember what was acknowledged to them, for the checkers. After a fault that erases a disk
-// or the registry they do what only a user may do: they bring the file up again, and after
-// kPatience they resume it with what was stored, stop unknown instances, forget volumes that are
-// gone, and repeat a job for which a service waits.
+// The team remembers which of its changes were acknowledged, so that the checkers can verify them.
+// After a fault erases a disk or the registry, the team does the repairs that only a user may do.
+// It applies the services file again. After kPatience, it resumes the namespace with the stored
+// state, stops unknown instances, forgets lost volumes, and reruns a job for which a service waits.
 #pragma once
 
 #include <deque>
@@ -23,7 +23,8 @@ class SimulatedTeam {
  public:
   static constexpr Duration kPatience = minutes(3);
 
-  // What no fault but the loss of the registry may undo.
+  // The acknowledged state of one service. No fault may undo this state, except the loss of the
+  // registry.
   struct Receipt {
     std::uint32_t versions = 0;
     std::uint32_t instances = 0;
@@ -33,24 +34,29 @@ class SimulatedTeam {
     friend bool operator==(const Receipt&, const Receipt&) = default;
   };
 
-  // Null if the scenario has no services, or their framework has not run yet.
+  // Returns the scenario's team. Returns null if the scenario has no services, or if the services
+  // framework has not started yet.
   [[nodiscard]] static SimulatedTeam* of(const ScenarioComponents& cast);
 
-  // The change can be refused, as for any user.
+  // Requests a change to `state`, as a user would. If the change is refused, the call has no effect
+  // on the receipts.
   void ask(const services::Change& change, services::State& state);
-  // Returns when it must be called again.
+  // Carries out a pending restore, takes periodic backups, and makes the repairs that are due.
+  // Returns the time at which it must be called again.
   [[nodiscard]] Time attend(services::State& state, Time now);
 
   void note_erased(const std::string& hostname) { erased_.insert(hostname); }
   [[nodiscard]] bool has_namespace() const { return first_ && !first_->stack.space.empty(); }
-  // The next process of the scheduler gets a state of this age. Nothing: an empty one.
+  // Makes the next scheduler process start from a backup that is at least `age` old. If `age` is
+  // nullopt, the process starts with an empty state.
   void restore(std::optional<Duration> age);
 
   [[nodiscard]] const std::map<std::string, Receipt>& receipts() const { return receipts_; }
-  // By the mark of a volume.
+  // Returns true if the team has asked to delete the volume whose DataVolume::mark is `mark`.
   [[nodiscard]] bool has_deleted(const std::string& mark) const { return deleted_.contains(mark); }
   [[nodiscard]] bool has_lost(const std::string& mark) const { return lost_.contains(mark); }
-  // The state does not know the instance because it was restored, and no user has stopped it.
+  // Returns true if the instance is missing from the state because an older backup was restored,
+  // and no user has stopped the instance yet. The scheduler must not kill such an instance.
   [[nodiscard]] bool protects(const Text& instance) const { return unknown_.contains(instance); }
 
  private:
@@ -69,7 +75,8 @@ class SimulatedTeam {
   std::set<std::string> lost_;
   std::set<std::string> erased_;
   std::set<Text> unknown_;
-  std::map<std::string, Time> noticed_;  // Since when each repair has been needed.
+  // For each needed repair, the time at which the team noticed the need or last tried the repair.
+  std::map<std::string, Time> noticed_;
   std::deque<Backup> backups_;
   bool restores_ = false;
 };

@@ -31,7 +31,7 @@ Scaling scaling_of(const TraceSpec& trace, const TraceLoad& load) {
           .entity = load.trace};
 }
 
-// A stage runs as long as its longest task.
+// Returns `stages` with the duration of each stage set to the drawn duration of its longest task.
 std::vector<TraceJob> drawn_stages(std::vector<TraceJob> stages, const TraceLoad& load,
                                    const Choices& choices) {
   for (std::uint32_t stage = 0; stage < stages.size(); ++stage) {
@@ -44,7 +44,8 @@ std::vector<TraceJob> drawn_stages(std::vector<TraceJob> stages, const TraceLoad
   return stages;
 }
 
-// The indices of what the jobs of a load have become.
+// Returns the indices in `all` of the scaled jobs that were generated from the recorded jobs of
+// `load`.
 std::vector<std::uint32_t> part_of(const ScaledWorkflows& all, const TraceLoad& load) {
   std::vector<std::uint32_t> which;
   for (std::uint32_t i = 0; i < all.recorded.size(); ++i) {
@@ -53,7 +54,8 @@ std::vector<std::uint32_t> part_of(const ScaledWorkflows& all, const TraceLoad& 
   return which;
 }
 
-// Links can lead to jobs of other frameworks, so only chain_jobs() keeps them.
+// Returns the scaled jobs of `load` without their dependencies. A dependency can refer to a job of
+// another framework, so only chain_jobs() keeps dependencies.
 std::vector<TraceJob> drawn_workflows(const TraceSpec& trace, const TraceLoad& load,
                                       const Choices& choices) {
   ScaledWorkflows all = scaled_workflows(trace.jobs, scaling_of(trace, load), choices);
@@ -71,7 +73,8 @@ std::vector<TraceJob> drawn_jobs(const TraceSpec& trace, const TraceLoad& load,
   if (trace.use != TraceSpec::Use::Model)
     return scaled_jobs(trace.jobs, load.jobs, scaling_of(trace, load), choices);
   const std::int64_t scale_milli = trace.scale_milli.value_or(1000);
-  // Each selection has its own model, and draws independently of the others.
+  // Each selection of jobs gets its own workload model, whose random draws are independent of those
+  // of other selections.
   const std::uint64_t selection = (std::uint64_t{load.trace} << 32U) | load.jobs.front();
   return WorkloadModel(trace.jobs, load.jobs)
       .draw({.scale_milli = scale_milli,

@@ -1,4 +1,5 @@
-// unwrap() is the value of a result that cannot be an error, because the scenario is valid.
+// unwrap() returns the value of a Result that cannot hold an error because the scenario has been
+// validated. It aborts if the Result holds an error anyway.
 #pragma once
 
 #include <utility>

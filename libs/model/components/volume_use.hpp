@@ -1,5 +1,6 @@
-// keeps_volumes() is whether the simulated agents of a scenario have the data of volumes. In other
-// scenarios they only account for volumes, as their recorded histories expect.
+// keeps_volumes() returns true if the simulated agents of a scenario store the contents of
+// persistent volumes. In other scenarios, agents only account for the resources of volumes, as the
+// recorded histories of those scenarios expect.
 #pragma once
 
 #include <algorithm>
@@ -20,7 +21,8 @@ namespace meseta {
                      [](const FrameworkSpec& one) { return one.policy == VolumeChurn::kName; });
 }
 
-// Only then do simulated agents have guards of volumes, and answer orders about them.
+// Returns true if a change in the scenario transfers the data of a service. Only in such scenarios
+// do the simulated agents have volume guards and answer orders about volumes.
 [[nodiscard]] inline bool moves_data(const Scenario& scenario) {
   return !scenario.frameworks.empty() &&
          std::ranges::any_of(scenario.frameworks.back().changes, &services::Change::transfers);

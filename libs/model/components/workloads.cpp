@@ -108,14 +108,15 @@ CustomPolicy custom_policy_of(const FrameworkSpec& spec) {
   return made;
 }
 
-// Null unless the policy is of this kind.
+// Moves the policy out of `policy` if it has the type `Kind`. Returns null otherwise.
 template <class Kind>
 std::unique_ptr<Kind> take_policy(CustomPolicy& policy) {
   auto* const found = std::get_if<std::unique_ptr<Kind>>(&policy);
   return found == nullptr ? nullptr : std::move(*found);
 }
 
-// Null if it would change nothing.
+// Creates the scenario's RuleBook. Returns null if the scenario has no placement rules and no agent
+// labels that services could use.
 std::shared_ptr<RuleBook> rule_book_of(const Scenario& scenario) {
   const bool labels_matter =
       std::any_of(scenario.frameworks.begin(), scenario.frameworks.end(),

@@ -1,4 +1,5 @@
-// Workloads: the policies of a scenario's frameworks, from what the scenario says they run.
+// workloads.hpp creates the scheduler policies of a scenario's frameworks from the workloads that
+// the scenario describes.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +14,15 @@
 
 namespace meseta {
 
-// Of each agent of the class, but for its hostname.
+// Returns the AgentInfo that all agents of the class share. The hostname is left empty.
 AgentInfo agent_info(const AgentClass& agents);
 
-// The scenario's classes, in its order.
+// Returns the scenario's agent classes, in the order in which the scenario lists them.
 AgentClasses agent_classes(const Scenario& scenario);
 
-// The policy of the framework that is number `framework` of all, one of those `spec` describes. All
-// that is passed by reference must outlive it.
+// Creates the policy for one of the frameworks that `spec` describes. `framework` is the
+// framework's index among all frameworks of the scenario. All arguments passed by reference must
+// outlive the policy.
 std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const FrameworkSpec& spec,
                                              std::uint32_t framework, const Choices& choices,
                                              AgentClasses& classes, Census& census);
