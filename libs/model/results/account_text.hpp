@@ -1,5 +1,5 @@
-// Account text is the waits by account, QOS and limit, and the error of a replay, as tables,
-// sentences and JSON.
+// account_text.hpp formats the waiting times by Slurm account, QOS and limit, and the error of a
+// trace replay, as tables, sentences and JSON.
 #pragma once
 
 #include <string>
@@ -12,23 +12,29 @@ namespace meseta {
 
 struct AccountTable {
   std::string title;
-  std::size_t left = 1;                        // Columns with words.
-  std::vector<std::vector<std::string>> rows;  // The first names the columns.
+  std::size_t left = 1;  // The number of leading columns that hold text and are aligned left.
+  // The cells of the table. The first row holds the column names.
+  std::vector<std::vector<std::string>> rows;
 };
 
-// Leaves out tables without rows.
+// Returns the tables of waiting times by account, by QOS and by limit. Empty tables are omitted.
 [[nodiscard]] std::vector<AccountTable> account_tables(const Summary& summary);
-// It must have been measured.
+// Returns two sentences that compare the simulated and the recorded mean wait and state the
+// replay's error. The error must have been measured (`replay.jobs > 0`).
 [[nodiscard]] std::string replay_sentence(const ReplayError& replay);
-// Returns a blank and the sentence with which the headline of an answer states the error. The
-// result is empty if the error was not measured.
+// Returns a sentence that states the replay's error, with a leading space so that it can be
+// appended to the headline of a plan's answer. Returns an empty string if the error was not
+// measured.
 [[nodiscard]] std::string error_of_answer(const ReplayError& replay);
-// Whether the replay is off by more than this change of the mean wait.
+// Returns true if the replay's error is larger than `effect`, a change in the mean wait. Such a
+// change is too small to be trusted.
 [[nodiscard]] bool hides_effect(const ReplayError& replay, Duration effect);
-// `No recommendation: ...`
+// Returns the sentence `No recommendation: ...`, which explains that the replay's error is larger
+// than `effect`.
 [[nodiscard]] std::string hidden_effect_sentence(const ReplayError& replay, Duration effect);
 
-// Both add keys to the open object, if there is anything to say.
+// write_accounts() and write_replay() add their keys to the JSON object that is currently open.
+// They write nothing if there is no data.
 void write_accounts(const Summary& summary, JsonWriter& json);
 void write_replay(const ReplayError& replay, JsonWriter& json);
 

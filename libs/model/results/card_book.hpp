@@ -1,11 +1,11 @@
-// CardBook is how much of the GPU cards tasks use, for each card and summed over time.
+// CardBook tracks how much of each GPU card is used by tasks, and sums the use over time.
 //
 //     card     0         1         2         3
 //           [######## ][####     ][         ][#########]
 //              0.1       0.5       1          0           free: 1.6, of which 0.6 fragmented
 //
-// The free part of a card that is partly used is fragmented: only tasks that need less than a card
-// can use it. The caller numbers the agents.
+// The free part of a partly used card counts as fragmented, because only tasks that need less than
+// a whole card can use it. The caller identifies agents by the order in which it added them.
 #pragma once
 
 #include <cstdint>
@@ -23,21 +23,23 @@ class CardBook {
  public:
   explicit CardBook(Time start) : now_(start) {}
 
-  // The first agent is number 0, the next one number 1 and so on.
+  // Adds an agent with this number of cards. Agents are numbered from 0 in the order of the calls.
   void add_agent(std::uint32_t cards) { agents_.emplace_back(cards), capacity_ += 1000LL * cards; }
   [[nodiscard]] bool empty() const { return capacity_ == 0; }
-  // Moves the start to a later time. No task has used a card so far.
+  // Moves the start of the measurement to the later time `now`. No task may have used a card yet.
   void start_at(Time now) { now_ = now; }
 
-  // A task takes these cards, or releases them after `held`. `now` must not decrease. The cards
-  // must be free when they are taken.
+  // take() records that a task starts to use `cards`, which must be free. leave() records that a
+  // task releases `cards` after using them for the duration `held`. `now` must not decrease from
+  // one call to the next.
   void take(std::uint32_t agent, const Cards& cards, Time now);
   void leave(std::uint32_t agent, const Cards& cards, Duration held, Time now);
 
-  // At present, in thousandths of a card.
+  // Returns the GPU capacity that tasks currently use, in thousandths of a card.
   [[nodiscard]] std::int64_t held_milli() const { return held_; }
   [[nodiscard]] std::int64_t fragmented_milli() const { return fragmented_; }
-  // Use from the start until `end`, which is not before the last change.
+  // Returns the GPU use from the start until `end`. `end` must not be earlier than the last call of
+  // take() or leave().
   [[nodiscard]] GpuUse use(Time end) const;
 
  private:
@@ -49,10 +51,11 @@ class CardBook {
   std::int64_t held_ = 0;
   std::int64_t held_max_ = 0;
   std::int64_t fragmented_ = 0;
-  Int128 free_sum_ = 0;  // All sums are in thousandths times nanoseconds.
+  Int128 free_sum_ = 0;  // All sums are in thousandths of a card times nanoseconds.
   Int128 fragmented_sum_ = 0;
   Int128 ended_sum_ = 0;
-  std::vector<std::vector<std::uint16_t>> agents_;  // Used part of each card, by agent.
+  // The used part of each card in thousandths, indexed by agent and then by card.
+  std::vector<std::vector<std::uint16_t>> agents_;
 };
 
 }  // namespace meseta

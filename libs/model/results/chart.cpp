@@ -28,8 +28,8 @@ std::string right(const std::string& text, std::size_t width) {
   return text.size() < width ? std::string(width - text.size(), ' ') + text : text;
 }
 
-// One value for each column: the mean of its part of the series. If there are more columns than
-// values, values repeat.
+// Returns one value for each column: the mean of the series' values that fall into the column. If
+// there are more columns than values, values are repeated.
 std::vector<std::int64_t> resampled(const ChartSeries& series, std::size_t columns) {
   const std::vector<std::int64_t>& values = series.values;
   std::vector<std::int64_t> drawn(columns);
@@ -39,7 +39,7 @@ std::vector<std::int64_t> resampled(const ChartSeries& series, std::size_t colum
     const std::size_t end = std::max(begin + 1, (c + 1) * values.size() / columns);
     std::int64_t sum = 0;
     for (std::size_t i = begin; i < end; ++i) sum += values[i];
-    // A sum, because the mean of few marks could be 0.
+    // Marks are summed, because the integer mean of a few marks could round down to 0.
     drawn[c] = series.style == ChartSeries::Style::Marks
                    ? sum
                    : sum / static_cast<std::int64_t>(end - begin);
@@ -47,8 +47,8 @@ std::vector<std::int64_t> resampled(const ChartSeries& series, std::size_t colum
   return drawn;
 }
 
-// The height of `value` in steps of an eighth of a character, or a half in ASCII. At least 1 if the
-// value is above 0.
+// Returns the height of the bar for `value`, on a scale where `top` is `steps` high. A step is an
+// eighth of a character, or half a character in ASCII. A positive value gets at least one step.
 std::int64_t steps_of(std::int64_t value, std::int64_t top, std::int64_t steps) {
   if (value <= 0 || top <= 0) return 0;
   const auto scaled = static_cast<std::int64_t>((Int128{value} * steps + top / 2) / top);

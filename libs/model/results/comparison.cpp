@@ -13,7 +13,9 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kComparedFrameworksMax = 10;  // With more, none has a row of its own.
+// If there are more frameworks than this, the table has no rows for individual frameworks. The same
+// limit applies to roles.
+constexpr std::size_t kComparedFrameworksMax = 10;
 constexpr std::size_t kDigestDigits = 8;
 
 std::string short_name(const ComparedRun& run) { return run.name.substr(run.name.rfind('/') + 1); }
@@ -45,7 +47,8 @@ std::string wait_cell(const Spread& waits, Duration Spread::*which) {
 
 std::string percent_cell(Fraction part) { return to_text(Measure::fraction(part)); }
 
-// All runs have the roles of their scenario, in the same order.
+// Adds the rows about costs. `first` holds the costs of the first run. All runs have the same roles
+// in the same order, because they share one scenario.
 void add_compared_money(const Money& first, ComparisonRows& rows) {
   if (!first.priced) return;
   using Of = const Summary&;

@@ -1,4 +1,4 @@
-// A comparison is the results of several runs of one scenario, side by side.
+// comparison.hpp shows the results of several runs of one scenario side by side.
 #pragma once
 
 #include <span>
@@ -9,15 +9,16 @@
 namespace meseta {
 
 struct ComparedRun {
-  std::string name;  // What distinguishes it from the others.
+  std::string name;  // The name that distinguishes this run from the other compared runs.
   Summary summary;
 };
 
-// A table with a column for each run. There must be one, and all have the same goals and
-// frameworks.
+// Returns a text table with one column for each run. `runs` must not be empty, and all runs must
+// have the same goals and frameworks.
 std::string comparison_text(std::span<const ComparedRun> runs);
 
-// `{"runs": [{"allocator": NAME, "summary": {...}}, ...]}`, with a line feed.
+// Returns the runs as JSON of the form `{"runs": [{"allocator": NAME, "summary": {...}}, ...]}`,
+// followed by a line feed.
 std::string comparison_json(std::span<const ComparedRun> runs);
 
 }  // namespace meseta

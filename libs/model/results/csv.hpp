@@ -1,5 +1,5 @@
-// csv.hpp writes CSV as in RFC 4180, but with line feeds. Fields have quotes only if they need
-// them.
+// csv.hpp writes CSV as in RFC 4180, except that lines end with a line feed alone. A field is
+// quoted only if necessary.
 #pragma once
 
 #include <string>
@@ -9,10 +9,12 @@
 
 namespace meseta {
 
-// One field. A text that a spreadsheet would take for a formula gets a `'` in front.
+// Returns `text` escaped as one CSV field. If a spreadsheet would interpret the text as a formula,
+// a `'` is put in front of it.
 std::string csv_field(std::string_view text);
 
-// Why tasks waited: a line for each task, class of agents and reason.
+// Returns a CSV table of the reasons why tasks waited. It has one line for each combination of
+// task, agent class and reason, with these columns:
 //
 //     framework,task,waited_s,placed,reason,agent_class,class_reason,agents
 //

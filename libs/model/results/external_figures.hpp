@@ -1,6 +1,7 @@
-// ExternalFigures are the numbers that goals can name about external frameworks.
+// ExternalFigures holds the measurements of external frameworks that goals can refer to.
 //
-// They say what is true on the machines, whatever the master or the framework knows of it.
+// The figures describe what really happened on the machines, regardless of what the master or the
+// framework knows.
 #pragma once
 
 #include <cstdint>
@@ -17,14 +18,14 @@ inline constexpr std::string_view kExternalGroup = "external.";
 
 struct ExternalFigures {
   std::uint64_t frameworks = 0;
-  std::uint64_t launched = 0;  // Also the tasks that have never reached a machine.
+  std::uint64_t launched = 0;  // All launched tasks, including those that never reached a machine.
   std::uint64_t running = 0;
   std::uint64_t running_max = 0;
   std::uint64_t finished = 0;
   std::uint64_t failed = 0;
   std::uint64_t killed = 0;
   std::uint64_t lost = 0;
-  // The outage during the scenario's duration. It is empty until that duration has passed.
+  // The outage measured over the scenario's duration. It is empty until that duration has passed.
   Outage outage;
 };
 
@@ -48,7 +49,7 @@ inline std::vector<NamedMeasure> measures(const ExternalFigures& figures) {
 
 inline bool is_external(const Goal& goal) { return goal.path.starts_with(kExternalGroup); }
 
-// The goal must be an external one.
+// Checks `goal` against the figures. The goal must satisfy is_external().
 GoalResult evaluate(const Goal& goal, const ExternalFigures& figures);
 
 }  // namespace meseta

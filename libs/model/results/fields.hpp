@@ -1,12 +1,13 @@
-// fields.hpp is the list of all fields of a summary: names, units and nesting. Both the JSON and
-// the paths of goals come from it. The path of a goal is the place in the JSON, without the unit:
+// fields.hpp lists all fields of a summary with their names, units and nesting. Both the JSON
+// output and the paths that goals use are derived from this list. A goal's path is the field's
+// position in the JSON, without the unit suffix:
 //
 //     open("launch_latency", "ms")  JSON "launch_latency_ms"  path launch_latency
 //       measure("p99", ...)              "p99"                     launch_latency.p99
 //
-// A visitor has open(name, unit), close(), text(name, value), number(name, u64) and
-// measure(name, Measure, unit). The unit is the suffix in the JSON, or empty. Only measures can be
-// goals. The lists frameworks_detail, goals and violations have no path and are not here.
+// A visitor must provide open(name, unit), close(), text(name, value), number(name, u64) and
+// measure(name, Measure, unit). The unit is the suffix of the JSON key, and may be empty. Goals can
+// refer only to measures. The lists frameworks_detail, goals and violations are not visited here.
 #pragma once
 
 #include "model/results/job_summary.hpp"
@@ -62,7 +63,7 @@ void visit_outage(const Outage& outage, V& v) {
   v.open("outage", "");
   v.measure("longest", time(outage.longest), "seconds");
   v.measure("recovery", time(outage.recovery), "seconds");
-  // Instance seconds are not a duration, so the unit is a part of the name.
+  // Instance seconds are not a duration, so the unit is part of the name instead of a suffix.
   v.measure("instance_seconds",
             outage.instances > 0 ? Measure::thousandths(outage.seconds_milli)
                                  : Measure::absent(Measure::Unit::Thousandths),
@@ -148,7 +149,7 @@ void visit_summary(const Summary& summary, V& v) {
   visit_spread("waiting", summary.waiting, v);
   visit_outage(summary.outage, v);
   visit_utilization("utilization", summary.utilization, v);
-  // Card seconds are not a duration, so the unit is a part of the name.
+  // GPU seconds are not a duration, so the unit is part of the name instead of a suffix.
   v.measure("gpu_seconds", Measure::thousandths(summary.gpu.seconds_milli), "");
   v.measure("gpu_allocated_max", Measure::fraction(summary.gpu.allocated_max), "");
   v.measure("gpu_allocated_end", Measure::fraction(summary.gpu.allocated_end), "");
@@ -158,7 +159,8 @@ void visit_summary(const Summary& summary, V& v) {
   visit_preemptions(summary.preemptions, v);
 }
 
-// The only measure that is a list in the JSON.
+// Returns the number of violations, for goals. This is the only measure that appears in the JSON as
+// a list instead of a number.
 inline Measure violations_measure(const Summary& summary) {
   return Measure::count(summary.violations.size());
 }

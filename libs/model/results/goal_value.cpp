@@ -8,12 +8,13 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kDigitsMax = 18;  // Then a number fits 64 bits.
+constexpr std::size_t kDigitsMax = 18;  // A number with at most this many digits fits in 64 bits.
 constexpr unsigned kDecimalsMax = 9;
 
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
-// Takes `12` or `12.5` off the front of `text`.
+// Parses a number such as `12` or `12.5` at the start of `text`, and removes it from `text`.
+// Returns nullopt if there is no number, or if the number has too many digits.
 std::optional<GoalValue> take_number(std::string_view& text) {
   GoalValue value;
   std::size_t digits = 0;

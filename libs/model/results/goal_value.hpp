@@ -1,4 +1,5 @@
-// parse_goal_value() reads the value of a goal, in the unit of the number that it is compared with.
+// parse_goal_value() parses the value in a goal, using the unit of the measure that the goal
+// compares it with.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +12,13 @@
 namespace meseta {
 
 struct GoalValue {
-  std::int64_t bound = 0;  // The value is bound / 10^decimals, or nanoseconds for a duration.
+  // The value is bound / 10^decimals. For a duration, `bound` is in nanoseconds.
+  std::int64_t bound = 0;
   unsigned decimals = 0;
 };
 
-// The error is what was expected: `an integer`, `a duration such as 5s`.
+// Parses `text` as a value in the unit of `measure`. On failure, the error describes the expected
+// input, such as `an integer such as 100`.
 [[nodiscard]] tl::expected<GoalValue, std::string> parse_goal_value(std::string_view text,
                                                                     const Measure& measure);
 

@@ -30,11 +30,11 @@ constexpr std::array<std::pair<std::string_view, Goal::Op>, 6> kOps{{
 }};
 
 struct Token {
-  std::string_view text;  // Empty at the end of the goal.
+  std::string_view text;  // The token's text. It is empty at the end of the goal.
   std::size_t offset = 0;
 };
 
-// The words of a goal. An operator needs no spaces around it.
+// Tokens splits a goal into words and operators. An operator needs no spaces around it.
 class Tokens {
  public:
   explicit Tokens(std::string_view expr) : expr_(expr) {}
@@ -133,7 +133,8 @@ std::optional<GoalProblem> problem_with(const Token& framework,
                          meant(framework.text, frameworks, "expected a framework of the scenario")};
 }
 
-// Reads what follows the value: the framework and the times, which are in this order.
+// Parses the optional `for`, `from` and `to` clauses that follow a goal's value. They must appear
+// in this order.
 tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
                                             std::span<const std::string> frameworks) {
   constexpr std::array<std::string_view, 3> kKeywords{"for", "from", "to"};
@@ -163,7 +164,8 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
   return goal;
 }
 
-// Whether the figure exists for a part of a run.
+// Returns true if the figure at `path` can be measured for a period given with `from` and `to`, and
+// not only for the whole run.
 bool known_of_parts(std::string_view path) {
   if (path == "tasks.running_max") return false;
   const auto begins = [path](std::string_view group) { return path.starts_with(group); };
@@ -175,7 +177,7 @@ bool known_of_parts(std::string_view path) {
          path == "lost_work.gpu_seconds";
 }
 
-// Returns why a run has no value for the figure of the goal.
+// Returns a message that explains why the run has no measurement for the goal's path.
 std::string why_absent(const Goal& goal, const Outage& outage) {
   if (is_external(goal)) return "no external framework runs here";
   if (is_about_outages(goal) && outage.wanted_unknown) {
@@ -203,7 +205,7 @@ std::string why_absent(const Goal& goal, const Outage& outage) {
 
 GoalResult compare(const Goal& goal, const Measure& measure) {
   const Int128 left = Int128{measure.value} * ten_to(goal.decimals);
-  // The bound of a duration is in nanoseconds, whatever the unit in the report.
+  // The bound of a duration is always in nanoseconds, regardless of the unit that the report shows.
   const Int128 right = Int128{goal.bound} * (measure.is_span() ? 1 : ten_to(measure.decimals()));
   return {goal.expr, measure, measure.present && holds(goal.op, left, right)};
 }
@@ -312,10 +314,12 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
     measure = Measure::absent(Measure::Unit::Seconds);
   if (is_external(goal)) measure = Measure::absent(Measure::Unit::Count);
   CHECK(measure.has_value());
-  // Otherwise a cluster could meet the goal by being too small for most jobs.
+  // A goal about jobs is missed if some jobs were too large for the cluster. Otherwise a cluster
+  // could meet the goal by being too small to run most jobs.
   if (too_large > 0 && goal.path.starts_with("job_"))
     return {goal.expr, *measure, false, "some jobs are too large for the cluster"};
-  // The totals leave out such a service, because an agent that is away needs no instance.
+  // The outage totals omit services with `instances: all`, because an absent agent needs no
+  // instance. So a goal on the totals is missed if such a service lacks instances at the end.
   for (const ServiceSummary& service : summary.services) {
     const bool is_short = service.outage.wanted_unknown && service.running < service.wanted;
     if (is_short && outage.wanted_unknown && is_about_outages(goal) &&

@@ -1,5 +1,5 @@
-// JobSummary is the part of a summary about the jobs of traces. Each job counts once, however many
-// tasks it has. fields.hpp explains the visitors.
+// JobSummary is the part of a summary that describes the jobs from traces. Each job counts once,
+// regardless of its number of tasks. See fields.hpp for the visitor interface.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,8 @@
 
 namespace meseta {
 
-// In thousandths. Only valid if `count` is above 0.
+// The distribution of job slowdowns, in thousandths. A job's slowdown is its waiting time plus its
+// running time, relative to its running time. The values are valid only if `count` is above 0.
 struct Slowdown {
   std::uint64_t count = 0;
   std::int64_t p50 = 0;
@@ -21,17 +22,20 @@ struct Slowdown {
   friend bool operator==(const Slowdown&, const Slowdown&) = default;
 };
 
-// submitted = started + withdrawn + pending
+// The counts and waiting times of jobs. The counts satisfy submitted = started + withdrawn +
+// pending.
 struct JobSummary {
   std::uint64_t submitted = 0;
   std::uint64_t started = 0;
   std::uint64_t withdrawn = 0;
   std::uint64_t pending = 0;
-  std::uint64_t requeued = 0;  // They had to wait again after a loss.
-  std::uint64_t split = 0;     // Their tasks were launched at different times.
+  std::uint64_t requeued = 0;  // Jobs that had to wait again after they were lost or preempted.
+  std::uint64_t split = 0;     // Jobs whose tasks were launched at different times.
   Spread waiting;
   Slowdown slowdown;
-  std::uint64_t too_large = 0;  // They are pending, but not in `waiting` and `slowdown`.
+  // Jobs that are too large for the cluster. They count as pending, but are left out of `waiting`
+  // and `slowdown`.
+  std::uint64_t too_large = 0;
 
   friend bool operator==(const JobSummary&, const JobSummary&) = default;
 };

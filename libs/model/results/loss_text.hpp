@@ -1,4 +1,5 @@
-// Loss text is how each result says what its scenario lacks of the real cluster.
+// loss_text.hpp formats the warnings about losses for all results. A loss is a property of the real
+// cluster that the imported scenario lacks.
 #pragma once
 
 #include <span>
@@ -10,14 +11,16 @@
 
 namespace meseta {
 
-// A sentence on the direction in which the result can be wrong, then a line for each loss. Empty
-// without losses, like the next.
+// Returns a sentence that says whether the result may be too optimistic or too pessimistic,
+// followed by one line for each loss. Returns no lines if there are no losses.
 [[nodiscard]] std::vector<std::string> doubts_of(std::span<const LossSummary> losses);
-// The same for a terminal, after an empty line.
+// Returns the lines of doubts_of() formatted for a terminal, preceded by an empty line. Returns an
+// empty string if there are no losses.
 [[nodiscard]] std::string doubts_text(std::span<const LossSummary> losses);
-// A short sentence, after a space, for the line of the answer itself.
+// Returns a short warning about the losses, with a leading space so that it can be appended to the
+// headline of an answer. Returns an empty string if there are no losses.
 [[nodiscard]] std::string doubt_of_answer(std::span<const LossSummary> losses);
-// The keys `errs` and `losses`.
+// Adds the keys `errs` (the direction of the possible error) and `losses` to the open JSON object.
 void write_losses(JsonWriter& json, std::span<const LossSummary> losses);
 
 }  // namespace meseta

@@ -7,7 +7,8 @@ namespace meseta {
 
 Fraction fraction_of(Uint128 part, Uint128 whole) {
   if (whole == 0) return {};
-  // Keeps the product below 2^128. The error is far below a millionth.
+  // Scale both numbers down so that part * 1,000,000 stays below 2^128. The resulting error is far
+  // below a millionth.
   while (part >> 100U != 0 || whole >> 100U != 0) {
     part >>= 1U;
     whole >>= 1U;
@@ -24,7 +25,8 @@ std::string to_text(const Measure& measure) {
     case Measure::Unit::Count:
       return sign + with_separators(size);
     case Measure::Unit::Fraction:
-      // One decimal cannot tell apart the availabilities that matter.
+      // Between 99 % and 100 %, show up to three decimals, because one decimal cannot distinguish
+      // availabilities such as 99.95 % and 99.99 %.
       if (990'000 < size && size < 1'000'000)
         return sign + decimal(static_cast<std::int64_t>(size / 10), 3) + " %";
       return sign + with_one_decimal(size, 10'000) + " %";

@@ -1,7 +1,7 @@
-// Measure is one exact number of a report, with its unit.
+// Measure is one exact number in a report, together with its unit.
 //
-// There is no floating point. So a report is equal on all machines, and goals compare the numbers
-// that the report shows.
+// Measures use no floating point. A report is therefore identical on all machines, and goals
+// compare exactly the numbers that the report shows.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +14,25 @@
 
 namespace meseta {
 
-// A part of a whole, in millionths.
+// A ratio, stored in millionths.
 struct Fraction {
   std::int64_t millionths = 0;
 
   friend constexpr auto operator<=>(Fraction, Fraction) = default;
 };
 
-// Rounded half up. 0 if `whole` is 0. `part` can be larger than `whole`.
+// Returns part / whole, rounded half up to a millionth. Returns 0 if `whole` is 0. `part` may be
+// larger than `whole`.
 Fraction fraction_of(Uint128 part, Uint128 whole);
 
 struct Measure {
   enum class Unit : std::uint8_t {
-    Count,        // value
-    Fraction,     // value / 1,000,000
-    Thousandths,  // value / 1,000
-    Seconds,      // nanoseconds, shown in seconds
-    Millis,       // nanoseconds, shown in milliseconds
-    Money,        // value / 1,000,000
+    Count,        // `value` is a plain count.
+    Fraction,     // `value` is in millionths.
+    Thousandths,  // `value` is in thousandths.
+    Seconds,      // `value` is in nanoseconds, and is shown in seconds.
+    Millis,       // `value` is in nanoseconds, and is shown in milliseconds.
+    Money,        // `value` is in millionths of the currency.
   };
 
   Unit unit = Unit::Count;
@@ -50,7 +51,7 @@ struct Measure {
   [[nodiscard]] constexpr bool is_span() const {
     return unit == Unit::Seconds || unit == Unit::Millis;
   }
-  // The number that is shown is value / 10^decimals().
+  // Returns the number of decimal places in `value`: the number to show is value / 10^decimals().
   [[nodiscard]] constexpr unsigned decimals() const {
     switch (unit) {
       case Unit::Count:
@@ -70,7 +71,8 @@ struct Measure {
   friend bool operator==(const Measure&, const Measure&) = default;
 };
 
-// As in the summary: `2,000,000`, `58.3 %`, `12.5 ms`, `2d 3h`. `-` if there is no measurement.
+// Formats the measure for the text summary, such as `2,000,000`, `58.3 %`, `12.5 ms` or `2d 3h`.
+// Returns `-` if there is no measurement.
 std::string to_text(const Measure& measure);
 
 }  // namespace meseta

@@ -21,7 +21,9 @@ class Flatten {
 
  private:
   std::vector<NamedMeasure>& found_;
-  std::string prefix_;  // Groups are not nested.
+  // The name of the open group, followed by a dot. One name is enough, because groups are never
+  // nested.
+  std::string prefix_;
 };
 
 }  // namespace

@@ -1,4 +1,5 @@
-// measures() is the list of all numbers of a summary by their paths, such as `tasks.lost`.
+// measures() returns all numbers of a summary as a flat list, each with its path, such as
+// `tasks.lost`.
 #pragma once
 
 #include <string>

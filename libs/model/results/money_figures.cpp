@@ -14,7 +14,7 @@ Uint128 size_of_amount(Int128 amount) {
   return static_cast<Uint128>(amount < 0 ? -amount : amount);
 }
 
-// `.25`, or empty for a whole amount.
+// Returns the fractional part of the amount, such as `.25`, or an empty string for a whole amount.
 std::string money_decimals(Uint128 millionths) {
   return decimal(static_cast<std::int64_t>(millionths % kMoneyUnit), 6).substr(1);
 }
@@ -28,7 +28,8 @@ Measure money_measure(Int128 amount) {
 
 std::string money_text(Int128 millionths, std::string_view currency) {
   Uint128 size = size_of_amount(millionths);
-  // Large amounts have no cents, and small ones keep two digits.
+  // Amounts of 1,000 or more are rounded to whole units, and others to cents. Very small amounts
+  // keep two significant digits.
   Uint128 step = size / kMoneyUnit >= 1000 ? kMoneyUnit : kMoneyUnit / 100;
   while (step > 1 && size < 10 * step) step /= 10;
   size = (size + step / 2) / step * step;

@@ -35,7 +35,8 @@ void Outages::up(std::size_t service, std::uint32_t instance, Time now) {
   Service& of = services_[service];
   Instance& back = of.instances[instance];
   if (++back.tasks > 1) return;
-  const Time until = std::max(now, back.since);  // It may run before the start of its service.
+  // An instance may start to run before the start time of its service.
+  const Time until = std::max(now, back.since);
   of.ended += (until - back.since).ns;
   of.began -= back.since.ns;
   of.longest = std::max(of.longest, until - back.since);
@@ -60,7 +61,7 @@ Int128 Outages::missing(std::size_t service, Time now) const {
 
 Outage Outages::of(std::size_t service, Time end) const {
   const Service& of = services_[service];
-  if (end <= of.start) return {};  // There was nothing to measure.
+  if (end <= of.start) return {};  // The service has not started, so there is nothing to measure.
   Outage outage{.instances = of.instances.size(),
                 .seconds_milli = rounded_millis(missing(service, end)),
                 .longest = of.longest,

@@ -1,12 +1,13 @@
-// Outages is when the instances of services did not run.
+// Outages measures the periods in which the instances of services did not run.
 //
 //     instance 0   |....####################....########|     . does not run
 //     instance 1   |..###########.......################|     # runs on an agent
 //                   ^start        |------- recovery ---|
 //                                 |longest|
 //
-// An instance should run from the start of its service to the end of the run. While two of its
-// tasks run, as after a partition, it counts once.
+// Each instance is expected to run from the start of its service until the end of the run. If two
+// tasks of one instance run at the same time, as can happen after a partition, the instance counts
+// once.
 #pragma once
 
 #include <cstdint>
@@ -21,36 +22,40 @@ namespace meseta {
 
 class Outages {
  public:
-  // The first service is number 0, the next one number 1 and so on.
+  // Adds a service that is expected to run from `start`. Services are numbered from 0 in the order
+  // of the calls.
   void add_service(std::uint32_t instances, Time start);
   [[nodiscard]] std::size_t services() const { return services_.size(); }
   [[nodiscard]] std::uint32_t instances(std::size_t service) const {
     return static_cast<std::uint32_t>(services_[service].instances.size());
   }
 
-  // A task of the instance runs, or one that ran has ended. Times may be a little out of order, as
-  // a task can start later than it was launched.
+  // up() records that a task of the instance has started to run, and down() records that a running
+  // task has ended. The times may be slightly out of order, because a task can start later than it
+  // was launched.
   void up(std::size_t service, std::uint32_t instance, Time now);
   void down(std::size_t service, std::uint32_t instance, Time now);
 
-  // From the start to `end`, which is not before the last change.
+  // Returns the outage figures of the service from its start until `end`. `end` must not be earlier
+  // than the last call of up() or down().
   [[nodiscard]] Outage of(std::size_t service, Time end) const;
-  // Sum of the times without an instance, in nanoseconds.
+  // Returns the total time until `now` in which instances of the service did not run, summed over
+  // all instances, in nanoseconds.
   [[nodiscard]] Int128 missing(std::size_t service, Time now) const;
 
  private:
   struct Instance {
-    Time since;               // Start of its outage, while no task runs.
-    std::uint32_t tasks = 0;  // Tasks that run.
+    Time since;               // The start of the current outage. Valid only while `tasks` is 0.
+    std::uint32_t tasks = 0;  // The number of running tasks of this instance.
   };
   struct Service {
     Time start;
     std::vector<Instance> instances;
-    std::uint32_t missing = 0;  // Instances without a task.
-    Time missing_since;         // When the first of them ended.
-    Time back;                  // The latest start of a task.
-    Int128 ended = 0;           // Sum of the outages that have ended, in nanoseconds.
-    Int128 began = 0;           // Sum of the starts of the others.
+    std::uint32_t missing = 0;  // The number of instances without a running task.
+    Time missing_since;         // The time at which `missing` last rose above 0.
+    Time back;                  // The latest time at which an instance's outage ended.
+    Int128 ended = 0;           // The total length of all outages that have ended, in nanoseconds.
+    Int128 began = 0;  // The sum of the start times of all ongoing outages, in nanoseconds.
     Duration longest;
     Duration recovery;
   };
@@ -58,39 +63,45 @@ class Outages {
   std::vector<Service> services_;
 };
 
-// Headcount follows instances that have no identity: it knows only how many run, and how many are
-// wanted. Surplus tasks do not make up for an outage at another time.
+// Headcount measures outages of instances that have no identity. It knows only how many instances
+// run and how many are wanted at each time. Extra tasks at one time do not compensate for an outage
+// at another time.
 class Headcount {
  public:
   struct Course {
     Outage outage;
-    std::uint64_t wanted = 0;  // At the end, like `running`.
+    // The number of wanted instances at the end. `running` also refers to the end.
+    std::uint64_t wanted = 0;
     std::uint64_t running = 0;
-    std::uint64_t fewest = 0;  // After all have run for the first time.
+    // The lowest number of running instances since all wanted instances first ran.
+    std::uint64_t fewest = 0;
     std::uint64_t most = 0;
   };
 
-  // The times of these calls can be in any order.
+  // Records that `instances` instances are wanted from the time `from` on. The calls of want(),
+  // up() and down() need not be ordered by time.
   void want(Time from, std::uint32_t instances) {
     steps_.push_back({.at = from, .wanted = instances});
   }
   void up(Time at) { steps_.push_back({.at = at, .running = 1}); }
   void down(Time at) { steps_.push_back({.at = at, .running = -1}); }
 
-  // Returns the figures from the first call until `end`.
+  // Returns the figures for the period from the earliest recorded time until `end`.
   [[nodiscard]] Course until(Time end) const;
 
  private:
   struct Step {
     Time at;
-    std::int64_t running = 0;  // What is added to the number.
-    std::int64_t wanted = -1;  // The number from now on. Negative: as before.
+    std::int64_t running = 0;  // The change in the number of running instances.
+    // The new number of wanted instances, or negative if it does not change.
+    std::int64_t wanted = -1;
   };
 
   std::vector<Step> steps_;
 };
 
-// Several services together.
+// Combines the outage figures of two services. Totals are added, and `longest` and `recovery` take
+// the larger value.
 [[nodiscard]] Outage operator+(const Outage& one, const Outage& other);
 
 }  // namespace meseta

@@ -1,13 +1,13 @@
-// Quantiles is the distribution of many durations: median, 90th and 99th percentile, maximum and
-// mean.
+// Quantiles summarizes many durations by their median, 90th and 99th percentile, maximum and mean.
 //
-// It is exact for up to a million samples, which are all kept. With more, they move into a
-// histogram of fixed size. Its buckets are at most 1/1024 of their values wide:
+// With fewer than a million samples, all samples are kept and the results are exact. After that,
+// the samples move into a histogram of fixed size. The width of each bucket is at most 1/1024 of
+// the values in it:
 //
 //     value   0 1 2 ... 2047 | 2048 2050 ... 4094 | 4096 4100 ...      each octave has 1024 buckets
 //
-// A result is then the middle of its bucket, with an error below 0.05 %. Maximum and mean are
-// always exact.
+// A percentile from the histogram is the middle of its bucket, with an error below 0.05 %. The
+// maximum and the mean are always exact.
 #pragma once
 
 #include <cstddef>
@@ -20,35 +20,38 @@
 
 namespace meseta {
 
-// Only valid if `count` is above 0.
+// The percentiles, maximum and mean of a set of durations. The values are valid only if `count` is
+// above 0.
 struct Spread {
   std::uint64_t count = 0;
   Duration p50;
   Duration p90;
   Duration p99;
   Duration max;
-  Duration mean;  // Rounded down.
+  Duration mean;  // The mean, rounded down to a nanosecond.
 
   friend bool operator==(const Spread&, const Spread&) = default;
 };
 
 class Quantiles {
  public:
-  static constexpr std::size_t kExactMax = 1'000'000;  // Up to this number all samples are kept.
+  // When the number of samples reaches this limit, the samples move into the histogram.
+  static constexpr std::size_t kExactMax = 1'000'000;
 
-  // Must not be negative.
+  // Adds a sample, which must not be negative.
   void add(Duration sample);
   void add(Duration sample, std::uint32_t times);
-  // Replaces two samples by their sum. Both must be there.
+  // Replaces the samples `a` and `b` with a single sample a + b. Both must have been added before.
   void join(Duration a, Duration b);
 
   [[nodiscard]] std::uint64_t count() const { return count_; }
 
-  // The smallest sample that at least `per_mille` thousandths of all samples do not exceed.
-  // `per_mille` is in [0, 1000]. There must be a sample.
+  // Returns a percentile: the smallest sample that is greater than or equal to at least `per_mille`
+  // thousandths of all samples. `per_mille` must be in [0, 1000], and there must be at least one
+  // sample.
   [[nodiscard]] Duration at(std::uint32_t per_mille);
   [[nodiscard]] Duration max() const { return max_; }
-  [[nodiscard]] Duration mean() const;  // There must be a sample.
+  [[nodiscard]] Duration mean() const;  // Requires at least one sample.
 
   [[nodiscard]] Spread spread();
 
@@ -56,13 +59,18 @@ class Quantiles {
   void count_in(std::uint64_t value);
   void drop_joined();
 
-  std::vector<std::int64_t> exact_;     // Empty with more than kExactMax samples.
-  std::vector<std::uint64_t> buckets_;  // Number of samples in each bucket. Empty before.
+  // All samples, in nanoseconds. Empty once the histogram is in use.
+  std::vector<std::int64_t> exact_;
+  // The number of samples in each bucket of the histogram. Empty while the samples are kept in
+  // `exact_`.
+  std::vector<std::uint64_t> buckets_;
   std::uint64_t count_ = 0;
   Duration min_;
   Duration max_;
-  Int128 sum_ = 0;                    // In nanoseconds.
-  std::vector<std::int64_t> joined_;  // Samples that no longer count, but are still kept above.
+  Int128 sum_ = 0;  // The sum of all samples, in nanoseconds.
+  // The samples that join() has replaced, but that have not yet been removed from `exact_` or
+  // `buckets_`.
+  std::vector<std::int64_t> joined_;
 };
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// run_series.hpp has the course of a run: the contents of timeseries.csv and the chart of the
-// summary.
+// run_series.hpp formats the time series of a run, both as the file timeseries.csv and as the chart
+// in the summary.
 #pragma once
 
 #include <cstddef>
@@ -11,28 +11,32 @@
 
 namespace meseta {
 
-// The state at one time, and the peaks since the point before. Resources are in thousandths.
+// The state of the cluster at one time, and the peak values since the previous point. Resource
+// amounts are in thousandths.
 struct RunPoint {
-  Duration at;  // From the start of the run.
+  Duration at;  // The time since the start of the run.
   std::uint64_t pending = 0;
   std::uint64_t running = 0;
-  std::int64_t cpus_milli = 0;  // Used by tasks, like mem (in MB) and gpus.
+  // The CPUs that tasks use. The next two fields hold the used memory (in MB) and the used GPUs.
+  std::int64_t cpus_milli = 0;
   std::int64_t mem_milli = 0;
   std::int64_t gpus_milli = 0;
-  std::uint64_t finished = 0;  // Since the start.
-  std::uint64_t lost = 0;      // Since the start.
+  std::uint64_t finished = 0;  // The number of tasks that have finished since the start of the run.
+  std::uint64_t lost = 0;      // The number of tasks that were lost since the start of the run.
   std::uint64_t agents_up = 0;
-  std::uint64_t faults = 0;       // Active faults.
-  std::uint64_t pending_max = 0;  // Peak since the point before, like running_max.
+  std::uint64_t faults = 0;  // The number of active faults.
+  // The highest value of `pending` since the previous point. `running_max` is the highest value of
+  // `running` in the same period.
+  std::uint64_t pending_max = 0;
   std::uint64_t running_max = 0;
 
   friend bool operator==(const RunPoint&, const RunPoint&) = default;
 };
 
-// A line with the names of the columns, then a line for each point.
+// Returns the points as CSV: a header line, then one line for each point.
 std::string run_csv(std::span<const RunPoint> points);
 
-// Resources of the whole cluster, in thousandths.
+// The total resources of the cluster, in thousandths.
 struct Capacity {
   std::int64_t cpus_milli = 0;
   std::int64_t mem_milli = 0;
@@ -44,8 +48,8 @@ struct RunChartOptions {
   bool ascii = false;
 };
 
-// Utilization of the cluster, pending tasks, and faults if there were any. The points must have
-// equal distances.
+// Returns a text chart of the cluster's utilization, the number of pending tasks, and any faults.
+// The points must be equally spaced in time.
 std::string run_chart(std::span<const RunPoint> points, const Capacity& capacity,
                       const RunChartOptions& options);
 

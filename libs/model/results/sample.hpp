@@ -1,8 +1,9 @@
-// Sample keeps a limited number of elements of a long sequence, chosen at random.
+// Sample keeps a random subset of limited size from a long sequence of elements.
 //
-// Each element is kept with the same probability, so the mean of a sample is near that of the
-// sequence. The choice is a hash of the element's position. When there are too many, half of them
-// are dropped, and so are half of those that follow.
+// Each element is kept with the same probability, so the mean of the sample is close to the mean of
+// the sequence. A hash of an element's position decides whether it is kept. When the sample grows
+// too large, about half of the kept elements are dropped, and the probability of keeping a later
+// element is halved.
 #pragma once
 
 #include <algorithm>
@@ -21,10 +22,11 @@ class Sample {
  public:
   explicit Sample(std::size_t elements_max) : elements_max_(elements_max) {}
 
-  // Whether the next element will be kept, if it is added.
+  // Returns true if the next element would be kept. If not, the caller can call skip() instead of
+  // building the element.
   [[nodiscard]] bool takes_next() const { return keeps(seen_); }
-  // Returns how often the sample can be halved, from its beginning, before it drops the next
-  // element.
+  // Returns how many halvings of the sample the next element survives, counted from the creation of
+  // the sample.
   [[nodiscard]] std::size_t halvings_of_next() const {
     return static_cast<std::size_t>(std::countr_zero(lot_of(seen_)));
   }
@@ -40,7 +42,7 @@ class Sample {
   }
 
   [[nodiscard]] std::uint64_t seen() const { return seen_; }
-  // With their positions, in order.
+  // Returns the kept elements in their original order, each with its position in the sequence.
   [[nodiscard]] const std::vector<std::pair<std::uint64_t, T>>& kept() const { return kept_; }
 
  private:
@@ -54,7 +56,7 @@ class Sample {
 
   std::size_t elements_max_;
   std::uint64_t seen_ = 0;
-  std::uint64_t dropped_bits_ = 0;  // Elements whose hash has one of these bits are dropped.
+  std::uint64_t dropped_bits_ = 0;  // An element is dropped if its hash has any of these bits set.
   std::vector<std::pair<std::uint64_t, T>> kept_;
 };
 

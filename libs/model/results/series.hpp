@@ -1,8 +1,8 @@
-// Series is the course of a run, at up to kPointsMax points at equal intervals.
+// Series records the state of a run over time, as at most kPointsMax equally spaced points.
 //
-// The length of a run is not known beforehand. So the interval begins small. When there are too
-// many points, every second one is dropped and the interval doubles. Each point has the peaks since
-// the point before it.
+// The length of a run is not known in advance, so the interval between points starts small. When
+// there are too many points, every second point is dropped and the interval doubles. Each point
+// also holds the peak values since the previous point.
 #pragma once
 
 #include <algorithm>
@@ -15,15 +15,17 @@ namespace meseta {
 
 struct Point {
   Time at;
-  Usage::Amounts held{};      // Used by running tasks, in thousandths.
-  std::uint64_t running = 0;  // On agents.
-  std::uint64_t pending = 0;  // As the frameworks know them, like finished and lost.
+  Usage::Amounts held{};      // The resources that running tasks use, in thousandths.
+  std::uint64_t running = 0;  // The number of tasks that run on agents.
+  // The number of tasks that wait to be launched. This count, `finished` and `lost` reflect what
+  // the frameworks know.
+  std::uint64_t pending = 0;
   std::uint64_t finished = 0;
   std::uint64_t lost = 0;
   std::uint32_t agents_up = 0;
-  std::uint32_t faults = 0;  // Active faults.
+  std::uint32_t faults = 0;  // The number of active faults.
 
-  // Peaks of running and pending since the point before.
+  // The highest values of `running` and `pending` since the previous point.
   std::uint64_t running_max = 0;
   std::uint64_t pending_max = 0;
 };
@@ -32,19 +34,21 @@ class Series {
  public:
   static constexpr std::size_t kPointsMax = 1'000;
 
-  // `interval` is the first distance of the points.
+  // `interval` is the initial time between two points.
   Series(Time start, Duration interval) : interval_(interval), next_(start) {}
 
-  // Time of the next point.
+  // Returns the time at which the next point is due.
   [[nodiscard]] Time next() const { return next_; }
-  // Says how many tasks there are until the next call.
+  // Reports the current numbers of running and pending tasks, so that peaks between two points are
+  // recorded.
   void see(std::uint64_t running, std::uint64_t pending) {
     running_max_ = std::max(running_max_, running);
     pending_max_ = std::max(pending_max_, pending);
   }
-  // Adds the point for next().
+  // Adds the point that is due at next(). The value of `point.at` is overwritten.
   void add(Point point);
-  // Adds the end of the run, at any time.
+  // Adds the final point of the run, which need not fall on an interval. Does nothing unless
+  // `point.at` is later than the last point.
   void close(Point point);
 
   [[nodiscard]] const std::vector<Point>& points() const { return points_; }
@@ -53,7 +57,7 @@ class Series {
   void append(Point point);
 
   std::vector<Point> points_;
-  std::uint64_t running_max_ = 0;  // Since the last point.
+  std::uint64_t running_max_ = 0;  // The peak values since the last point.
   std::uint64_t pending_max_ = 0;
   Duration interval_;
   Time next_;

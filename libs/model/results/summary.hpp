@@ -1,8 +1,8 @@
-// Summary is the result of a run, as plain numbers. The command line prints it as text or JSON, and
-// goals refer to it.
+// Summary holds the result of a run as plain numbers. The command line prints it as text or JSON,
+// and goals are checked against it.
 //
-// docs/reference/results.md defines each figure. Means over time are from the start to the end of
-// the run. fields.hpp lists all fields with their names and units.
+// docs/reference/results.md defines each figure. A mean over time covers the run from start to end.
+// fields.hpp lists all fields with their names and units.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@
 
 namespace meseta {
 
-// Part of all resources that tasks used, as a mean over time.
+// The fraction of the cluster's resources that tasks used, averaged over time.
 struct Utilization {
   Fraction cpus;
   Fraction mem;
@@ -30,11 +30,12 @@ struct Utilization {
   friend bool operator==(const Utilization&, const Utilization&) = default;
 };
 
-// Use of single GPU cards. `allocated_max` is the largest part of all cards that was used at the
-// same time. `fragmentation` is the part of the free capacity on partly used cards, as a mean over
-// time.
+// The use of individual GPU cards. `allocated_max` is the largest fraction of the total GPU
+// capacity that was in use at one time. `fragmentation` is the fraction of the free GPU capacity
+// that was on partly used cards, averaged over time.
 struct GpuUse {
-  std::int64_t seconds_milli = 0;  // Card seconds of ended tasks, in thousandths.
+  // The GPU time used by tasks that have ended, in thousandths of a card-second.
+  std::int64_t seconds_milli = 0;
   Fraction allocated_max;
   Fraction allocated_end;
   Fraction fragmentation;
@@ -42,43 +43,50 @@ struct GpuUse {
   friend bool operator==(const GpuUse&, const GpuUse&) = default;
 };
 
-// Time that the cluster needed to recover from the loss of a leader. Of several losses, the last
-// one.
+// The time that the cluster needed to recover from the loss of its leader. If the leader was lost
+// several times, this describes the last failover.
 struct FailoverSummary {
-  bool happened = false;  // False also if it was not complete at the end of the run.
+  bool happened = false;  // True if a failover took place and was complete by the end of the run.
   Duration wall;
   Duration simulated;
-  std::uint64_t reregistered = 0;  // Number of agents.
-  std::uint64_t reconciled = 0;    // Number of tasks.
+  std::uint64_t reregistered = 0;  // The number of agents that reregistered.
+  std::uint64_t reconciled = 0;    // The number of tasks that were reconciled.
 
   friend bool operator==(const FailoverSummary&, const FailoverSummary&) = default;
 };
 
-// When instances of services did not run on any agent, although their service had started.
+// Figures about the time in which service instances should have run, but did not run on any agent.
 struct Outage {
-  std::uint64_t instances = 0;     // Of all services. 0: there is nothing to measure.
-  std::int64_t seconds_milli = 0;  // Sum over all instances, in thousandths of a second.
-  Duration longest;                // The longest time without a single instance.
-  Duration recovery;               // The longest time until all instances of a service ran again.
-  Int128 missing_ns = 0;           // The exact form of `seconds_milli`.
-  Int128 wanted_ns = 0;  // The time in which each instance should have run, summed over all.
-  // True if a service has `instances: all`. Its wanted number over time is not recorded.
+  // The number of instances in the measured services. If it is 0, there is nothing to measure.
+  std::uint64_t instances = 0;
+  // The total outage time of all instances, in thousandths of a second.
+  std::int64_t seconds_milli = 0;
+  Duration longest;   // The longest outage of any one instance.
+  Duration recovery;  // The longest time until all instances of a service ran again.
+  // The total outage time of all instances, in nanoseconds and without rounding.
+  Int128 missing_ns = 0;
+  // The time for which each instance should have run, summed over all instances.
+  Int128 wanted_ns = 0;
+  // True if a service has `instances: all`. The wanted number of instances of such a service
+  // changes over time and is not recorded.
   bool wanted_unknown = false;
 
-  // Returns the part of the wanted time in which instances ran. It is rounded down, so that a run
-  // never meets a goal by rounding.
+  // Returns the fraction of the wanted time in which the instances ran. The fraction is rounded
+  // down, so that rounding never makes a run meet a goal.
   [[nodiscard]] Measure availability() const;
 
   friend bool operator==(const Outage&, const Outage&) = default;
 };
 
-// The tasks that preemption has ended, and the work that they had done.
+// The number of preempted tasks, and the work that was lost with them.
 struct Preemptions {
   std::uint64_t tasks = 0;
-  std::uint64_t for_loans = 0;  // A part of these.
+  std::uint64_t for_loans = 0;  // The number of tasks that were preempted to take back a loan.
   std::int64_t cpu_seconds_milli = 0;
   std::int64_t gpu_seconds_milli = 0;
-  Fraction cpus;  // Of the whole cluster and the whole run, like Utilization.
+  // The lost CPU time as a fraction of the cluster's capacity over the whole run, as in
+  // Utilization.
+  Fraction cpus;
   Fraction gpus;
 
   friend bool operator==(const Preemptions&, const Preemptions&) = default;
@@ -87,27 +95,34 @@ struct Preemptions {
 struct FrameworkSummary {
   std::string name;
   std::string role;
-  Fraction dominant_share;  // Mean over time.
+  Fraction dominant_share;  // The framework's dominant share, averaged over time.
   TaskCounts tasks;
-  Spread launch_latency;  // From submission until the framework handled RUNNING.
-  Spread waiting;         // From submission to placement.
+  // The time from a task's submission until the framework handled the task's RUNNING update.
+  Spread launch_latency;
+  Spread waiting;  // The time from a task's submission until its placement on an agent.
   Outage outage;
-  std::string removed;  // Why the master removed or refused the framework. Empty: it did not.
+  // The reason why the master removed or refused the framework. Empty if neither happened.
+  std::string removed;
   JobSummary jobs;
   Preemptions preemptions = {};
 
   friend bool operator==(const FrameworkSummary&, const FrameworkSummary&) = default;
 };
 
-// A service of a services file. An instance counts while it runs on an agent.
+// The results for one service from a services file. An instance counts as running while it runs on
+// an agent.
 struct ServiceSummary {
   std::string name;
-  std::string state;  // As `meseta ps` would show it at the end, with `version` and `detail`.
+  // The state that `meseta ps` would show at the end of the run. The same holds for `version` and
+  // `detail`.
+  std::string state;
   std::uint64_t version = 0;
   std::string detail;
-  std::uint64_t wanted = 0;  // At the end, like `running`.
+  // The number of wanted instances at the end of the run. `running` also refers to the end.
+  std::uint64_t wanted = 0;
   std::uint64_t running = 0;
-  std::uint64_t fewest = 0;  // After all have run for the first time.
+  // The lowest number of running instances since all wanted instances first ran.
+  std::uint64_t fewest = 0;
   std::uint64_t most = 0;
   Outage outage;
 
@@ -118,12 +133,15 @@ struct GoalResult {
   std::string expr;
   Measure value;
   bool met = false;
-  std::string why_unmeasured = {};  // Empty if the value decides whether the goal is met.
+  // The reason why the goal could not be measured, and so was missed. Empty if `value` decides
+  // whether the goal is met.
+  std::string why_unmeasured = {};
 
   friend bool operator==(const GoalResult&, const GoalResult&) = default;
 };
 
-// What the agents cost, in millionths of the currency. The roles and `idle` add up to `total`.
+// The cost of the agents, in millionths of the currency. The costs in `roles` and `idle` add up to
+// `total`.
 struct Money {
   struct OfRole {
     std::string role;
@@ -132,10 +150,10 @@ struct Money {
     friend bool operator==(const OfRole&, const OfRole&) = default;
   };
 
-  bool priced = false;  // If not, the scenario has no prices.
+  bool priced = false;  // False if the scenario has no prices.
   std::string currency;
   Int128 monthly = 0;
-  Int128 total = 0;  // For the time of the run.
+  Int128 total = 0;  // The cost for the duration of the run.
   Int128 idle = 0;
   std::uint64_t unpriced_agents = 0;
   std::vector<OfRole> roles;
@@ -144,11 +162,12 @@ struct Money {
   friend bool operator==(const Money&, const Money&) = default;
 };
 
-// What the real cluster did with the jobs whose waits a trace has recorded.
+// Compares the simulation with the real cluster, for the jobs whose waiting times are recorded in a
+// trace. Fields without the prefix `simulated_` describe the real cluster.
 struct RecordedFigures {
-  std::uint64_t jobs = 0;  // 0: there is nothing to compare.
+  std::uint64_t jobs = 0;  // The number of compared jobs. If it is 0, there is nothing to compare.
   Spread waiting;
-  Spread simulated_waiting;  // Of the same jobs.
+  Spread simulated_waiting;  // The simulated waiting times of the jobs that `waiting` covers.
   Utilization utilization;
   Utilization simulated_utilization;
   Duration makespan;
@@ -157,48 +176,54 @@ struct RecordedFigures {
   friend bool operator==(const RecordedFigures&, const RecordedFigures&) = default;
 };
 
-// The waits of the jobs of one account or QOS.
+// The waiting times of the jobs of one Slurm account or QOS.
 struct GroupWaits {
   std::string name;
   Spread waiting;
-  Spread recorded;            // Of those with a recorded wait.
-  Spread simulated;           // Of the same jobs.
-  std::uint64_t limited = 0;  // Jobs that have waited for a limit.
+  Spread recorded;   // The waiting times that the trace recorded, for the jobs that have one.
+  Spread simulated;  // The simulated waiting times of the jobs that have a recorded waiting time.
+  std::uint64_t limited = 0;  // The number of jobs that had to wait because of a limit.
 
   friend bool operator==(const GroupWaits&, const GroupWaits&) = default;
 };
 
-// The jobs that one limit of Slurm has kept from starting.
+// The jobs whose start was delayed by one Slurm limit.
 struct LimitWaits {
   std::string limit;
   std::vector<std::string> jobs;
-  Duration mean;  // Of their waits for it.
+  Duration mean;  // The mean time that these jobs waited because of the limit.
 
   friend bool operator==(const LimitWaits&, const LimitWaits&) = default;
 };
 
-// How far the mean wait of a scenario without changes is from that of its log.
+// How far the mean waiting time in a simulation of the unchanged scenario is from the mean waiting
+// time recorded in its trace.
 struct ReplayError {
-  std::uint64_t jobs = 0;  // 0: it was not measured.
+  std::uint64_t jobs = 0;  // The number of compared jobs, or 0 if the error was not measured.
   Duration recorded;
   Duration simulated;
-  Duration error;  // The mean over the jobs of the error of their accounts, without signs.
+  // The absolute error of each account's mean waiting time, averaged over the accounts and weighted
+  // by their numbers of jobs.
+  Duration error;
 
   friend bool operator==(const ReplayError&, const ReplayError&) = default;
 };
 
-// The longest chain of jobs that wait for each other. No cluster runs all of them in less time.
+// The longest chain of jobs in which each job depends on the previous one. No cluster can run the
+// workload in less time than this chain takes.
 struct CriticalPath {
-  std::uint64_t jobs = 0;          // 0: no job waits for another.
-  std::vector<std::string> names;  // Of the first of them.
+  std::uint64_t jobs = 0;  // The number of jobs in the chain, or 0 if no job depends on another.
+  std::vector<std::string> names;  // The names of the first jobs in the chain.
   Duration length;
   Duration makespan;
-  bool complete = false;  // All jobs have ended. If not, `makespan` is only the time so far.
+  // True if all jobs have ended. Otherwise `makespan` covers only the time until the end of the
+  // run.
+  bool complete = false;
 
   friend bool operator==(const CriticalPath&, const CriticalPath&) = default;
 };
 
-// An ImportLoss of the scenario.
+// A property of the real cluster that the imported scenario lacks. It is copied from an ImportLoss.
 struct LossSummary {
   std::string what;
   std::uint64_t tasks = 0;
@@ -214,7 +239,7 @@ struct Summary {
   std::string backend;
   Digest digest;
   std::uint64_t events = 0;
-  Duration simulated;  // In a real cluster: the duration of the run.
+  Duration simulated;  // The simulated time. On a real cluster, it is the duration of the run.
   Duration wall;
   std::uint64_t peak_rss_bytes = 0;
   std::uint64_t agents = 0;
@@ -223,7 +248,7 @@ struct Summary {
   std::vector<MessageCount> messages;
   OfferCounts offers;
   CallCounts calls;
-  std::uint64_t decisions = 0;  // Offers, accepts and declines.
+  std::uint64_t decisions = 0;  // The total number of offers, accepts and declines.
   Spread launch_latency;
   Spread waiting;
   Outage outage;
@@ -231,22 +256,29 @@ struct Summary {
   GpuUse gpu;
   FailoverSummary failover;
   std::vector<FrameworkSummary> frameworks_detail;
-  std::uint64_t waited = 0;           // Number of tasks that had to wait for an agent.
-  std::vector<WaitGroup> waited_for;  // All of them by reason, the most common first.
-  std::vector<WaitReport> waits;      // All or a random sample, those that were never placed first.
-  bool stuck = false;  // The run ended because the tasks that wait are offered too little.
+  std::uint64_t waited = 0;  // The number of tasks that had to wait for an agent.
+  // All tasks that had to wait, grouped by reason, with the most common reason first.
+  std::vector<WaitGroup> waited_for;
+  // Details about the tasks that had to wait, or about a random sample of them. Tasks that were
+  // never placed come first.
+  std::vector<WaitReport> waits;
+  // True if the run ended because the waiting tasks are never offered enough resources.
+  bool stuck = false;
   std::vector<GoalResult> goals;
   std::vector<std::string> violations;
-  std::vector<std::string> warnings;  // What makes the figures misleading.
+  // Warnings about conditions that can make the figures misleading.
+  std::vector<std::string> warnings;
   std::vector<ServiceSummary> services;
   JobSummary jobs;
-  bool preempts = false;  // The scenario has `policy.preemption`.
+  bool preempts = false;  // True if the scenario enables `policy.preemption`.
   Preemptions preemptions = {};
   Money money = {};
   RecordedFigures recorded = {};
   CriticalPath critical_path = {};
   std::vector<LossSummary> losses = {};
-  std::vector<GroupWaits> accounts = {};  // Those with the most jobs first, like the next two.
+  // The waiting times by account. `accounts`, `qos` and `limits` each list the entries with the
+  // most jobs first.
+  std::vector<GroupWaits> accounts = {};
   std::vector<GroupWaits> qos = {};
   std::vector<LimitWaits> limits = {};
   ReplayError replay = {};
@@ -254,7 +286,8 @@ struct Summary {
   friend bool operator==(const Summary&, const Summary&) = default;
 };
 
-// Makes named counts from a count for each kind of message, in the same order.
+// Pairs each message count with the name of its message type. `sent_by_kind` is indexed by Kind,
+// and the result keeps that order.
 std::vector<MessageCount> message_counts(std::span<const std::uint64_t> sent_by_kind);
 
 }  // namespace meseta

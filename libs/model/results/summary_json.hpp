@@ -1,5 +1,5 @@
-// summary_json() is a summary as JSON: the object that `meseta run --json` prints, with a line
-// feed.
+// summary_json() formats a summary as the JSON object that `meseta run --json` prints, followed by
+// a line feed.
 #pragma once
 
 #include <cstddef>
@@ -9,8 +9,9 @@
 
 namespace meseta {
 
-inline constexpr std::size_t kPendingReasonsMax =
-    100;  // Tasks with reasons in the JSON. The CSV has all.
+// The maximum number of tasks whose reasons for waiting are listed in the JSON. The CSV output has
+// no such limit.
+inline constexpr std::size_t kPendingReasonsMax = 100;
 
 std::string summary_json(const Summary& summary);
 

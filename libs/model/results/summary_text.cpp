@@ -20,7 +20,8 @@ namespace {
 
 using Rows = std::vector<std::vector<std::string>>;
 
-constexpr std::size_t kExampleMax = 20;  // So that a table fits into 80 columns.
+// The maximum length of an example task name, chosen so that the table fits into 80 columns.
+constexpr std::size_t kExampleMax = 20;
 
 std::string plural(std::uint64_t n, const std::string& noun) {
   return with_separators(n) + " " + noun + (n == 1 ? "" : "s");
@@ -28,7 +29,7 @@ std::string plural(std::uint64_t n, const std::string& noun) {
 
 std::string to_text(Fraction fraction) { return meseta::to_text(Measure::fraction(fraction)); }
 
-// `a 1  b 2`. Zeros are left out, except the first.
+// Formats named counts as `a 1  b 2`. Counts of zero are omitted, except in the first entry.
 std::string counts(const std::vector<std::pair<std::string, std::uint64_t>>& named) {
   std::string text;
   for (const auto& [name, n] : named) {
@@ -39,7 +40,8 @@ std::string counts(const std::vector<std::pair<std::string, std::uint64_t>>& nam
   return text;
 }
 
-// At most `size_max` bytes. `size_max` is above 3.
+// Shortens `text` to at most `size_max` bytes, ending it with "..." if it was cut. `size_max` must
+// be above 3.
 std::string shortened(const std::string& text, std::size_t size_max) {
   if (text.size() <= size_max) return text;
   return std::string(whole_characters(text, size_max - 3)) + "...";
@@ -217,7 +219,8 @@ std::string money_table(const Money& money, std::size_t rows_max) {
   return table(money_rows(money, rows_max), 1, 2) + (note.empty() ? "" : "  " + note + "\n") + "\n";
 }
 
-// `+12.5 %`
+// Formats the relative difference of `simulated` from `recorded`, such as `+12.5 %`. A factor of 10
+// or more is written like `12 x`.
 std::string deviation_text(std::int64_t recorded, std::int64_t simulated) {
   if (simulated == recorded) return "0 %";
   if (recorded <= 0) return "-";
@@ -256,7 +259,7 @@ std::string waits(const Summary& summary, const SystemNouns& nouns, std::size_t 
   return text + "\n";
 }
 
-// What explains numbers that would surprise.
+// Returns notes that explain surprising figures: a stuck run, warnings, and removed frameworks.
 std::string notes(const Summary& summary, std::size_t rows_max) {
   std::string text;
   if (summary.stuck) {

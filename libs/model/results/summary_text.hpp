@@ -1,4 +1,5 @@
-// summary_text() is a summary as text for people. Its last line is `digest <32 hex digits>`.
+// summary_text() formats a summary as human-readable text. The last line is `digest <32 hex
+// digits>`.
 #pragma once
 
 #include <cstddef>
@@ -11,22 +12,28 @@
 namespace meseta {
 
 struct TextOptions {
-  std::size_t frameworks_max = 10;      // Rows of each table.
-  std::size_t waits_max = 20;           // Rows of the table of reasons for waiting.
-  std::string_view chart;               // Printed below the totals. Can be empty.
-  std::string_view imported_at = {};    // The date of the data. Can be empty.
-  std::string_view imported_from = {};  // The system whose nouns the text uses.
+  // The maximum number of rows in each table of frameworks, roles or accounts.
+  std::size_t frameworks_max = 10;
+  std::size_t waits_max = 20;  // The maximum number of rows in the table of reasons for waiting.
+  std::string_view chart;      // A chart to print below the totals. May be empty.
+  // The date of the data from which the scenario was imported. May be empty.
+  std::string_view imported_at = {};
+  // The system from which the scenario was imported. The text uses that system's terms, such as
+  // "node" and "pod" for Kubernetes.
+  std::string_view imported_from = {};
 };
 
 std::string summary_text(const Summary& summary, const TextOptions& options);
 
-// The frameworks that had victims, those that lost most first. The first row names the columns.
+// Returns a table of the frameworks whose tasks were preempted, starting with the framework that
+// lost the most work. The first row holds the column names.
 std::vector<std::vector<std::string>> victim_rows(const Summary& summary);
-// What a trace has recorded, beside what was simulated. The first row names the columns.
+// Returns a table that compares the figures recorded in a trace with the simulated figures. The
+// first row holds the column names.
 std::vector<std::vector<std::string>> recorded_rows(const RecordedFigures& recorded);
-// `3 jobs: load, train, report`
+// Describes the jobs on the critical path, such as `3 jobs: load, train, report`.
 std::string chain_text(const CriticalPath& path);
-// `all jobs took 2h`
+// Describes the makespan, such as `all jobs took 2h`.
 std::string makespan_text(const CriticalPath& path);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// SystemNouns is what the users of an imported cluster call its parts.
+// SystemNouns holds the words for agent, task and framework in the system from which a scenario was
+// imported, such as node, pod and namespace in Kubernetes.
 #pragma once
 
 #include <string>
@@ -11,10 +12,10 @@ struct SystemNouns {
   std::string task = "task";
   std::string framework = "framework";
 
-  // For a value of Scenario::imported_from.
+  // Returns the words for `system`, which is a value of Scenario::imported_from.
   [[nodiscard]] static SystemNouns of(std::string_view system) {
     if (system == "kubernetes") return {"node", "pod", "namespace"};
-    // A job of Slurm has a task on each of its nodes, so tasks cannot be called jobs.
+    // A Slurm job has one task on each of its nodes, so tasks cannot be called jobs.
     if (system == "slurm") return {.agent = "node"};
     return {};
   }

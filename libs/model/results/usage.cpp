@@ -85,7 +85,8 @@ void Usage::begin(FrameworkId id, const Resources& held, Time start, Time now,
 void Usage::end(FrameworkId id, const Resources& held, Time start, Time now, std::uint32_t tasks) {
   Framework& framework = frameworks_[*slots_.find(id)];
   const Amounts amounts = amounts_of_tasks(held, tasks);
-  const Time end = std::max(start, now);  // A task that is killed before its start used nothing.
+  // A task that is killed before its start time has used nothing.
+  const Time end = std::max(start, now);
   running_.now -= tasks;
   framework.running.now -= tasks;
   count_share(framework, now);
@@ -131,7 +132,7 @@ Int128 Usage::share_integral(FrameworkId id, Time now) const {
   Int128 sum = 0;
   for (std::size_t i = 0; i < kNames; ++i) {
     if (total_[i] == 0) continue;
-    // In two steps, so that the product fits.
+    // Scale the quotient and the remainder separately, so that the product fits in 128 bits.
     const Int128 whole = counted.while_dominant[i] / total_[i];
     const Int128 rest = counted.while_dominant[i] % total_[i];
     sum += whole * kShareUnits + rest * kShareUnits / total_[i];

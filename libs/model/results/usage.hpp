@@ -1,16 +1,17 @@
-// Usage is what running tasks use, at present and summed over time, in exact integers.
+// Usage tracks the resources that running tasks use, both at present and integrated over time. It
+// uses exact integer arithmetic.
 //
 // A task counts from its start to its end. The sum over time is
 //
 //     integral(t) = sum over ended  of amount * (end - start)
 //                 + sum over running of amount * (t - start)
 //
-// so the cost of starting or ending a task does not depend on the others. The start of a task can
-// be a little later than the time at which it is reported.
+// so the work to record the start or end of a task does not depend on the number of other tasks. A
+// task's start time can be slightly later than the time at which the start is reported.
 //
-// The dominant share of a framework is the largest used/total of all resources. Which resource that
-// is changes only when a task starts or ends. So the used amounts are summed separately for each
-// dominant resource, exactly, and divided by the totals only when the share is read.
+// A framework's dominant share is its largest used/total ratio over all resources. The dominant
+// resource changes only when a task starts or ends. So the used amounts are summed exactly and
+// separately for each dominant resource, and are divided by the totals only when the share is read.
 #pragma once
 
 #include <algorithm>
@@ -31,38 +32,43 @@ class Usage {
 
   enum Name : std::size_t { Cpus, Mem, Gpus };
   static constexpr std::size_t kNames = 3;
-  using Amounts = std::array<std::int64_t, kNames>;  // In thousandths.
-  using Integrals = std::array<Int128, kNames>;      // In thousandths times nanoseconds.
+  using Amounts = std::array<std::int64_t, kNames>;  // An amount of each resource, in thousandths.
+  // The integral over time of each resource, in thousandths times nanoseconds.
+  using Integrals = std::array<Int128, kNames>;
 
-  // `total` is what the cluster has. Dominant shares are fractions of it.
+  // `total` holds the resources of the whole cluster. Dominant shares are fractions of these
+  // amounts.
   explicit Usage(const Amounts& total) : total_(total) {}
 
   static Amounts amounts_of(const Resources& resources);
   static Amounts amounts_of(const Quantities& quantities);
 
-  // Each of so many tasks holds `held`.
+  // Records that `tasks` tasks of the framework run from the time `start`, and that each of them
+  // uses the resources `held`.
   void begin(FrameworkId framework, const Resources& held, Time start, Time now,
              std::uint32_t tasks = 1);
   void end(FrameworkId framework, const Resources& held, Time start, Time now,
            std::uint32_t tasks = 1);
 
-  // Loads the memory for end().
+  // Prefetches the framework's data into the CPU cache, ahead of a call to end().
   void prefetch(FrameworkId framework) const;
 
   [[nodiscard]] const Amounts& total() const { return total_; }
   [[nodiscard]] const Amounts& held() const { return all_.held; }
-  // Number of tasks.
+  // Returns the number of running tasks.
   [[nodiscard]] std::uint64_t running() const { return running_.now; }
   [[nodiscard]] std::uint64_t running_max() const { return running_.most; }
   [[nodiscard]] Integrals integrals(Time now) const { return sums(all_, now); }
 
-  // For one framework. 0 if it never ran a task.
+  // The next four functions return the figures of one framework. They return zero if the framework
+  // has never run a task.
   [[nodiscard]] std::uint64_t running(FrameworkId framework) const;
   [[nodiscard]] std::uint64_t running_max(FrameworkId framework) const;
   [[nodiscard]] Amounts held(FrameworkId framework) const;
   [[nodiscard]] Integrals integrals(FrameworkId framework, Time now) const;
-  // Integral of the dominant share over time, in kShareUnits per nanosecond. The error is less than
-  // kNames units. A share is at most 1, so ten years are less than 2^91.
+  // The scale of share_integral(), which integrates a framework's dominant share over time: a share
+  // of 1 adds kShareUnits for each nanosecond. The rounding error is less than kNames units. A
+  // share is at most 1, so the integral over ten years is less than 2^91.
   static constexpr std::int64_t kShareUnits = std::int64_t{1} << 32U;
   [[nodiscard]] Int128 share_integral(FrameworkId framework, Time now) const;
 
@@ -70,11 +76,11 @@ class Usage {
   struct Account {
     Amounts held{};
     Integrals ended{};
-    Integrals started{};  // Sum of amount * start over running tasks.
+    Integrals started{};  // The sum of amount * start time over all running tasks.
   };
   struct Count {
     std::uint64_t now = 0;
-    std::uint64_t most = 0;  // At the same time.
+    std::uint64_t most = 0;  // The highest value that `now` has reached.
 
     void grow(std::uint32_t tasks) { most = std::max(most, now += tasks); }
   };
@@ -82,7 +88,9 @@ class Usage {
     Account account;
     Count running;
     Name dominant = Cpus;
-    Integrals while_dominant{};  // For each dominant resource, up to `since`.
+    // For each resource, the integral of its use over the periods in which it was the dominant
+    // resource, up to the time `since`.
+    Integrals while_dominant{};
     Time since;
   };
 

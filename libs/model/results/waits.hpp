@@ -1,4 +1,4 @@
-// waits.hpp has the part of a summary about tasks that had to wait for an agent.
+// waits.hpp defines the part of a summary that describes the tasks that had to wait for an agent.
 #pragma once
 
 #include <cstdint>
@@ -9,10 +9,11 @@
 
 namespace meseta {
 
-// Why the agents of a class could not take a task.
+// The reasons why the agents of one class could not run a task, with the number of agents for each
+// reason.
 struct ClassReasons {
   struct Count {
-    std::string reason;  // too-large, no-cpus, no-mem, …
+    std::string reason;  // A keyword such as too-large, no-cpus or no-mem.
     std::uint64_t agents = 0;
 
     friend bool operator==(const Count&, const Count&) = default;
@@ -26,22 +27,23 @@ struct ClassReasons {
 struct WaitReport {
   std::string framework;
   std::string task;
-  Duration waited;       // Until it was placed or withdrawn, or the run ended.
-  bool pending = false;  // It was never placed.
-  std::string reason;    // Most common reason, or too-large if all agents are too small.
+  Duration waited;       // The time until the task was placed or withdrawn, or until the run ended.
+  bool pending = false;  // True if the task was never placed.
+  // The most common reason among the agents, or too-large if all agents are too small for the task.
+  std::string reason;
   std::vector<ClassReasons> classes;
 
   friend bool operator==(const WaitReport&, const WaitReport&) = default;
 };
 
-// Tasks that waited for the same reason.
+// Statistics about the tasks that waited for the same reason.
 struct WaitGroup {
   std::string reason;
   std::uint64_t tasks = 0;
   std::uint64_t unplaced = 0;
   Duration mean;
   Duration max;
-  std::string example;  // The task that waited longest.
+  std::string example;  // The name of the task that waited longest.
 
   friend bool operator==(const WaitGroup&, const WaitGroup&) = default;
 };
