@@ -11,20 +11,26 @@
 
 namespace meseta {
 
-inline constexpr std::int64_t kPriceHours = 730;  // A mean month.
+inline constexpr std::int64_t kPriceHours = 730;  // The number of hours in an average month.
 
 struct AgentClass {
   std::string name;
   std::uint32_t count = 0;
-  std::string resources;                 // `cpus:16;mem:65536`. `gpus:4` means four whole cards.
-  std::string gpu_model;                 // Model of all its GPU cards. Empty without cards.
-  std::string attributes;                // `key:value;key:value`
-  std::string domain;                    // `region/zone/rack`, or empty
-  std::vector<std::string> agent_names;  // Names from a trace, one for each agent, else empty.
+  // The resources of each agent, such as `cpus:16;mem:65536`. `gpus:4` means four whole GPU cards.
+  std::string resources;
+  // The model of all GPU cards in this class. Empty if the agents have no cards.
+  std::string gpu_model;
+  std::string attributes;  // The attributes of each agent, as `key:value;key:value`.
+  std::string domain;      // The agents' location, as `region/zone/rack`. May be empty.
+  // One name for each agent, if a trace supplies the names. Otherwise empty.
+  std::vector<std::string> agent_names;
   placement::AgentTerms terms = {};
-  std::optional<std::int64_t> price = {};       // Of one agent for kPriceHours, in millionths.
-  std::optional<std::uint32_t> count_max = {};  // The most agents that can be had.
-  // What one more agent costs once, in millionths. It changes no run, and is not encoded.
+  // The cost of one agent for one month (kPriceHours), in millionths of the currency.
+  std::optional<std::int64_t> price = {};
+  // The maximum number of agents of this class that can be obtained.
+  std::optional<std::uint32_t> count_max = {};
+  // The one-time cost of buying one more agent, in millionths of the currency. It does not affect a
+  // run, and is not stored in histories.
   std::optional<std::int64_t> purchase_price = {};
 
   friend bool operator==(const AgentClass&, const AgentClass&) = default;
@@ -43,7 +49,7 @@ struct AgentClass {
   }
 };
 
-// The number of new agents that a domain can take.
+// The number of additional agents that fit into a domain, such as a rack.
 struct FreePlaces {
   std::string domain;
   std::uint32_t count = 0;
@@ -51,12 +57,14 @@ struct FreePlaces {
   friend bool operator==(const FreePlaces&, const FreePlaces&) = default;
 };
 
-// `rack-a-0007`, or the name from the trace. `index` counts within the class, from 0.
+// Returns the name of an agent of the class: the name from the trace, or else a numbered name such
+// as `rack-a-0007`. `index` counts from 0 within the class.
 std::string agent_name(const AgentClass& agents, std::uint32_t index);
-// Index of the agent with this name.
+// Returns the index within the class of the agent called `name`, or nullopt if there is none.
 std::optional<std::uint32_t> find_agent(const AgentClass& agents, const std::string& name);
 
-// Whether `domain` is `prefix` or a part of it: eu/a/r1 is in eu/a, but not in eu/a/r.
+// Returns true if `domain` equals `prefix` or lies within it. Only whole components match: eu/a/r1
+// is in eu/a, but not in eu/a/r.
 bool in_domain(const std::string& domain, const std::string& prefix);
 
 }  // namespace meseta

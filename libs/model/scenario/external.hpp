@@ -1,5 +1,6 @@
-// ExternalSpec is what a scenario says about external frameworks: programs that reach the simulated
-// cluster through the real APIs. They are not deterministic, so no history has it.
+// ExternalSpec holds a scenario's settings for external frameworks, which are programs that connect
+// to the simulated cluster through the real APIs. Such programs are not deterministic, so these
+// settings are not stored in histories.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@
 
 namespace meseta {
 
-// What a simulated custom executor sends when a task reaches the state.
+// The data that a simulated custom executor sends when one of its tasks reaches `state`.
 struct ExecutorSends {
   TaskState state = TaskState::Running;
   std::vector<std::pair<std::string, std::string>> labels;
@@ -25,27 +26,32 @@ struct ExecutorSends {
   friend bool operator==(const ExecutorSends&, const ExecutorSends&) = default;
 };
 
-// How the tasks behave that match all of its patterns. The first such rule decides.
+// TaskRule defines the simulated behavior of the tasks that match all of the rule's patterns. If
+// several rules match a task, the first one applies.
 struct TaskRule {
-  // Regular expressions, each for the whole text. Empty: any.
+  // `name`, `label` and `command` are regular expressions that must match the whole text. An empty
+  // pattern matches every task.
   std::string name;
-  std::string label;  // One of the labels, as KEY=VALUE.
+  std::string label;  // Must match one of the task's labels, written as KEY=VALUE.
   std::string command;
 
-  std::optional<Distribution> start;     // From the launch until it runs.
-  std::optional<Distribution> duration;  // Without: until it is killed.
+  std::optional<Distribution> start;  // The time from the task's launch until the task runs.
+  // How long the task runs. If unset, it runs until it is killed.
+  std::optional<Distribution> duration;
   std::uint32_t failures_per_million = 0;
   std::uint32_t unhealthy_per_million = 0;
   Distribution unhealthy_after;
-  std::vector<ExecutorSends> sends;  // At most one for each state.
+  // What the task's executor sends, with at most one entry for each task state.
+  std::vector<ExecutorSends> sends;
 
   friend bool operator==(const TaskRule&, const TaskRule&) = default;
 };
 
-// The moment at which a fault begins, by what the framework does or is told.
+// FaultTrigger defines when a fault begins: at a fixed time, or after a call that the framework
+// makes or an event that it receives.
 struct FaultTrigger {
   enum class On : std::uint8_t {
-    Time,  // `delay` after the start.
+    Time,  // The fault begins `delay` after the start of the run.
     Subscribe,
     Accept,
     Decline,
@@ -59,15 +65,16 @@ struct FaultTrigger {
   };
 
   On on = On::Time;
-  std::uint32_t number = 1;  // 1: the first of its kind.
-  Duration delay;            // In simulated time.
+  // Which occurrence of the call or event triggers the fault, counted from 1.
+  std::uint32_t number = 1;
+  Duration delay;  // The simulated time from the trigger until the fault begins.
 
   friend bool operator==(const FaultTrigger&, const FaultTrigger&) = default;
 };
 
 struct ExternalFault {
   enum class Kind : std::uint8_t {
-    OfCluster,  // See `cluster`.
+    OfCluster,  // An ordinary fault of the cluster, which the field `cluster` describes.
     LoseCall,
     LoseAnswer,
     BreakStream,
@@ -82,9 +89,11 @@ struct ExternalFault {
 
   Kind kind = Kind::OfCluster;
   FaultTrigger trigger;
-  std::optional<Duration> heal;  // In simulated time.
-  FaultSpec cluster;             // Its `at` and `heal` are not used.
-  bool of_its_agent = false;     // `cluster` hits the agent of the framework's latest task.
+  std::optional<Duration> heal;  // How long the fault lasts, in simulated time.
+  // The fault to inject for Kind::OfCluster. Its fields `at` and `heal` are ignored.
+  FaultSpec cluster;
+  // If true, the fault in `cluster` targets the agent of the framework's most recent task.
+  bool of_its_agent = false;
 
   friend bool operator==(const ExternalFault&, const ExternalFault&) = default;
 };
@@ -92,10 +101,12 @@ struct ExternalFault {
 struct ExternalSpec {
   std::vector<TaskRule> tasks;
   std::vector<ExternalFault> faults;
-  bool real_addresses =
-      false;  // Masters have their own ports, and agents their addresses as names.
+  // If true, each master has its own port, and agents without given names use their addresses as
+  // hostnames.
+  bool real_addresses = false;
   bool real_executors = false;
-  std::uint32_t wants = 0;  // The number of tasks that should run at all times. 0: not known.
+  // The number of tasks that should be running at all times, or 0 if it is unknown.
+  std::uint32_t wants = 0;
 
   friend bool operator==(const ExternalSpec&, const ExternalSpec&) = default;
 };

@@ -11,7 +11,7 @@
 namespace meseta {
 
 struct FaultSpec {
-  // In the order of fault_kinds().
+  // The kinds must be in the same order as the table that fault_kinds() returns.
   enum class Kind : std::uint8_t {
     // Processes.
     Lose,
@@ -87,7 +87,7 @@ struct FaultSpec {
     CertificateEnds,
     StoreDown,
     CompactRegistry,
-    // Tasks again, as kinds keep their numbers.
+    // More task faults. They come last because existing kinds must keep their numbers.
     FailChecks,
     FailCard,
     FailImages,
@@ -95,15 +95,21 @@ struct FaultSpec {
   };
 
   Kind kind = Kind::Lose;
-  Duration at;                   // Counted from the start of the run.
-  std::optional<Duration> heal;  // Duration of the fault. Without: until the end of the run.
-  std::int64_t size = 0;         // In the unit of its kind. 0 for kinds without a size.
+  Duration at;  // The time at which the fault begins, measured from the start of the run.
+  // How long the fault lasts. If unset, it lasts until the end of the run.
+  std::optional<Duration> heal;
+  // The magnitude of the fault, in the unit that FaultKind::unit gives. It is 0 for kinds that have
+  // no size.
+  std::int64_t size = 0;
 
-  // Where it happens. Exactly one of the four is not empty.
-  std::string domain;     // All agents in this domain, see in_domain().
-  std::string agents;     // All agents of this class, or one agent, see find_agent().
-  std::string framework;  // All frameworks of this name, see is_called().
-  std::string master;     // kLeader, kAllMasters, or the number of a master.
+  // The next four fields name the fault's target. Exactly one of them is not empty.
+  std::string domain;  // Targets all agents in this domain. See in_domain().
+  // Targets all agents of the class with this name, or the single agent with this name. See
+  // find_agent().
+  std::string agents;
+  std::string framework;  // Targets all frameworks with this name. See is_called().
+  // Targets masters. The value is kLeader, kAllMasters, or the number of one master.
+  std::string master;
 
   static constexpr const char* kLeader = "leader";
   static constexpr const char* kAllMasters = "all";

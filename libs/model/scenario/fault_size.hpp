@@ -1,4 +1,5 @@
-// fault_size.hpp reads and writes the size of a fault: `5%`, `15s` or `3`, depending on its kind.
+// fault_size.hpp parses and prints the size of a fault, such as `5%`, `15s` or `3`. The format
+// depends on the kind of fault.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +11,12 @@
 
 namespace meseta {
 
-// No value if the text is not a size of this kind or is out of range.
+// Parses `text` as the size of a fault of this kind. Returns nullopt if the text has the wrong
+// format or the size is out of range.
 std::optional<std::int64_t> parse_fault_size(const FaultKind& kind, std::string_view text);
 
-// The text that parse_fault_size() reads as `size`. Empty for kinds without a size.
+// Formats `size` so that parse_fault_size() can read it back. Returns an empty string for kinds
+// that have no size.
 std::string print_fault_size(const FaultKind& kind, std::int64_t size);
 
 }  // namespace meseta

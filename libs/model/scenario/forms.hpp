@@ -1,8 +1,7 @@
-// forms.hpp has the checks for names, domains and lines of text in scenarios. How are values
-// written?
+// forms.hpp checks the syntax of names, domains and single lines of text in scenarios.
 //
-// Durations and other numbers are read by engine/base/number_text.hpp. The forms are documented in
-// docs/reference/scenarios.md.
+// engine/base/number_text.hpp parses durations and other numbers. docs/reference/scenarios.md
+// documents all of these formats.
 #pragma once
 
 #include <cstddef>
@@ -12,14 +11,15 @@
 
 namespace meseta {
 
-// Up to 63 ASCII letters, digits, `_`, `.` and `-`. The first is a letter or a digit.
+// Returns true if `text` consists of 1 to 63 ASCII letters, digits, `_`, `.` and `-`, and begins
+// with a letter or a digit.
 bool is_name(std::string_view text);
 
 inline constexpr std::size_t kDomainPartsMax = 8;
-// One to eight names joined by `/`.
+// Returns true if `text` consists of one to eight valid names (see is_name()) separated by `/`.
 bool is_domain(std::string_view text);
 
-// At most `size_max` bytes, none of them a control character.
+// Returns true if `text` has at most `size_max` bytes and contains no control character.
 bool is_line(std::string_view text, std::size_t size_max);
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// FrameworkSpec is one framework of a scenario, or several identical ones: how it treats offers and
-// what it runs.
+// FrameworkSpec describes one framework of a scenario, or several identical frameworks: how the
+// framework handles offers and which workload it runs.
 #pragma once
 
 #include <cstdint>
@@ -30,17 +30,20 @@ struct PolicyParameter {
 };
 
 struct FrameworkSpec {
-  // How a framework chooses among the agents that it is offered.
+  // How a framework chooses an agent for a task among the offers that it has.
   enum class Placement : std::uint8_t {
-    FirstFit,  // The first that has room, in the order of the offers.
-    BestFit,   // The one with the least waste, see model/workload/placer.hpp.
+    FirstFit,  // Chooses the first offer in which the task fits.
+    BestFit,   // Chooses the offer that wastes the least. See model/workload/placer.hpp.
   };
 
-  // The policy of the framework that runs `services` and `jobs`. No custom one has such a name.
+  // The value of `policy` for the framework that runs the scenario's `services` and `jobs`. A
+  // custom policy cannot have this name.
   static constexpr const char* kServices = "(services)";
 
   std::string name;
-  std::uint32_t count = 1;  // Above 1: named `name-0000`, `name-0001` and so on.
+  // The number of identical frameworks. If there are several, they are named `name-0000`,
+  // `name-0001` and so on.
+  std::uint32_t count = 1;
   std::string role = "*";
   std::string user = "root";
   std::string principal;
@@ -52,29 +55,45 @@ struct FrameworkSpec {
                             .reservation_refinement = true,
                             .region_aware = true};
   bool partition_aware = true;
-  std::string min_allocatable_resources;           // Empty: that of the policy.
-  std::vector<ConstraintGroup> offer_constraints;  // For its role. Empty: none.
+  // The smallest offer that the framework wants. If empty, the value in PolicySpec applies.
+  std::string min_allocatable_resources;
+  // The offer constraints for the framework's role. May be empty.
+  std::vector<ConstraintGroup> offer_constraints;
 
-  Duration refuse_seconds = seconds(5);            // Filter for declined and unused resources.
-  Duration reconciliation_interval = minutes(15);  // 0: only after subscribing.
-  std::optional<Duration> polls_every;             // Interval of additional reconciliations.
-  bool suppress_when_idle = true;                  // Suppress offers while no task waits.
+  // How long the master withholds resources that the framework declined or left unused.
+  Duration refuse_seconds = seconds(5);
+  // The time between periodic reconciliations. If it is 0, the framework reconciles only after it
+  // subscribes.
+  Duration reconciliation_interval = minutes(15);
+  // If set, the framework makes additional reconciliations at this interval, to put load on the
+  // master.
+  std::optional<Duration> polls_every;
+  // If true, the framework suppresses offers while none of its tasks is waiting.
+  bool suppress_when_idle = true;
   std::uint32_t tasks_per_accept_max = 100;
   Placement placement = Placement::FirstFit;
 
-  // Exactly one of the four is set.
+  // Exactly one of `service`, `batch` and `trace` is set, unless `policy` names a policy that
+  // supplies its own tasks.
   std::optional<ServiceLoad> service;
   std::optional<BatchLoad> batch;
   std::optional<TraceLoad> trace;
-  std::string policy;  // Name of a custom policy, see model/workload/custom_policies.hpp.
-  // With kServices: the first change brings up the file, and the others follow in time.
+  // The name of a custom policy, or empty. See model/workload/custom_policies.hpp.
+  std::string policy;
+  // The changes to the services, in order of time, if `policy` is kServices. The first change
+  // deploys the services file.
   std::vector<services::Change> changes;
-  bool on_demand = false;  // It asks for what its tasks need, instead of getting all offers.
-  std::vector<PolicyParameter> parameters;  // Of `policy`, sorted by name.
-  std::optional<Priority> priority = {};    // Without: that of the role.
-  Duration grace = {};                      // A killed task runs on for so long.
-  std::uint32_t away_max = 0;               // Of all its tasks, see AwayLimit. 0: no limit.
-  std::string rules = {};                   // A name in Scenario::rules, or empty.
+  // If true, the framework sends a demand for what its tasks need, instead of receiving all offers.
+  bool on_demand = false;
+  std::vector<PolicyParameter> parameters;  // The parameters of the custom policy, sorted by name.
+  // The priority of the framework's tasks. If unset, the role's priority applies.
+  std::optional<Priority> priority = {};
+  Duration grace = {};  // How long a task keeps running after it is asked to stop.
+  // The maximum number of the framework's tasks that may be preempted and not yet replaced at one
+  // time, or 0 for no limit. See AwayLimit.
+  std::uint32_t away_max = 0;
+  // The name of the framework's placement rules in Scenario::rules, or empty for none.
+  std::string rules = {};
 
   [[nodiscard]] bool runs_services() const { return policy == kServices; }
 
@@ -102,7 +121,9 @@ struct FrameworkSpec {
     v("batch", self.batch);
     v("trace", self.trace);
     v("policy", self.policy);
-    if (self.runs_services()) v("changes", self.changes);  // So other histories stay as they are.
+    // Only the services framework encodes `changes`, so the field does not alter the histories of
+    // other scenarios.
+    if (self.runs_services()) v("changes", self.changes);
     visit_since(9, v, "on_demand", self.on_demand);
     visit_since(10, v, "parameters", self.parameters);
     visit_since(11, v, "priority", self.priority);
@@ -112,10 +133,12 @@ struct FrameworkSpec {
   }
 };
 
-// `web`, or `web-0007` if there are several. `index` counts from 0.
+// Returns the name of one framework of the spec: `web` if `count` is 1, or else a numbered name
+// such as `web-0007`. `index` counts from 0.
 std::string framework_name(const FrameworkSpec& framework, std::uint32_t index);
 
-// Whether `name` is the name of the framework with this index, or the common name of several.
+// Returns true if `name` refers to the framework with this index, either by the framework's
+// numbered name or by the name that all frameworks of the spec share.
 bool is_called(const FrameworkSpec& framework, std::uint32_t index, const std::string& name);
 
 }  // namespace meseta

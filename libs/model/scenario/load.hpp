@@ -1,4 +1,5 @@
-// load.hpp has the workloads of frameworks: a service, a batch, or jobs of a trace.
+// load.hpp defines the workloads that a scenario can give a framework: a service, a batch, or the
+// jobs of a trace.
 #pragma once
 
 #include <cstdint>
@@ -15,12 +16,17 @@
 namespace meseta {
 
 struct TaskShape {
-  std::string resources;                  // `cpus:0.1;mem:256`, without gpus, see `cards`.
-  std::uint32_t cards = 0;                // Number of different GPU cards.
-  std::uint32_t card_milli = 0;           // Thousandths of each card. 0 without cards.
-  std::vector<std::string> gpu_models;    // Models that the task can use, sorted. Empty: any.
-  std::optional<Priority> priority = {};  // Without: that of the framework.
-  std::string rules = {};  // A name in Scenario::rules. Empty: that of the framework.
+  // The task's resources, such as `cpus:0.1;mem:256`. GPUs are given by `cards` instead.
+  std::string resources;
+  std::uint32_t cards = 0;  // The number of distinct GPU cards that the task needs.
+  // The part of each card that the task needs, in thousandths. It is 0 if `cards` is 0.
+  std::uint32_t card_milli = 0;
+  // The GPU models that the task can use, sorted. If empty, any model is accepted.
+  std::vector<std::string> gpu_models;
+  std::optional<Priority> priority = {};  // If unset, the framework's priority applies.
+  // The name of the task's placement rules in Scenario::rules. If empty, the framework's rules
+  // apply.
+  std::string rules = {};
 
   friend bool operator==(const TaskShape&, const TaskShape&) = default;
   template <class Self, class V>
@@ -34,14 +40,17 @@ struct TaskShape {
   }
 };
 
-// Keeps `instances` tasks running. A task that ends is submitted again after `restart_delay`.
+// ServiceLoad is a workload that keeps `instances` tasks running. A task that ends is submitted
+// again after `restart_delay`.
 struct ServiceLoad {
   std::uint32_t instances = 0;
   TaskShape task;
-  Duration start;                        // Counted from the start of the run.
-  std::optional<Distribution> lifetime;  // Without: tasks do not end by themselves.
+  Duration start;  // The time at which the service starts, measured from the start of the run.
+  // How long each task runs. If unset, tasks never end by themselves.
+  std::optional<Distribution> lifetime;
   Duration restart_delay;
-  std::uint32_t fail_per_million = 0;  // Probability that a task fails at the end of its lifetime.
+  // The probability, in millionths, that a task fails at the end of its lifetime.
+  std::uint32_t fail_per_million = 0;
 
   friend bool operator==(const ServiceLoad&, const ServiceLoad&) = default;
   template <class Self, class V>
@@ -55,15 +64,17 @@ struct ServiceLoad {
   }
 };
 
-// Submits `tasks` tasks that end. A lost task is submitted again.
+// BatchLoad is a workload that submits `tasks` tasks, each of which runs to completion. A lost task
+// is submitted again.
 struct BatchLoad {
   std::uint32_t tasks = 0;
   TaskShape task;
-  Duration start;  // Counted from the start of the run.
+  Duration start;  // The time at which the batch starts, measured from the start of the run.
   Arrivals arrivals;
   Distribution duration;
-  std::uint32_t fail_per_million = 0;  // Probability that a task fails instead of finishing.
-  std::uint32_t hang_per_million = 0;  // Probability that a task never ends.
+  // The probability, in millionths, that a task fails instead of finishing.
+  std::uint32_t fail_per_million = 0;
+  std::uint32_t hang_per_million = 0;  // The probability, in millionths, that a task never ends.
 
   friend bool operator==(const BatchLoad&, const BatchLoad&) = default;
   template <class Self, class V>
@@ -78,19 +89,25 @@ struct BatchLoad {
   }
 };
 
-// Submits jobs of a trace at their recorded times.
+// TraceLoad is a workload that submits jobs from a trace at their recorded times.
 struct TraceLoad {
   // How the tasks of a job start.
   enum class Start : std::uint8_t {
-    Apart,  // Each as soon as it finds room.
-    Fcfs,   // All together, and no job before an earlier one.
-    Easy,   // All together. A job can pass the first one if that does not delay it.
+    Apart,  // Each task starts on its own as soon as it fits.
+    // First come, first served: all tasks of a job start together, and no job starts before an
+    // earlier job.
+    Fcfs,
+    // EASY backfilling: all tasks of a job start together, and a job may start before the first
+    // waiting job if that does not delay the first job.
+    Easy,
   };
 
-  std::uint32_t trace = 0;          // Index in Scenario::traces.
-  std::vector<std::uint32_t> jobs;  // Indices of its jobs, increasing.
+  std::uint32_t trace = 0;  // The index of the trace in Scenario::traces.
+  // The indices of the trace's jobs that this workload submits, in increasing order.
+  std::vector<std::uint32_t> jobs;
   Start start = Start::Apart;
-  std::vector<Distribution> durations = {};  // Of the tasks of each job, if the jobs are stages.
+  // If the jobs are stages, the distribution of task durations for each job. Otherwise empty.
+  std::vector<Distribution> durations = {};
 
   friend bool operator==(const TraceLoad&, const TraceLoad&) = default;
   template <class Self, class V>

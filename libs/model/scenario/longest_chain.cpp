@@ -13,7 +13,7 @@ namespace {
 constexpr Duration kChainLengthMax = days(36'500);
 constexpr std::size_t kCycleNamesMax = 10;
 
-// From a root that leads to all nodes.
+// Walks the whole graph, starting from an artificial root node that has an edge to every job.
 services::GraphWalk walk_jobs(const JobGraph& graph) {
   const std::size_t root = graph.nodes.size();
   std::vector<services::GraphEdge> edges;

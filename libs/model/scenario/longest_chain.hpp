@@ -1,5 +1,7 @@
-// LongestChain is the jobs that decide when a graph of jobs ends, if each starts as early as it
-// may: at its `submit`, and `think` after the jobs that it waits for. It is found in linear time.
+// LongestChain is the critical path of a graph of dependent jobs: the chain of jobs that determines
+// when the last job ends. Each job is assumed to start as early as possible, which is at its
+// `submit` time, but no earlier than its `think` time after the end of the jobs that it depends on.
+// The chain is found in linear time.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +14,13 @@
 namespace meseta {
 
 struct LongestChain {
-  std::vector<std::uint32_t> nodes;  // From the first to the last.
-  Duration end;                      // From the start of the run.
+  // The graph nodes in the chain, from the first job to the last.
+  std::vector<std::uint32_t> nodes;
+  Duration end;  // The time at which the last job ends, measured from the start of the run.
 };
 
-// Refuses a cycle, with the names of its jobs, and a chain that is too long for the clock.
+// Returns the critical path. Fails if the graph has a cycle, in which case the error names the jobs
+// in the cycle. Also fails if the chain would end after more than 100 years.
 [[nodiscard]] Result<LongestChain> longest_chain(const JobGraph& graph);
 [[nodiscard]] Result<LongestChain> longest_chain(std::span<const TraceJob> jobs);
 

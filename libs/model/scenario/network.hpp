@@ -1,5 +1,5 @@
-// NetworkSpec is the network and the clocks of simulated processes. CostSpec is the time that they
-// need to handle messages.
+// NetworkSpec describes the network and the clocks of simulated processes. CostSpec describes how
+// much time the processes need to handle messages.
 #pragma once
 
 #include <cstdint>
@@ -15,11 +15,13 @@ namespace meseta {
 struct NetworkSpec {
   Distribution latency = Distribution::uniform(microseconds(500), microseconds(1500));
 
-  // How often a session breaks at random, in thousandths of a break per hour.
+  // The rate at which each session breaks at random, in thousandths of a break per hour.
   std::int64_t session_breaks_per_hour_milli = 0;
-  Duration break_detected_within = seconds(1);  // Longest time until both ends know.
+  // The longest time until both ends notice that a session has broken.
+  Duration break_detected_within = seconds(1);
 
-  // Largest offset and drift of the clock of a process, in both directions.
+  // The limits on how far a process's clock can be offset and how fast it can drift. Both limits
+  // apply in either direction.
   Duration clock_offset_max;
   std::uint32_t clock_drift_ppm_max = 0;
 
@@ -34,11 +36,12 @@ struct NetworkSpec {
   }
 };
 
-// Each process handles one message at a time. A message costs `receive`, and the cost of its type
-// if it is not dropped.
+// The simulated time that it takes to process messages. Each process handles one message at a time.
+// Every message takes the time `receive`. A message that is not dropped also takes the time that
+// `handle` lists for its type.
 struct CostSpec {
   struct PerType {
-    std::string type;  // kName of the message, such as run_task.
+    std::string type;  // The kName of the message type, such as run_task.
     Duration cost;
 
     friend bool operator==(const PerType&, const PerType&) = default;
@@ -49,12 +52,12 @@ struct CostSpec {
     }
   };
 
-  // What a message costs a master besides, from a profile.
+  // The additional time that a master needs for one type of message, taken from a measured profile.
   struct OfMaster {
     std::string type;
     Duration base;
-    Duration per_item;         // For each task, offer or the like that the message names.
-    Duration per_1000_agents;  // Of the cluster.
+    Duration per_item;  // The time added for each item in the message, such as a task or an offer.
+    Duration per_1000_agents;  // The time added for every 1,000 agents in the cluster.
 
     friend bool operator==(const OfMaster&, const OfMaster&) = default;
     template <class Self, class V>
@@ -67,10 +70,10 @@ struct CostSpec {
   };
 
   Duration receive;
-  std::vector<PerType> handle;  // Types with a cost, sorted.
+  std::vector<PerType> handle;  // The message types that have a cost, sorted by type.
   std::uint32_t inbox_max = 1'000'000;
   std::uint32_t inbox_per_session_max = 1'000'000;
-  std::vector<OfMaster> master;  // Sorted by type.
+  std::vector<OfMaster> master;  // The additional costs on masters, sorted by message type.
 
   friend bool operator==(const CostSpec&, const CostSpec&) = default;
   template <class Self, class V>

@@ -18,7 +18,7 @@ void add_other_work(Scenario& scenario) {
   FrameworkSpec other{.name = kOtherWork,
                       .failover_timeout = hours(1),
                       .service = ServiceLoad{.task = {.resources = "cpus:1"}}};
-  // The framework of services is always the last.
+  // The framework that runs services must remain the last in the list.
   const bool has_services = !frameworks.empty() && frameworks.back().runs_services();
   frameworks.insert(frameworks.end() - (has_services ? 1 : 0), std::move(other));
 }

@@ -1,5 +1,6 @@
-// Other work is the framework that the fault `take_room` adds to a scenario. It has no tasks of its
-// own, and takes the room of agents while such a fault lasts.
+// other_work.hpp adds the helper framework that the fault `take_room` needs. This framework has no
+// workload of its own. While such a fault lasts, it occupies the free capacity of the affected
+// agents.
 #pragma once
 
 #include "model/scenario/scenario.hpp"
@@ -8,7 +9,8 @@ namespace meseta {
 
 inline constexpr const char* kOtherWork = "other-work";
 
-// Does nothing if the scenario has no such fault, or has the framework.
+// Adds the framework kOtherWork if the scenario has a `take_room` fault and does not contain that
+// framework yet.
 void add_other_work(Scenario& scenario);
 
 }  // namespace meseta

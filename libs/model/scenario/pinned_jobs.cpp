@@ -16,7 +16,7 @@ namespace meseta {
 namespace {
 
 struct AgentRoom {
-  std::array<std::int64_t, 4> left{};  // Thousandths of cpus, mem, disk and gpus.
+  std::array<std::int64_t, 4> left{};  // The remaining cpus, mem, disk and gpus, in thousandths.
   std::int64_t cards = 0;
   const AgentClass* of = nullptr;
 };
@@ -35,7 +35,8 @@ Lookup<Text, AgentRoom> rooms_by_name(const std::vector<AgentClass>& cluster) {
   return rooms;
 }
 
-// Takes the job from the room. Returns why that is not possible, or null.
+// Subtracts the job's resources from `room` and returns null. If the job cannot start on this
+// agent, returns the reason instead.
 const char* pin_job(const TraceJob& job, AgentRoom& room) {
   if (job.submit > Duration{}) return "they are submitted after the start";
   if (job.cards > 0 && !job.models.empty() &&
@@ -52,7 +53,7 @@ const char* pin_job(const TraceJob& job, AgentRoom& room) {
   return nullptr;
 }
 
-// By trace and job.
+// Returns whether any framework submits each job, indexed by trace and then by job.
 std::vector<std::vector<bool>> jobs_in_use(const Scenario& scenario) {
   std::vector<std::vector<bool>> used;
   for (const TraceSpec& trace : scenario.traces) used.emplace_back(trace.jobs.size());
@@ -77,7 +78,8 @@ PinnedJobs pinned_jobs(const Scenario& scenario) {
   PinnedJobs made;
   for (std::size_t of = 0; of < scenario.traces.size(); ++of) {
     const TraceSpec& trace = scenario.traces[of];
-    std::map<std::string, std::pair<std::uint64_t, std::string>> refused;  // Tasks, and an example.
+    // For each reason for refusal, the number of affected tasks and one example.
+    std::map<std::string, std::pair<std::uint64_t, std::string>> refused;
     for (std::size_t i = 0; i < trace.jobs.size(); ++i) {
       const TraceJob& job = trace.jobs[i];
       if (job.agent.empty() || !used[of][i]) continue;

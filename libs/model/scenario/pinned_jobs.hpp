@@ -1,7 +1,8 @@
-// PinnedJobs is the jobs of a scenario that begin a run on the agent that their trace names.
+// PinnedJobs tells which jobs of a scenario can start the run on the agent that their trace names
+// for them.
 //
-// Jobs get the room of an agent in the order of their traces. The others are ordinary waiting jobs.
-// Reservations and quotas are not considered.
+// Jobs claim an agent's capacity in the order in which the traces list them. A job that does not
+// fit waits like any other job. Reservations and quotas are ignored.
 #pragma once
 
 #include <set>
@@ -15,7 +16,7 @@ namespace meseta {
 
 struct PinnedJobs {
   bool any = false;
-  // The names of the jobs that cannot begin on their agent, each with that agent.
+  // The jobs that cannot start on their named agent, as pairs of job name and agent name.
   std::set<std::pair<std::string, std::string>> refused;
   std::vector<std::string> warnings;
 };

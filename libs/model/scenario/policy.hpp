@@ -28,15 +28,19 @@ struct PolicySpec {
   Duration agent_reregister_timeout = minutes(10);
   std::uint32_t recovery_agent_removals_per_million = 1'000'000;
   std::optional<Duration> agent_removal_interval;
-  std::vector<std::string> roles;   // Roles that frameworks may use. Empty: any.
-  std::vector<RoleWeight> weights;  // Sorted by role. Other roles have weight 1.
+  // The roles that frameworks may use. If empty, any role is allowed.
+  std::vector<std::string> roles;
+  // The weights of roles, sorted by role. A role that is not listed has weight 1.
+  std::vector<RoleWeight> weights;
   std::vector<std::string> fair_sharing_excluded_resource_names;
   bool filter_gpu_resources = true;
-  std::string domain;                                 // Domain of the masters. Empty: none.
-  std::optional<std::vector<std::string>> whitelist;  // Names of the agents to offer. Without: all.
+  std::string domain;  // The domain in which the masters are located. May be empty.
+  // The names of the agents whose resources are offered. If unset, all agents are offered.
+  std::optional<std::vector<std::string>> whitelist;
 
-  std::string max_offer;            // Empty: no limit.
-  std::vector<QuotaConfig> quotas;  // Consistent with each other.
+  std::string max_offer;  // The maximum size of one offer, or empty for no limit.
+  // The quotas of roles. They have been checked to be consistent with each other.
+  std::vector<QuotaConfig> quotas;
   RateLimits rate_limits;
   Acls acls;
   PreemptionOptions preemption = {};

@@ -9,10 +9,12 @@ namespace meseta {
 
 inline constexpr std::int64_t kPriceMax = 10'000'000'000'000;
 
-// As AgentClass::price, at most kPriceMax.
+// Returns the monthly price in millionths of the currency, as in AgentClass::price. Returns nullopt
+// if the text is invalid or the result exceeds kPriceMax.
 [[nodiscard]] std::optional<std::int64_t> parse_price(std::string_view text);
-// Reads a plain number as AgentClass::purchase_price, at most kPriceMax. It refuses more than two
-// decimals, because many people write 4.200 for 4200.
+// Parses a plain number and returns it in millionths, as in AgentClass::purchase_price. Returns
+// nullopt if the text is invalid or the result exceeds kPriceMax. More than two decimals are
+// invalid, because many people write 4.200 when they mean 4200.
 [[nodiscard]] std::optional<std::int64_t> parse_purchase_price(std::string_view text);
 
 }  // namespace meseta

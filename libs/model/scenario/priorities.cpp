@@ -15,7 +15,8 @@ RolePriorities priorities_of_role(const PolicySpec& policy, const std::string& r
   return quotas.priorities(Text(role));
 }
 
-// Backfilling needs to see all that is free.
+// A framework that backfills cannot use demands, because backfilling needs offers of all free
+// resources.
 bool can_preempt(const FrameworkSpec& framework) {
   return framework.on_demand &&
          (!framework.trace || framework.trace->start != TraceLoad::Start::Easy);

@@ -1,4 +1,5 @@
-// priorities.hpp has what follows from a scenario for the priorities of its frameworks.
+// priorities.hpp derives from a scenario which priorities its frameworks have, and whether they can
+// preempt tasks.
 #pragma once
 
 #include <string>
@@ -11,7 +12,8 @@ namespace meseta {
 
 [[nodiscard]] RolePriorities priorities_of_role(const PolicySpec& policy, const std::string& role);
 
-// Whether a framework with a service, a batch or a trace makes demands for which tasks can end.
+// Returns true if the framework sends demands for which the master may preempt other tasks. The
+// framework must have a service, batch or trace workload.
 [[nodiscard]] bool can_preempt(const FrameworkSpec& framework);
 
 }  // namespace meseta

@@ -11,9 +11,9 @@ namespace meseta {
 
 namespace {
 
-// Scenarios have an encoding of their own, so that a new field changes nothing for daemons and
-// their data. Without the mark they have that of their history, and begin with the length of their
-// name.
+// An encoded scenario begins with this mark and its own encoding version, so that adding a scenario
+// field does not affect the daemons and their stored data. A scenario without the mark uses the
+// encoding version of its history, and begins with the length of the scenario's name.
 constexpr std::string_view kScenarioMark = "scenario\n";
 constexpr std::uint32_t kScenarioEncoding = 22;
 static_assert(kScenarioEncoding >= kEncoding);

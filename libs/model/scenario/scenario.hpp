@@ -1,8 +1,9 @@
-// Scenario is everything a run depends on, as plain data. Equal scenarios with equal seeds give
-// equal histories. The first record of a history has the whole scenario, with its traces.
+// Scenario holds everything that a run depends on, as plain data. Equal scenarios with equal seeds
+// produce equal histories. The first record of a history contains the whole scenario, including its
+// traces.
 //
-// A scenario is valid: reader.hpp has checked all bounds, names and references. The fields are
-// described in docs/reference/scenarios.md. This header needs neither protobuf nor YAML.
+// A Scenario is always valid, because reader.hpp has checked all bounds, names and references.
+// docs/reference/scenarios.md describes the fields. This header needs neither protobuf nor YAML.
 #pragma once
 
 #include <cstdint>
@@ -24,19 +25,24 @@
 namespace meseta {
 
 struct TraceSpec {
-  // What a run makes of the recorded jobs.
+  // How a run uses the recorded jobs.
   enum class Use : std::uint8_t {
     Recorded,
-    Shuffled,  // The same jobs, which trade their times of submission.
-    Model,     // New jobs, drawn from a model of the recorded ones.
+    Shuffled,  // The recorded jobs run, but their submission times are shuffled among them.
+    Model,     // New jobs are drawn from a statistical model of the recorded jobs.
   };
 
   std::string name;
-  std::vector<TraceJob> jobs;  // Ordered by time of submission, then as in the file.
+  // The recorded jobs, ordered by submission time and then by position in the file.
+  std::vector<TraceJob> jobs;
   Use use = Use::Recorded;
-  std::optional<std::int64_t> scale_milli;  // Factor of the number of jobs. Without: 1.
-  std::optional<Duration> length;           // Of the arrivals of a model. Without: as recorded.
-  bool even_model = false;                  // Only in older histories, see WorkloadModel.
+  // The factor by which the number of jobs is scaled, in thousandths. If unset, the factor is 1.
+  std::optional<std::int64_t> scale_milli;
+  // With Use::Model, the length of the period in which jobs arrive. If unset, the recorded length
+  // is used.
+  std::optional<Duration> length;
+  // Selects the model with which older histories were recorded. See WorkloadModel.
+  bool even_model = false;
 
   friend bool operator==(const TraceSpec&, const TraceSpec&) = default;
   template <class Self, class V>
@@ -50,8 +56,9 @@ struct TraceSpec {
   }
 };
 
-// A condition that the run must meet, parsed by model/results/goals.hpp. The place is that in the
-// scenario file, or 0:0 for a goal from the command line.
+// A condition that the run must meet, as text that model/results/goals.hpp parses. `line` and
+// `column` give the goal's position in the scenario file, and are 0 for a goal from the command
+// line.
 struct GoalSpec {
   std::string expr;
   std::uint32_t line = 0;
@@ -66,20 +73,22 @@ struct GoalSpec {
   }
 };
 
-// Something of a real cluster that the scenario does not represent.
+// A property of the real cluster that the imported scenario does not represent.
 struct ImportLoss {
-  // Optimistic: the real cluster can have less room than an answer says.
+  // The direction in which the loss can make an answer wrong. Optimistic means that the real
+  // cluster may have less free capacity than the answer says.
   enum class Errs : std::uint8_t { Either, Optimistic, Pessimistic };
 
   std::string what;
-  std::uint64_t tasks = 0;  // That it concerns, like `agents`.
+  // The number of affected tasks. `agents` is the number of affected agents.
+  std::uint64_t tasks = 0;
   std::uint64_t agents = 0;
   Errs errs = Errs::Either;
-  // Unless both are empty, it counts only for an answer that places a task with one of these sets
-  // of rules, or of one of these roles.
+  // If `rules` or `roles` is not empty, the loss matters only for answers that place a task with
+  // one of these rule sets or in one of these roles.
   std::vector<std::string> rules = {};
   std::vector<std::string> roles = {};
-  bool of_evictions = false;  // It counts only for an answer that evicts tasks.
+  bool of_evictions = false;  // If true, the loss matters only for answers that evict tasks.
 
   friend bool operator==(const ImportLoss&, const ImportLoss&) = default;
   template <class Self, class V>
@@ -99,8 +108,10 @@ struct Scenario {
 
   std::string name;
   std::uint64_t seed = 1;
-  std::optional<Duration> duration;  // Without: until all tasks have ended.
-  std::vector<AgentClass> cluster;   // Classes of the file, then those of traces.
+  // The length of the run. If unset, the run lasts until all tasks have ended.
+  std::optional<Duration> duration;
+  // The agent classes from the scenario file, followed by the classes that come from traces.
+  std::vector<AgentClass> cluster;
   NetworkSpec network;
   CostSpec costs;
   PolicySpec policy;
@@ -110,16 +121,23 @@ struct Scenario {
   std::vector<GoalSpec> goals;
   std::vector<placement::Rules> rules = {};
   std::vector<placement::Budget> budgets = {};
-  std::string imported_from = {};  // `kubernetes`, `slurm`, `mesos`, or empty.
+  // The system from which the scenario was imported: `kubernetes`, `slurm` or `mesos`. Empty if the
+  // scenario was not imported.
+  std::string imported_from = {};
   std::vector<ImportLoss> losses = {};
   std::string currency = {};
-  ExternalSpec external = {};  // Not encoded.
+  // The settings for external frameworks, which are not stored in histories.
+  ExternalSpec external = {};
   Detail detail = Detail::Full;
-  bool allotments = true;  // False only in histories that were recorded without them.
+  // Whether the master may allot resources to whole jobs with `detail: placement`. It is false only
+  // in older histories that were recorded without allotments.
+  bool allotments = true;
   std::string imported_at = {};
   bool most_allocated = false;
   std::optional<SlurmPolicy> slurm = {};
-  std::vector<FreePlaces> free_places = {};  // Not encoded. Empty means that there is no limit.
+  // The domains that can take new agents. If empty, there is no limit. This field is not stored in
+  // histories.
+  std::vector<FreePlaces> free_places = {};
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>
@@ -149,12 +167,15 @@ struct Scenario {
 };
 
 std::uint32_t framework_count(const Scenario& scenario);
-// Returns what a goal can name after `for`: the frameworks in their order, and then the services.
+// Returns the names that a goal can use after `for`: the frameworks in their order, followed by the
+// services.
 std::vector<std::string> goal_subjects(const Scenario& scenario);
 
-// The scenario as a history stores it.
+// Serializes the scenario in the format in which a history stores it.
 [[nodiscard]] std::string encode_scenario(const Scenario& scenario);
-// Empty if the bytes are no scenario of this encoding.
+// Deserializes the result of encode_scenario(). `encoding` is the history's encoding version, which
+// applies if the bytes carry no version of their own. Returns nullopt if the bytes are not a valid
+// scenario.
 [[nodiscard]] std::optional<Scenario> decode_scenario(std::string_view bytes,
                                                       std::uint32_t encoding);
 
