@@ -47,7 +47,8 @@ void AgentBlocks::cut_at(std::uint32_t agent) {
   joinable_.set(agent);
 }
 
-// Without an edge between them, two blocks are under the same shares, and so expect the same.
+// If no share begins or ends between two blocks, the same shares cover both blocks. Their expected
+// capacities are then equal and need no comparison.
 void AgentBlocks::join() {
   joinable_.for_each([this](std::uint32_t agent) {
     if (agent == 0 || agent == blocks_.size() || edges_[agent] > 0) return;
@@ -62,7 +63,8 @@ void AgentBlocks::join() {
 
 template <class Edit>
 void AgentBlocks::edit_free(std::uint32_t first, std::uint32_t agents, Edit edit) {
-  // To follow more changes than there are agents would cost more than to count again.
+  // Drop the log when it has more changes than there are agents, because applying them all would
+  // take longer than counting from scratch.
   if (changes_.size() > 2 * blocks_.size()) {
     forgotten_ += changes_.size();
     changes_.clear();

@@ -1,16 +1,21 @@
-// AgentBlocks is the free room of many agents, as blocks of neighbours that are alike.
+// AgentBlocks tracks the free capacity of many agents. It groups consecutive agents that have the
+// same free capacity into blocks.
 //
 //     agents   0 1 2 3 4 5 6 7 8 9 ...
 //     blocks  | full    |2| free                a job with 22 tasks, on agents with four CPUs
 //
-// So a job costs as much as it has blocks, on however many agents it runs. Sums over all blocks
-// follow each change, so it does not matter either how many blocks other jobs have.
+// The time to place a job therefore depends on the number of blocks that the job uses, not on its
+// number of agents. Totals over all blocks are updated with each change, so the number of blocks
+// that other jobs use does not matter either.
 //
-// It also knows the room of one later moment: what is free, and that of the expected shares.
+// For backfilling, the class also tracks the capacity at one future time. That capacity is what is
+// free now, plus the resources of the "expected" shares, whose jobs should have ended by then. A
+// share is a job's tasks on a range of agents (JobQueue::Share).
 //
-// 1. The blocks leave no agent out. A block is named by its first agent.
-// 2. A share that is taken covers whole blocks, until it is dropped.
-// 3. Only a share that is taken can be expected.
+// Invariants:
+// 1. Every agent belongs to a block. A block is identified by its first agent.
+// 2. From take() until drop(), a share covers only whole blocks.
+// 3. Only a share that has been passed to take() can be expected.
 #pragma once
 
 #include <cstdint>
@@ -25,40 +30,48 @@ namespace meseta {
 class AgentBlocks {
  public:
   struct Block {
-    NodeCapacity free;  // Of each agent, like `expected`.
+    // The free capacity of each agent in the block. `expected` is also per agent.
+    NodeCapacity free;
     NodeCapacity expected;
     Text model;
     std::uint32_t first = 0;
     std::uint32_t count = 1;
-    std::uint32_t later = 0;  // The tasks of the watched need that fit on each agent then.
+    // The number of tasks of the need given to watch() that fit on each agent at the future time.
+    std::uint32_t later = 0;
 
-    // The tasks that fit on each agent now, but at most `most`.
+    // Returns the number of tasks of `need` that currently fit on each agent, capped at `most`.
     [[nodiscard]] std::uint32_t copies(const Need& need, std::uint32_t most = UINT32_MAX) const {
       return need.accepts(model) ? free.copies(need, most) : 0;
     }
   };
 
-  // More room on a known agent, or on the one with the next number.
+  // Adds `room` to the free capacity of an agent. The agent must be known already or have the next
+  // unused number.
   void add(std::uint32_t agent, const NodeCapacity& room, const Text& model);
 
-  // Makes the share's agents whole blocks.
+  // Splits blocks at both ends of the share, so that the share's agents form whole blocks.
   void cut(const JobQueue::Share& share);
-  // Joins the blocks that need not be apart.
+  // Merges adjacent blocks that have the same free capacity and GPU model, unless a taken share
+  // begins or ends between them.
   void join();
 
-  // The share must be cut.
+  // Subtracts the share's resources from the free capacity. cut() must have been called for the
+  // share.
   void take(const JobQueue::Share& share);
-  // Its room does not return by this, as its tasks can end at different times, or be lost.
+  // Forgets a share that was passed to take(). This does not free the share's resources, because
+  // its tasks can end at different times or be lost. Use release() to free them.
   void drop(const JobQueue::Share& share);
-  // More room on each of so many agents from `first` on.
+  // Adds `room` to the free capacity of each of `agents` consecutive agents, starting at `first`.
   void release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room);
-  // The agent has no free room any more.
+  // Sets the agent's free capacity to zero.
   void clear(std::uint32_t agent);
 
-  // Brings the count up to date, at the cost of the changes since then. It must be of this need.
+  // Updates `count` to the number of tasks of `need` that currently fit. The work depends on the
+  // number of changes since `count` was last updated. `count` must always be used with the same
+  // need.
   void count(const Need& need, JobQueue::Count& count) const;
-  // Calls `visit` with the blocks in their order until it returns false. If the need has CPUs, it
-  // leaves out the blocks without a free one.
+  // Calls `visit` for each block in order, until `visit` returns false. If `need` requires CPUs,
+  // blocks without free CPUs are skipped.
   template <class Visit>
   void visit_open(const Need& need, Visit&& visit) const {
     if (need.cpus > 0) {
@@ -69,22 +82,26 @@ class AgentBlocks {
     while (first < blocks_.size() && visit(blocks_[first])) first += blocks_[first].count;
   }
 
-  // The room of the shares is free at the later moment; it is not.
+  // expect() marks the resources of the shares as free at the future time, and unexpect() undoes
+  // that.
   void expect(std::span<const JobQueue::Share> shares);
   void unexpect(std::span<const JobQueue::Share> shares);
   void expect_nothing();
-  // The need must outlive this. Another than before costs a look at all blocks.
+  // Selects the need for which later() counts tasks. `need` must outlive this object. Switching to
+  // a different need requires a pass over all blocks.
   void watch(const Need& need);
-  // The tasks of the watched need that fit at the later moment.
+  // Returns the number of tasks of the need given to watch() that fit at the future time.
   [[nodiscard]] std::uint64_t later() const { return later_; }
-  // The same without the room of these shares, which must be cut.
+  // Returns the value that later() would have if the resources of `shares` were still in use at the
+  // future time. cut() must have been called for the shares.
   [[nodiscard]] std::uint64_t later_without(std::span<const JobQueue::Share> shares) const;
 
  private:
-  // So many agents have come to have this free room. Negative: they no longer have it.
+  // An entry in the log of changes: `agents` more agents have the free capacity `free`. If `agents`
+  // is negative, that many fewer agents have it.
   struct Change {
     NodeCapacity free;
-    std::uint32_t agent = 0;  // One with their model.
+    std::uint32_t agent = 0;  // One of the changed agents, used to look up their GPU model.
     std::int64_t agents = 0;
   };
 
@@ -96,13 +113,18 @@ class AgentBlocks {
   [[nodiscard]] std::uint32_t copies_later(const Block& block, const NodeCapacity& less) const;
   void update_later(Block& block);
 
-  std::vector<Block> blocks_;            // By agent. Of all but the first only the model is valid.
-  std::vector<std::uint64_t> firsts_;    // A bit for each agent: whether a block begins with it.
-  std::vector<std::uint32_t> edges_{0};  // By agent: the shares that begin at it or end before it.
-  Bits open_;                            // The blocks with free CPUs.
-  Bits joinable_;                        // The agents whose block may have become like the last.
-  std::vector<Change> changes_;          // The latest ones.
-  std::uint64_t forgotten_ = 0;          // Number of earlier changes.
+  // The blocks, indexed by their first agent. In the entries of all other agents, only `model` is
+  // valid.
+  std::vector<Block> blocks_;
+  // A bitmap with one bit for each agent, which is set if a block begins at that agent.
+  std::vector<std::uint64_t> firsts_;
+  // For each agent, the number of taken shares that begin at the agent or end just before it.
+  std::vector<std::uint32_t> edges_{0};
+  Bits open_;  // The first agents of the blocks that have free CPUs.
+  // The first agents of the blocks that may have become equal to the preceding block.
+  Bits joinable_;
+  std::vector<Change> changes_;  // The most recent changes, which count() applies.
+  std::uint64_t forgotten_ = 0;  // The number of older changes that were dropped from `changes_`.
   const Need* watched_ = nullptr;
   std::uint64_t later_ = 0;
 };

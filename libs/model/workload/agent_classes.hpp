@@ -1,10 +1,10 @@
-// AgentClasses is the catalogue of identical agents. Frameworks use it to choose agents for their
+// AgentClasses groups identical agents into classes. Frameworks use it to choose agents for their
 // tasks and to explain why a task has to wait.
 //
-// The classes are given. An agent belongs to the first class with the same resources, attributes
-// and domain. If there is none, it gets a new class `other-<n>`. All frameworks of a process share
-// one catalogue. An agent is examined when it is offered for the first time, and has a small number
-// from then on.
+// The caller supplies the initial classes. An agent belongs to the first class with the same
+// resources, attributes and domain. If no class matches, a new class `other-<n>` is created. All
+// frameworks in a process share one AgentClasses. An agent is classified when it is first offered,
+// and also gets a small sequential number at that time.
 #pragma once
 
 #include <cstdint>
@@ -25,15 +25,16 @@ class AgentClasses {
  public:
   struct Class {
     Text name;
-    std::uint32_t count = 0;  // Number of agents.
-    AgentInfo info;           // Of each agent, without the hostname.
+    std::uint32_t count = 0;  // The number of agents in the class.
+    AgentInfo info;           // The info that all agents of the class share, without a hostname.
   };
   struct Agent {
-    std::uint32_t number = 0;  // Counted from 0, in the order of the first offers.
+    // Agents are numbered from 0, in the order in which they are first offered.
+    std::uint32_t number = 0;
     std::uint32_t agent_class = 0;
   };
 
-  // Name of the attribute that has the model of the GPU cards.
+  // The name of the agent attribute that holds the model of the agent's GPU cards.
   static constexpr std::string_view kModelAttribute = "gpu_model";
 
   AgentClasses() = default;
@@ -45,28 +46,33 @@ class AgentClasses {
   }
 
   [[nodiscard]] const std::vector<Class>& classes() const { return classes_; }
-  // Model of its GPU cards. Empty without cards.
+  // Returns the GPU model of the class, or an empty text if its agents have no cards.
   [[nodiscard]] const Text& model(std::uint32_t agent_class) const { return models_[agent_class]; }
 
-  // Sums over all agents with cards, in thousandths. 0 if there are no cards.
+  // The total CPUs and GPU cards of all agents that have cards, in thousandths. Both are 0 if the
+  // cluster has no cards.
   struct PerCard {
     std::int64_t cpus_milli = 0;
     std::int64_t cards_milli = 0;
   };
   [[nodiscard]] PerCard per_card() const { return per_card_; }
 
-  // What the runners of a process know of each other's pinned tasks, see
-  // model/workload/pinning.hpp.
+  // The state that all runners in a process share about pinned tasks, which start the run on the
+  // agent that their trace names. See model/workload/pinning.hpp.
   struct Pins {
-    bool any = false;  // Set it before the first runner is made.
-    // The names of the jobs that cannot begin on their agent, each with that agent.
+    // True if any task is pinned. Must be set before the first runner is created.
+    bool any = false;
+    // The jobs that cannot start on their named agent, as pairs of job name and agent name.
     std::set<std::pair<std::string, std::string>> refused;
-    std::uint32_t runners = 0;  // Those that still ask for the agents of their tasks.
-    std::uint64_t offers = 0;   // Number of offers that they have got for them.
+    // The number of runners that are still requesting agents for their pinned tasks.
+    std::uint32_t runners = 0;
+    // The total number of offers that the runners have received for pinned tasks.
+    std::uint64_t offers = 0;
   };
   [[nodiscard]] Pins& pins() { return pins_; }
 
-  // Null without placement rules. With them, the name of an agent decides its class.
+  // Returns the placement rules, or null if there are none. If there are rules, an agent's hostname
+  // determines its class.
   [[nodiscard]] RuleBook* rules() const { return rules_.get(); }
   void set_rules(std::shared_ptr<RuleBook> rules) { rules_ = std::move(rules); }
 
@@ -76,7 +82,7 @@ class AgentClasses {
   void add(Class added);
 
   std::vector<Class> classes_;
-  std::vector<Text> models_;  // By class.
+  std::vector<Text> models_;  // The GPU model of each class.
   IdLookup<AgentId, Agent> agents_;
   std::uint32_t agents_seen_ = 0;
   PerCard per_card_;

@@ -24,7 +24,8 @@ Time JobRunner::AllOffers::hold_all(Calls& calls) {
   if (complete) incomplete_since_ = kTimeMax;
   const bool decides = complete ? runner_.undecided_ : runner_.changed_ && runner_.ending_ == 0;
   const bool started = decides && runner_.start_jobs(complete, calls);
-  // Without a revival, what the launches have left would come only after an interval.
+  // Revive offers after a start. Otherwise the resources that the launches left unused would be
+  // offered again only in the next allocation interval.
   runner_.want_offers(true, started && !held().complete(), calls);
   if (!is_complete()) incomplete_since_ = std::min(incomplete_since_, now());
   const bool awaits = runner_.undecided_ && !waiting().empty() && incomplete_since_ != kTimeMax;

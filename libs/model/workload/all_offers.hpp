@@ -1,8 +1,10 @@
-// AllOffers is the OfferCollector that holds all offers, as no other framework needs them.
+// AllOffers is the OfferCollector that holds on to all offers. It is used when no other framework
+// needs the offers.
 //
-// Jobs start in their order whenever they fit. A job passes another only with a complete picture:
-// no agent owes room (see HeldOffers), and no job is in the middle of its end. Room that is not
-// offered within Terms::gathering is no longer expected.
+// Jobs start in queue order whenever they fit. A job may overtake an earlier job only when the
+// framework has a complete view of the free resources. That is the case when no released resources
+// still have to be offered (see HeldOffers) and no job has only partly ended. Resources that are
+// not offered within Terms::gathering are no longer awaited.
 #pragma once
 
 #include "model/workload/offer_collector.hpp"

@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-// The master knows what each task of an allotment has only if those on one agent are equal.
+// Splits shares with GPU cards into one share for each task. The master can derive each task's
+// resources from a part of an allotment only if the part's tasks on one agent are equal.
 std::vector<JobQueue::Share> one_share_for_each_task(std::span<const JobQueue::Share> shares) {
   std::vector<JobQueue::Share> single;
   for (const JobQueue::Share& share : shares) {
@@ -25,10 +26,13 @@ std::vector<JobQueue::Share> one_share_for_each_task(std::span<const JobQueue::S
 
 }  // namespace
 
-// Tasks end some milliseconds apart. The master offers the room of the first at once, and the rest
-// a batch later. The answers to the first offer must not queue behind the rest.
+// Real tasks end a few milliseconds apart. The master offers the first task's resources
+// immediately, and the rest one allocation batch later. So the first task is released separately
+// (`first_tasks`), and the answers to the first offer do not queue behind the release of the other
+// tasks.
 //
-// An agent reports the end of a task only after its start is acknowledged.
+// An agent reports the end of a task only after the start has been acknowledged, which gives each
+// job a minimum run time (`shortest_run`).
 JobRunner::AllottedJobs::AllottedJobs(JobRunner& runner, const Terms::Delays& delays)
     : WholeJobs(runner, delays, {.first_tasks = 1, .shortest_run = delays.known * 2}) {}
 
@@ -43,7 +47,8 @@ void JobRunner::AllottedJobs::send_starts(Calls& calls) {
   for (const Placed& placed : unsent_) {
     const Job& job = runner_.jobs_[placed.job];
     const Resources& plain = *runner_.placer().resources(job.entry.need);
-    // Its name and its agent must not depend on whether the tasks are joined.
+    // Use the job's name and no agent, so that the TaskInfo is the same whether or not one task
+    // stands for all tasks of the job (see joins_tasks()).
     TaskInfo task{.name = Text(runner_.replay_.job(placed.job).name)};
     task.priority = job.entry.priority;
     task.kill_grace = placed.tasks.front()->kill_grace;
@@ -101,7 +106,8 @@ void JobRunner::AllottedJobs::on_allotted(const Allotted& answer, Calls& calls) 
     }
     Job& job = runner_.jobs_[placed.job];
     const std::uint32_t tasks = take_refused(placed, refused, state);
-    // These agents were lost after the call. Even if they are back, the tasks do not start there.
+    // These agents were lost after the call was sent. The tasks do not start there, even if the
+    // agents have returned since.
     for (const JobPieces::Piece& piece : JobPieces(placed.pieces).take_out(asked.failed)) {
       give_up(piece.agent);
     }
@@ -147,7 +153,7 @@ Time JobRunner::AllottedJobs::next_end() const {
 void JobRunner::AllottedJobs::release(const Job& job, const JobPieces& ended, const JobPieces& rest,
                                       TaskState state, Calls& calls) {
   end_allotment(job, ended, state, calls);
-  // kill() has announced the end of killed tasks.
+  // kill() has already announced the end of killed tasks.
   if (state != TaskState::Killed && !rest.all().empty()) announce_end(job, rest, state, calls);
 }
 
@@ -190,7 +196,7 @@ void JobRunner::AllottedJobs::on_agent_failed(AgentId agent, Calls& calls) {
   lose_silent_tasks(number_of(agent), calls);
 }
 
-// The master has ended this part of the allotment itself.
+// The master has already ended this part of the allotment, so no EndAllotment is needed.
 void JobRunner::AllottedJobs::release_lost(const Job& job, const JobPieces::Piece& piece) {
   use(job, piece, -1);
 }
@@ -201,13 +207,14 @@ void JobRunner::AllottedJobs::on_preempted(const AllotmentPreempted& message) {
     by_job[victim.job][victim.task] = victim.cause;
   }
   for (const auto& [id, victims] : by_job) {
-    // The end of the job can have crossed the message. A new start is answered only after it.
+    // The job may have ended while this message was in transit. The message cannot refer to a
+    // restart of the job, because the answer to a restart arrives after the message.
     Run* const run = run_of(id);
     if (run == nullptr || run->ends <= now()) continue;
     const Time graceful =
         std::max(now() + victims.begin()->second->grace + delays().dying / 2, run->starts);
     const Time dead = std::min(graceful, run->ends);
-    // Tasks that end by themselves in their grace period are not lost.
+    // Tasks that end by themselves during their grace period do not count as lost.
     const bool killed = graceful < run->ends || run->state == TaskState::Killed;
     const End how = killed ? End{TaskState::Lost, true} : End{run->state};
     JobPieces taken(run->pieces.take_tasks(JobHost::spans_of(victims)));

@@ -1,18 +1,20 @@
-// AllottedJobs is the JobStarter that has the master allot the room of whole jobs.
+// AllottedJobs is the JobStarter that asks the master to allot the resources of whole jobs, instead
+// of launching each task.
 //
-// The runner gets, holds and declines offers as in full detail, so the allocator decides between it
-// and the other frameworks. Only the launches and updates of single tasks are left out:
+// The runner receives, holds and declines offers as it does with `detail: full`, so the allocator
+// still decides between this framework and the others. Only the launches and status updates of
+// individual tasks are omitted:
 //
-//     Allot           Allotted              EndAllotment, for each step
-//       |----------------|-------------------------|
-//     it gives up      the job runs, less        the master can offer
-//     the offers       the refused tasks         the room again
+//     Allot              Allotted                      EndAllotment, in one or more steps
+//       |-------------------|-------------------------------|
+//     the runner uses     the job runs, except for        the master can offer
+//     its offers          the refused tasks               the resources again
 //
-// If the master preempts tasks, it takes the steps of their agents, and then its own, each at about
-// its time in full detail:
+// If the master preempts tasks, this class first simulates what their agents would do, and then
+// what the framework would do. Each step happens at about the same time as with `detail: full`:
 //
-//     AllotmentPreempted         they end, and their room is released      it stops their job
-//              |--------- grace ---------|------------- known -------------|
+//     AllotmentPreempted     the tasks end and release resources     the runner stops their job
+//              |--------- grace ---------|--------- Delays::known ---------|
 #pragma once
 
 #include <cstdint>
@@ -42,17 +44,21 @@ class JobRunner::AllottedJobs final : public WholeJobs {
   void on_preempted(const AllotmentPreempted& message) override;
 
  private:
-  // An allotment has one part for each piece of its jobs.
+  // An Allot call that the master has not answered yet. The call has one AllotmentPart for each
+  // JobPieces::Piece of its jobs.
   struct Asked {
     std::vector<Placed> jobs;
-    std::set<std::uint32_t> failed;  // Agents whose computer has ended since.
+    // The agents whose machine has gone down since the call was sent.
+    std::set<std::uint32_t> failed;
   };
   // Tasks that the master has preempted.
   struct Victims {
     std::uint32_t job = 0;
     End how;
-    JobPieces pieces;         // Until they end.
-    std::uint32_t ended = 0;  // Their number, from then until the framework would know it.
+    JobPieces pieces;  // The preempted tasks. Empty once they have ended.
+    // After the tasks have ended, their number. It is kept until the framework would learn of their
+    // end.
+    std::uint32_t ended = 0;
   };
 
   void release(const Job& job, const JobPieces& ended, const JobPieces& rest, TaskState state,
@@ -61,19 +67,22 @@ class JobRunner::AllottedJobs final : public WholeJobs {
   void on_silenced(const std::set<std::uint32_t>& agents) override;
 
   [[nodiscard]] AllotmentPart part_of(const Job& job, const JobPieces::Piece& piece) const;
-  // The tasks of the piece begin to use their agents, or with a sign of -1 they end.
+  // Records in HeldOffers that the piece's tasks start to use their agents (`sign` is 1) or stop
+  // using them (`sign` is -1).
   void use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign);
-  // Returns the number of their tasks.
+  // Removes the tasks that the master refused from `placed`, and returns their number.
   std::uint32_t take_refused(Placed& placed, std::span<const JobPieces::Span> refused,
                              TaskState state);
   void end_allotment(const Job& job, const JobPieces& pieces, TaskState state, Calls& calls);
-  // So that no other task is preempted for their room.
+  // Tells the master that these tasks are about to end, so that it does not preempt other tasks for
+  // the resources that will become free.
   void announce_end(const Job& job, const JobPieces& pieces, TaskState state, Calls& calls) const;
   void end_due_victims(Calls& calls);
 
   std::vector<Placed> unsent_;
-  std::deque<Asked> asked_;               // Without an answer, in their order.
-  std::multimap<Time, Victims> victims_;  // By the time of their next step.
+  std::deque<Asked> asked_;  // The Allot calls that await an answer, oldest first.
+  // The preempted tasks, keyed by the time at which their next step is due.
+  std::multimap<Time, Victims> victims_;
 };
 
 }  // namespace meseta

@@ -36,7 +36,7 @@ void ArrivalTimes::pop() {
   ++given_;
   if (!drawn_.empty()) {
     drawn_.pop_back();
-    // The tasks that have arrived need the memory.
+    // Shrink the vector when it is half empty, to free memory for the tasks that have arrived.
     if (drawn_.size() <= drawn_.capacity() / 2)
       drawn_ = std::vector<Duration>(drawn_.begin(), drawn_.end());
   }

@@ -1,4 +1,5 @@
-// Arrivals is when the tasks of a batch are submitted. ArrivalTimes draws the times.
+// Arrivals describes when the tasks of a batch are submitted. ArrivalTimes generates the actual
+// times.
 #pragma once
 
 #include <cstdint>
@@ -9,13 +10,13 @@
 
 namespace meseta {
 
-// Times count from the start of the batch.
+// The arrival pattern of a batch's tasks. All times are measured from the start of the batch.
 struct Arrivals {
   enum class Kind : std::uint8_t {
-    AtOnce,   // All at the start.
-    Every,    // The first at the start, then one in each `interval`.
-    Poisson,  // At random, `interval` apart on average.
-    Within,   // Each at a random time in [0, interval).
+    AtOnce,   // All tasks arrive at the start.
+    Every,    // The first task arrives at the start, then one task every `interval`.
+    Poisson,  // Tasks arrive at random, on average `interval` apart.
+    Within,   // Each task arrives at a random time in [0, interval).
   };
 
   Kind kind = Kind::AtOnce;
@@ -29,14 +30,14 @@ struct Arrivals {
   }
 };
 
-// The times, in order.
+// ArrivalTimes generates the arrival times of `count` tasks, in increasing order.
 class ArrivalTimes {
  public:
   ArrivalTimes(const Arrivals& arrivals, std::uint32_t count, const Choices& choices,
                std::uint64_t entity);
 
   [[nodiscard]] bool done() const { return given_ == count_; }
-  // The next time. Only if not done().
+  // Returns the next arrival time. Must not be called if done() is true.
   [[nodiscard]] Duration peek() const { return next_; }
   void pop();
 
@@ -49,7 +50,9 @@ class ArrivalTimes {
   std::uint64_t entity_;
   std::uint32_t given_ = 0;
   Duration next_;
-  std::vector<Duration> drawn_;  // For Within: the remaining times, the next one last.
+  // For Kind::Within, the remaining times in decreasing order, so that the next time is at the
+  // back.
+  std::vector<Duration> drawn_;
 };
 
 }  // namespace meseta

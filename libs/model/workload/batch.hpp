@@ -1,7 +1,7 @@
-// Batch is a number of equal tasks, each of which ends once.
+// Batch is a Load of identical tasks, each of which runs to completion once.
 //
-// A lost task is submitted again at once. A failed task is not. Each attempt of a task runs equally
-// long and ends in the same way.
+// A lost task is submitted again immediately, but a failed task is not. Every attempt of a task has
+// the same duration and the same outcome.
 #pragma once
 
 #include <algorithm>
@@ -19,14 +19,15 @@ class Batch final : public Load {
   struct Options {
     std::uint32_t tasks = 0;
     Demand demand;
-    Duration start;  // From the start of the run.
+    Duration start;  // The time at which the batch starts, measured from the start of the run.
     Arrivals arrivals;
     Distribution duration;
-    std::uint32_t fail_per_million = 0;  // Probability that a task fails instead of finishing.
-    std::uint32_t hang_per_million = 0;  // Probability that a task never ends.
+    // The probability, in millionths, that a task fails instead of finishing.
+    std::uint32_t fail_per_million = 0;
+    std::uint32_t hang_per_million = 0;  // The probability, in millionths, that a task never ends.
   };
 
-  // `entity` names its random choices. It must differ between frameworks.
+  // `entity` identifies this batch's random choices, and must be different for each framework.
   Batch(Options options, const Choices& choices, std::uint64_t entity);
 
   [[nodiscard]] const std::vector<Demand>& demands() const override { return demands_; }
@@ -44,7 +45,8 @@ class Batch final : public Load {
     return parse_number_name(name);
   }
   [[nodiscard]] bool resubmits_only_at_once() const override { return true; }
-  // A scenario can have many thousands of batches, and end before they do.
+  // The estimate is capped to save memory, because a scenario can have many thousands of batches
+  // and can end before they have submitted all their tasks.
   [[nodiscard]] std::uint32_t tasks_expected() const override {
     return std::min(options_.tasks, 4096U);
   }

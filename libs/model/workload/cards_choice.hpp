@@ -10,11 +10,13 @@ namespace meseta {
 
 struct CardsChoice {
   Cards taken;
-  std::uint32_t broken = 0;  // Number of unused cards of which only a part is taken.
+  // The number of previously unused cards that the choice leaves partly used.
+  std::uint32_t broken = 0;
 };
 
-// Takes `milli` thousandths of each of `count` cards. Prefers the cards with the least free that is
-// enough, then those with the lowest number. No value if there are not enough cards.
+// Chooses `count` cards from `free` and takes `milli` thousandths of each. Among the cards that
+// have enough free capacity, prefers those with the least, and then those with the lowest number.
+// Returns nullopt if there are not enough such cards.
 [[nodiscard]] std::optional<CardsChoice> choose_cards(const Cards& free, std::uint32_t count,
                                                       std::uint32_t milli);
 

@@ -1,6 +1,7 @@
-// custom_policies.hpp is how a policy of your own becomes a framework in scenarios.
+// custom_policies.hpp registers your own scheduling policies, so that scenarios can use them as
+// frameworks.
 //
-// Add it in main(), under a name:
+// Register the policy under a name in main():
 //
 //     int main(int argc, char** argv) {
 //       meseta::add_policy("jobs", [](meseta::Parameters& given) {
@@ -9,17 +10,18 @@
 //       return meseta::cli::run_meseta(argc, argv);
 //     }
 //
-// and use the name in a scenario: `frameworks: [{name: etl, policy: jobs}]`. All commands that
-// simulate know it then. docs/frameworks/policies.md has complete examples. There are three kinds:
+// Then use the name in a scenario: `frameworks: [{name: etl, policy: jobs}]`. The policy is
+// available in all commands that simulate. docs/frameworks/policies.md has complete examples. There
+// are three kinds of policy:
 //
-//     SchedulerPolicy   brings its own tasks, and makes all calls itself
+//     SchedulerPolicy   creates its own tasks, and makes all calls to the master itself
 //     TaskPolicy        places the tasks of the framework's `batch`, `service` or `trace`
 //     JobPolicy         orders the parallel jobs of the framework's `trace`
 //
-// Each framework has an object of its own. The object outlives the process of the framework, as if
-// it kept its state in a database. State that is lost with the process must be cleared in
-// started(). Equal calls must have equal effects: use no clock, no random numbers without a fixed
-// seed, and no order of addresses.
+// Each framework gets its own policy object. The object survives restarts of the framework's
+// process, as if it kept its state in a database. State that a real process would lose in a restart
+// must be cleared in started(). The policy must be deterministic: it must not read a clock, use
+// random numbers without a fixed seed, or depend on the order of memory addresses.
 #pragma once
 
 #include <functional>
@@ -39,22 +41,25 @@ using MakePolicy = std::function<std::unique_ptr<SchedulerPolicy>()>;
 template <class Kind>
 using MakeWithParameters = std::function<std::unique_ptr<Kind>(Parameters&)>;
 
-// The name must be valid in scenarios, see is_name(), and not be in use.
+// Registers a policy under `name`. The name must be valid in scenarios (see is_name()) and must not
+// be registered already.
 void add_policy(const std::string& name, MakePolicy make);
 void add_policy(const std::string& name, MakeWithParameters<SchedulerPolicy> make);
 void add_policy(const std::string& name, MakeWithParameters<TaskPolicy> make);
 void add_policy(const std::string& name, MakeWithParameters<JobPolicy> make);
 
-// The names that were added, sorted.
+// Returns the names of all registered policies, sorted.
 [[nodiscard]] std::vector<std::string> custom_policies();
 
 using CustomPolicy = std::variant<std::monostate, std::unique_ptr<SchedulerPolicy>,
                                   std::unique_ptr<TaskPolicy>, std::unique_ptr<JobPolicy>>;
 
-// The first alternative if there is no policy of this name.
+// Creates the policy called `name` with the given parameters. Returns std::monostate if there is no
+// such policy.
 [[nodiscard]] CustomPolicy make_policy_with(const std::string& name, Parameters& parameters);
 
-// With the presets of its parameters. Null if there is no SchedulerPolicy of this name.
+// Creates the policy called `name` with the default values of its parameters. Returns null if there
+// is no SchedulerPolicy with this name.
 [[nodiscard]] std::unique_ptr<SchedulerPolicy> make_custom_policy(const std::string& name);
 
 }  // namespace meseta

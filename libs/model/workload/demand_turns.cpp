@@ -11,7 +11,8 @@ namespace {
 
 using Amounts = Placer::Amounts;
 
-// Puts the smaller half of the demands first, by the first amount from `by` on that differs.
+// Partitions the demands in [begin, end) so that the `half` smallest come first. They are compared
+// by resource number `by`, or by the next resource if all of them need the same amount of that one.
 void halve(const std::vector<Amounts>& needs, std::size_t by, std::size_t half,
            std::vector<std::uint32_t>::iterator begin, std::vector<std::uint32_t>::iterator end) {
   for (std::size_t tried = 0; tried < Amounts{}.size(); ++tried) {

@@ -1,18 +1,20 @@
-// DemandTurns finds the waiting demands that may have a place, by priority and then in the order
-// of their longest waiting task.
+// DemandTurns finds the demands whose waiting tasks may fit into the current offers. It returns
+// them by priority, and within one priority starting with the demand whose task has waited longest.
 //
-// Demands are the leaves of a binary tree. Each node has the earliest task below it, and the least
-// that a demand below it needs. So a demand without a place costs nothing if a node above it needs
-// too much already. The tree splits the demands by CPUs, memory and GPUs in turn:
+// The demands are the leaves of a binary tree. Each node stores the first waiting task in its
+// subtree, and the smallest amount of each resource that any demand in the subtree needs. If no
+// offer has those amounts, the search skips the whole subtree. The levels of the tree split the
+// demands by CPUs, memory and GPUs in turn:
 //
 //     a trace with many memory sizes        1 to 64 GB
 //     an offer with 4 GB                   /          \.
 //                                      1 to 8 GB    9 to 64 GB   <- not searched
 //
-// The cost of a message is the number of launched tasks and the number of offers, each times the
-// tree's depth, for demands that differ in one resource. It is more if they differ in several.
+// If the demands differ in only one resource, the work for one message with offers is proportional
+// to (launched tasks + offers) * tree depth. It is higher if they differ in several resources.
 //
-// A node is a guess: a demand that it does not exclude can still find no place.
+// The amounts in a node are only a lower bound, so a demand that the search returns may still not
+// fit.
 #pragma once
 
 #include <array>
@@ -43,14 +45,17 @@ class DemandTurns {
 
   explicit DemandTurns(const std::vector<Demand>& demands);
 
-  // Names the demand's longest waiting task. No value: none waits.
+  // Sets the demand's longest waiting task. Pass nullopt if no task of the demand is waiting.
   void set(std::uint32_t demand, std::optional<Turn> first);
 
-  // Starts a message. Its offers are those of the placer.
+  // Starts a new search. Call this for each message with offers.
   void begin();
-  // The next demand to place a task of. Each is named once, and once more after each again().
+  // Returns the next demand for which the caller should try to place a task in the placer's offers,
+  // or nullopt at the end. A search returns each demand at most once, plus once for each call of
+  // again().
   [[nodiscard]] std::optional<std::uint32_t> next(const Placer& placer);
-  // The demand found a place, and may find another one.
+  // Puts the demand back into the search. Call this after a task of the demand was placed, because
+  // another may fit too.
   void again(std::uint32_t demand) { push(leaf_of_[demand], 0); }
 
  private:
@@ -58,22 +63,24 @@ class DemandTurns {
     Turn first;
     Placer::Amounts least;
   };
-  // A node to search. Offers before `offer` have no room for the demands below it.
+  // A subtree that remains to be searched. The offers with an index below `offer` are too small for
+  // every demand in the subtree.
   struct Step {
     Turn first;
     std::uint32_t node;
     std::uint32_t offer;
 
-    // Reversed, so that the earliest is on top of the heap.
+    // The order is reversed, so that the step with the first task is on top of the max-heap.
     friend bool operator<(const Step& a, const Step& b) { return a.first > b.first; }
   };
 
   void push(std::uint32_t node, std::uint32_t offer);
 
-  std::vector<Node> nodes_;               // The root is 1. Below i are 2 * i and 2 * i + 1.
-  std::vector<std::uint32_t> demand_at_;  // By leaf.
-  std::vector<std::uint32_t> leaf_of_;    // The node of each demand.
-  std::vector<Step> steps_;               // A heap.
+  // The tree. The root is node 1, and the children of node i are 2 * i and 2 * i + 1.
+  std::vector<Node> nodes_;
+  std::vector<std::uint32_t> demand_at_;  // The demand at each leaf.
+  std::vector<std::uint32_t> leaf_of_;    // The leaf node of each demand.
+  std::vector<Step> steps_;               // The subtrees that remain to be searched, as a heap.
 };
 
 }  // namespace meseta

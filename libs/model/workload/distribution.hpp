@@ -1,4 +1,4 @@
-// Distribution is a random duration. draw() draws a value.
+// Distribution is a probability distribution of durations. draw() takes a sample from it.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +11,17 @@ namespace meseta {
 
 struct Distribution {
   enum class Kind : std::uint8_t {
-    Fixed,        // base
-    Uniform,      // base + [0, spread]
-    Exponential,  // base + exponential with mean `center`
-    Lognormal,    // base + log-normal with median `center` and `sigma_milli`
-    Empirical,    // one of `values`, by weight
+    Fixed,        // Always `base`.
+    Uniform,      // `base` plus a uniform value in [0, spread].
+    Exponential,  // `base` plus an exponential value with the mean `center`.
+    // `base` plus a log-normal value with the median `center` and a sigma of `sigma_milli`
+    // thousandths.
+    Lognormal,
+    Empirical,  // One of `values`, chosen in proportion to its weight.
   };
   struct Weighted {
     Duration value;
-    std::uint32_t weight = 1;  // At least 1. The sum of all weights fits in 32 bits.
+    std::uint32_t weight = 1;  // Must be at least 1. The sum of all weights must fit in 32 bits.
 
     friend bool operator==(const Weighted&, const Weighted&) = default;
     template <class Self, class V>
@@ -53,7 +55,8 @@ struct Distribution {
   }
 };
 
-// The random choice is named by (site, entity, ordinal).
+// Returns a sample of the distribution. `site`, `entity` and `ordinal` identify the random choice,
+// so equal arguments give the same sample.
 [[nodiscard]] Duration draw(const Distribution& from, const Choices& choices, Site site,
                             std::uint64_t entity, std::uint64_t ordinal);
 

@@ -37,7 +37,8 @@ FairTree::FairTree(const SlurmPolicy& policy) : policy_(policy) {
   }
 }
 
-// The children of an account with the shares of its parent compete with its siblings.
+// If an account uses its parent's shares (`shares_of_parent`), its children compete directly with
+// the account's siblings.
 std::uint32_t FairTree::add(Member member) {
   const auto passes_on = [](const Member& one) {
     return !one.user && one.listed != nullptr && one.listed->shares_of_parent;
@@ -120,14 +121,16 @@ void FairTree::set_levels() {
   }
 }
 
-// Equal siblings are visited together: their users tie with the best of all their children.
+// Ranks the users in a depth-first walk. Siblings with equal levels are visited together, and the
+// users among them tie with the best user below any of those siblings.
 void FairTree::set_ranks() {
   const auto lower = [this](std::uint32_t a, std::uint32_t b) {
     return members_[a].level < members_[b].level;
   };
   auto unranked = static_cast<std::uint32_t>(users_.size());
   std::uint32_t rank = unranked;
-  std::vector<std::vector<std::uint32_t>> path{{0}};  // The siblings that are left, the best last.
+  // For each depth, the siblings that remain to be visited, with the best one last.
+  std::vector<std::vector<std::uint32_t>> path{{0}};
   while (!path.empty()) {
     std::vector<std::uint32_t>& siblings = path.back();
     std::vector<std::uint32_t> below;

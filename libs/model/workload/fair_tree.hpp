@@ -1,10 +1,12 @@
-// FairTree is the usage of Slurm's accounts and users, and the fair-share factor that follows.
+// FairTree tracks the usage of Slurm's accounts and users, and computes each user's fair-share
+// factor from it.
 //
-// Siblings are ordered by their part of the shares, divided by their part of the usage. Users are
-// ranked as a walk through this tree meets them, and equal ones get the same rank.
+// Siblings in the account tree are ordered by their fraction of the shares divided by their
+// fraction of the usage. Users are ranked in the order in which a depth-first walk of this tree
+// reaches them. Users that tie get the same rank.
 //
-// 1. Factors change only at the end of a period.
-// 2. It only adds, multiplies and divides, so all processors give the same result.
+// 1. The factors change only at the end of a calculation period.
+// 2. The code uses only basic floating-point arithmetic, so all processors give the same result.
 #pragma once
 
 #include <cstdint>
@@ -17,24 +19,28 @@
 
 namespace meseta {
 
-// What is left of usage after this time. With a half-life of 0, all.
+// Returns the fraction of past usage that remains after it has decayed for the time `after`.
+// Returns 1 if `half_life` is 0, which means no decay.
 [[nodiscard]] double usage_left(Duration after, Duration half_life);
 
 class FairTree {
  public:
-  // The policy must outlive this.
+  // `policy` must outlive this object.
   explicit FairTree(const SlurmPolicy& policy);
 
-  // The number of the user in this account. Unknown ones are added.
+  // Returns the member number of `user` in `account`. An unknown user or account is added to the
+  // tree.
   [[nodiscard]] std::uint32_t member(const std::string& account, const std::string& user);
-  // Those of the member and of the accounts above it that the policy lists, the lowest first.
+  // Returns the policy's associations for the member and for the accounts above it, starting with
+  // the member's own. Levels that the policy does not list are skipped.
   [[nodiscard]] std::vector<const SlurmAssociation*> associations(std::uint32_t member) const;
 
-  // From this time of the present period on, each second adds so much more to the usage.
+  // Adds `milli` thousandths to the usage that the member accrues per second. The change takes
+  // effect at the time `in_period` after the start of the current period.
   void change_rate(std::uint32_t member, std::int64_t milli, Duration in_period);
   void end_periods(std::int64_t periods);
 
-  // Above 0, and at most 1.
+  // Returns the fair-share factor of a user, which is above 0 and at most 1.
   [[nodiscard]] double factor(std::uint32_t member);
 
  private:
@@ -42,11 +48,13 @@ class FairTree {
     const SlurmAssociation* listed = nullptr;
     bool user = false;
     std::uint32_t parent = 0;
-    std::vector<std::uint32_t> children;  // Those who divide its share.
+    std::vector<std::uint32_t> children;  // The members that compete for this account's shares.
     double shares = 1;
     double usage = 0;
     std::int64_t rate_milli = 0;
-    double overcharge = 0;  // If the present rate counted for the whole period.
+    // The usage to subtract at the end of the period. It corrects for charging the current rate for
+    // the whole period, although the rate changed within the period.
+    double overcharge = 0;
     double level = 0;
     std::uint32_t rank = 0;
   };
@@ -57,7 +65,8 @@ class FairTree {
   void set_ranks();
 
   const SlurmPolicy& policy_;
-  std::vector<Member> members_{1};  // The first is the top. Parents come before their children.
+  // All accounts and users. Element 0 is the root, and each parent comes before its children.
+  std::vector<Member> members_{1};
   std::map<std::string, std::uint32_t> accounts_;
   std::map<std::pair<std::uint32_t, std::string>, std::uint32_t> users_;
   bool ranked_ = false;

@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// By default the master does not offer less memory without CPUs.
+// By default, the master does not offer less than this much memory (32 MB) unless the offer also
+// has CPUs.
 constexpr std::int64_t kOfferedMemMin = 32'000;
 
 }  // namespace
@@ -39,7 +40,7 @@ void HeldOffers::list(Listed offer) {
   if (listed_.size() > 2 * count_) {
     std::erase_if(listed_, [this](const Listed& one) { return !holds(one); });
   }
-  // The ids of one master grow, so its place is nearly always the end.
+  // Each master issues increasing offer ids, so a new offer nearly always belongs at the end.
   auto place = listed_.end();
   while (place != listed_.begin() && offer.id < (place - 1)->id) --place;
   listed_.insert(place, offer);
@@ -117,7 +118,8 @@ void HeldOffers::review(std::uint32_t agent) {
   const Amounts has{free.cpus + book.used.cpus, free.mem + book.used.mem};
   book.expected = {std::clamp(has.cpus, book.expected.cpus, book.total.cpus),
                    std::clamp(has.mem, book.expected.mem, book.total.mem)};
-  // With more than the total, the end of a task is on its way.
+  // If offered plus used resources exceed the agent's total, a task has ended and its status update
+  // is still in transit.
   const bool owes = has.cpus != book.expected.cpus || has.mem > book.total.mem ||
                     has.mem + kOfferedMemMin <= book.expected.mem;
   if (owes != book.owes) owes ? ++owing_ : --owing_;

@@ -1,9 +1,11 @@
-// HeldOffers is the offers that a framework has not answered yet, as free room by agent.
+// HeldOffers keeps the offers that a framework has not answered yet, and sums them up as the free
+// capacity of each agent.
 //
-// It also knows whether this picture is complete. What a task has released, and what a launch has
-// left of an offer, is offered a moment later. Until then the agent owes it:
+// It also tracks whether this view is complete. The resources that an ended task releases, and the
+// part of an offer that a launch leaves unused, are offered again a moment later. Until then, the
+// agent is said to "owe" those resources:
 //
-//     offered + used by own tasks  <  the most that the agent has given so far
+//     offered + used by own tasks  <  the highest value that this sum has had on the agent
 #pragma once
 
 #include <cstdint>
@@ -19,22 +21,27 @@ namespace meseta {
 
 class HeldOffers {
  public:
-  // `classes` must outlive this. Agents have the numbers that it gives them.
+  // `classes` must outlive this object. Agents are identified by the numbers that `classes`
+  // assigns.
   explicit HeldOffers(AgentClasses& classes) : classes_(classes) {}
 
-  std::uint32_t add(const Offer& offer);  // Returns the number of its agent.
-  // It need not be held. If it is, returns the number of its agent.
+  std::uint32_t add(const Offer& offer);  // Holds the offer, and returns the number of its agent.
+  // Drops a rescinded offer and returns the number of its agent. Returns nullopt if the offer is
+  // not held.
   std::optional<std::uint32_t> rescind(OfferId offer);
-  // Gives up the offers of one agent, or of all, and returns them.
+  // Removes the offers of one agent, or of all agents, and returns their ids.
   [[nodiscard]] std::vector<OfferId> take(std::uint32_t agent);
   [[nodiscard]] std::vector<OfferId> take_all();
-  void take(std::uint32_t agent, std::vector<OfferId>& ids);  // Appends them.
-  // So many tasks begin to use the agent. Negative: they have ended.
+  // Removes the offers of one agent, and appends their ids to `ids`.
+  void take(std::uint32_t agent, std::vector<OfferId>& ids);
+  // Records that `tasks` tasks of `need` start to use the agent. A negative number means that so
+  // many tasks have ended.
   void use(std::uint32_t agent, const Need& need, std::int64_t tasks);
 
   [[nodiscard]] bool empty() const { return count_ == 0; }
   [[nodiscard]] bool complete() const { return !books_.empty() && owing_ == 0; }
-  // What is owed will not come.
+  // Stops waiting for released resources that have not been offered again, so that the view counts
+  // as complete.
   void write_off();
 
   [[nodiscard]] std::span<JobQueue::Agent> agents() { return rooms_; }
@@ -42,7 +49,7 @@ class HeldOffers {
   [[nodiscard]] std::uint32_t agent_class(std::uint32_t agent) const {
     return books_[agent].agent_class;
   }
-  // Whether the framework has an offer or a task there.
+  // Returns true if the framework holds an offer from the agent or has a task on it.
   [[nodiscard]] bool has(std::uint32_t agent) const {
     return !books_[agent].offers.empty() || books_[agent].tasks > 0;
   }
@@ -61,7 +68,7 @@ class HeldOffers {
     std::int64_t mem = 0;
   };
   struct Book {
-    AgentId id;  // Invalid before its first offer.
+    AgentId id;  // Invalid until the agent's first offer arrives.
     std::uint32_t agent_class = 0;
     std::vector<Held> offers;
     std::int64_t tasks = 0;
@@ -78,10 +85,12 @@ class HeldOffers {
   AgentClasses& classes_;
   std::vector<JobQueue::Agent> rooms_;
   std::vector<Book> books_;
-  // Offers with their agents, sorted. Those that it no longer holds are removed from time to time.
+  // The offers with their agents, sorted by offer id. The list can contain offers that are not held
+  // any more, which are purged from time to time.
   std::vector<Listed> listed_;
-  std::size_t count_ = 0;    // Number of held offers.
-  std::uint32_t owing_ = 0;  // Number of agents.
+  std::size_t count_ = 0;  // The number of held offers.
+  // The number of agents that have released resources which have not been offered again yet.
+  std::uint32_t owing_ = 0;
 };
 
 }  // namespace meseta

@@ -24,7 +24,8 @@ void JobRunner::ImitatedTurns::on_session() {
   idle_turn_ = kTimeMax;
 }
 
-// Jobs that have waited for the first offers need not wait for a turn, too.
+// Jobs that have been waiting for the first offers are tried immediately, so that they do not also
+// have to wait for a turn.
 void JobRunner::ImitatedTurns::on_offers(std::span<const Offer> offers, Calls& calls) {
   offers_.hold(offers, calls);
   first_try_ = first_try_ || !offers.empty();
@@ -66,7 +67,8 @@ void JobRunner::ImitatedTurns::ask_for_limit(Calls& calls) {
   calls.request(std::move(all));
 }
 
-// Moves on to the turn that it would be in now, or to the next one.
+// Advances `idle_turn_` to the start of the turn that would be in progress now. Between two turns,
+// advances it to the start of the next turn.
 void JobRunner::ImitatedTurns::skip_idle_turns() {
   if (now() < idle_turn_) return;
   const Duration period =

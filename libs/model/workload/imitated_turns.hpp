@@ -1,15 +1,19 @@
-// ImitatedTurns is the OfferCollector for OwnOffers under a quota limit: see Terms::alone.
+// ImitatedTurns is the OfferCollector that is used with OwnOffers when the framework has a quota
+// limit. See Terms::alone.
 //
-// It asks once for as many tasks as the limit allows, and keeps these offers. But it starts jobs
-// only when OfferTurns would hold offers:
+// It sends one demand for as many tasks as the limit allows, and keeps the resulting offers. To
+// imitate the timing of OfferTurns, it starts jobs only at the times when OfferTurns would hold
+// offers:
 //
-// 1. In a turn.
+// 1. During a turn.
 // 2. When a job enters the empty queue.
-// 3. When room is released, if it still listens: no offer has come since it last asked for some.
-//    The first offer has the room of one task, and it stops listening if that is too little.
+// 3. When resources are released while OfferTurns would still be waiting for offers, because none
+//    has arrived since its last request. The first offer covers only one task, and OfferTurns
+//    stops waiting if that is too little.
 //
-// If room is left after a turn, the master offers it on another agent. So turn follows turn. They
-// decide nothing until the queue changes, so it sleeps through them.
+// If capacity is still free after a turn, the master would offer it on another agent, so one turn
+// would follow another. Such turns decide nothing until the queue changes, so this class skips
+// them.
 #pragma once
 
 #include <span>
@@ -21,7 +25,7 @@ namespace meseta {
 
 class JobRunner::ImitatedTurns final : public TurnTaker {
  public:
-  // `offers` must outlive this. All tasks of the runner must be alike.
+  // `offers` must outlive this object. All tasks of the runner must have the same demand.
   ImitatedTurns(JobRunner& runner, OwnOffers& offers) : TurnTaker(runner), offers_(offers) {}
 
   [[nodiscard]] Time act(Calls& calls) override;
@@ -38,7 +42,9 @@ class JobRunner::ImitatedTurns final : public TurnTaker {
   [[nodiscard]] bool has_free_room() const;
 
   OwnOffers& offers_;
-  Time idle_turn_ = kTimeMax;  // The start of the first turn that is skipped as idle.
+  // The start of the first turn that is being skipped because it would decide nothing. kTimeMax if
+  // no turn is being skipped.
+  Time idle_turn_ = kTimeMax;
   bool asked_ = false;
   bool listens_ = false;
 };

@@ -1,8 +1,9 @@
-// Invariants is what a custom policy promises about its own state.
+// Invariants is the interface through which a custom policy checks its own state.
 //
-// A TaskPolicy and a JobPolicy have it already. A SchedulerPolicy derives from it as well. It is
-// asked after each event of its framework. A run reports a violation each time an invariant ceases
-// to hold, and `meseta check` then fails the seed.
+// TaskPolicy and JobPolicy already derive from this class. To use it in a SchedulerPolicy, derive
+// from both classes. violated() is called after each event of the framework. A run reports a
+// violation each time the invariants stop holding, and `meseta check` then counts the seed as
+// failed.
 #pragma once
 
 #include <string>
@@ -16,7 +17,8 @@ class Invariants {
   Invariants& operator=(const Invariants&) = delete;
   virtual ~Invariants() = default;
 
-  // What is wrong, as one line. Empty if all invariants hold.
+  // Returns a one-line description of the violated invariant, or an empty string if all invariants
+  // hold.
   [[nodiscard]] virtual std::string violated() const { return {}; }
 };
 

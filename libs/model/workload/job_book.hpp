@@ -1,4 +1,5 @@
-// JobBook is how long each job of a trace has waited. A job waits while any of its tasks does.
+// JobBook records how long each job of a trace has waited. A job counts as waiting while any of its
+// tasks waits.
 #pragma once
 
 #include <cstdint>
@@ -19,47 +20,57 @@ struct TraceJob;
 class JobBook {
  public:
   struct Job {
-    std::optional<Duration> runs;  // Without: it never ends.
-    Duration waited;               // Before `since`.
-    Time since;                    // When its latest wait began.
-    Time launched = kTimeMax;      // The first launch since then.
-    std::uint32_t waiting = 0;     // Number of tasks.
+    std::optional<Duration> runs;  // The job's run time. If unset, the job never ends.
+    Duration waited;               // The total length of the job's completed waits.
+    Time since;                    // The time at which the job's most recent wait began.
+    // The time of the first task launch after `since`, or kTimeMax if there was none.
+    Time launched = kTimeMax;
+    std::uint32_t waiting = 0;  // The number of the job's tasks that are waiting.
     bool withdrawn = false;
-    bool split = false;      // Some of its tasks were launched while others went on waiting.
-    bool requeued = false;   // It had to wait again, after a task was lost.
-    bool too_large = false;  // For the whole cluster. Known only at the end of a run.
-    const TraceJob* recorded = nullptr;  // Valid as long as the policy of its framework.
+    bool split = false;  // True if some of the job's tasks were launched while others kept waiting.
+    bool requeued = false;  // True if the job had to wait again after one of its tasks was lost.
+    // True if the job does not fit even into the empty cluster. It is set only at the end of a run.
+    bool too_large = false;
+    // The job in the trace. The pointer is valid as long as the framework's policy exists.
+    const TraceJob* recorded = nullptr;
   };
 
-  // A limit has kept a job from starting.
+  // Records that a Slurm limit has kept a job from starting.
   struct Limited {
-    std::string limit;  // The last one, such as `cpus of account physics`.
-    Duration waited;    // Before `since`.
+    // The limit that most recently blocked the job, such as `cpus of account physics`.
+    std::string limit;
+    // The time for which limits blocked the job, excluding the current period that began at
+    // `since`.
+    Duration waited;
     Time since = kTimeMax;
   };
 
-  // Jobs are numbered in the order of these calls.
+  // Adds a job. Jobs are numbered from 0 in the order of the calls.
   void add(std::optional<Duration> runs, const TraceJob* recorded = nullptr) {
     jobs_.push_back({.runs = runs, .recorded = recorded});
   }
   void set_too_large(std::uint32_t job) { jobs_[job].too_large = true; }
 
-  // One task of the job begins or ceases to wait.
+  // The next three functions record that one task of the job starts to wait, is launched, or is
+  // withdrawn.
   void task_waits(std::uint32_t job, Time now);
   void task_launched(std::uint32_t job, Time now);
   void task_withdrawn(std::uint32_t job, Time now);
 
   [[nodiscard]] const std::vector<Job>& jobs() const { return jobs_; }
 
-  [[nodiscard]] std::map<std::uint32_t, Limited>& limited() { return limited_; }  // By job.
+  // Returns the jobs that a limit has blocked, by job number.
+  [[nodiscard]] std::map<std::uint32_t, Limited>& limited() { return limited_; }
   [[nodiscard]] const std::map<std::uint32_t, Limited>& limited() const { return limited_; }
 
-  // The chains decide when the jobs of this framework are submitted.
+  // Lets `chains` decide when this framework's jobs are submitted. `framework` is the framework's
+  // index.
   void follow(std::shared_ptr<JobChains> chains, std::uint32_t framework) {
     chains_ = std::move(chains);
     framework_ = framework;
   }
-  [[nodiscard]] JobChains* chains() const { return chains_.get(); }  // Null without follow().
+  // Returns the object given to follow(), or null if follow() was not called.
+  [[nodiscard]] JobChains* chains() const { return chains_.get(); }
   [[nodiscard]] std::uint32_t framework() const { return framework_; }
 
  private:

@@ -91,7 +91,8 @@ void JobChains::release(std::uint32_t node, Duration now) {
   member.released.emplace(std::max(job.submit, now + job.think), node);
 }
 
-// The run must not end before the other framework has looked.
+// Releases a job that belongs to another framework. That framework is marked as busy, so that the
+// run does not end before the framework has called look().
 void JobChains::release_for_other(std::uint32_t node) {
   const std::uint32_t other = progress_[node].framework;
   const auto is_other = [&](const Census::Removal& removal) { return removal.framework == other; };

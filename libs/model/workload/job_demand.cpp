@@ -10,8 +10,10 @@ namespace meseta {
 
 namespace {
 
-// A job that has lost a task frees its role's guarantee, too. If it took that back at once, it and
-// a job of higher priority could end each other for ever.
+// Returns how long a preempted job waits before it is requested again. The pause doubles with each
+// preemption. A job that loses one task stops completely, which also frees its role's guaranteed
+// resources. If the job reclaimed them immediately, it and a job of higher priority could preempt
+// each other forever.
 Duration pause_after(std::uint32_t preemptions) {
   if (preemptions == 0) return {};
   return minutes(std::int64_t{1} << std::min(preemptions - 1, 16U));
@@ -86,11 +88,14 @@ void JobRunner::JobDemand::ask_by_rules(Calls& calls) {
   calls.request(ruled_);
 }
 
-// The copies that it holds, and more on the agents that would be allowed if those were launched.
+// Returns the shape and the number of tasks to request for `job` under placement rules. The count
+// covers the tasks that fit into the held offers, plus the missing tasks. The shape is limited to
+// the agents that the rules would allow once the tasks in the held offers were launched.
 CountedShape JobRunner::JobDemand::allowed_copies(const JobQueue::Job& job) {
   RuleBook& book = *rules();
   const Need& need = runner_.queue_.need(job.need);
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> unused;  // Sites with numbers of copies.
+  // Pairs of an agent's site and the number of tasks that fit into its held offers.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> unused;
   std::uint32_t count = 0;
   for (const JobQueue::Agent& on : held().agents()) {
     const std::uint32_t copies = on.free.copies(need, job.tasks);
@@ -126,12 +131,14 @@ CountedShape JobRunner::JobDemand::allowed_copies(const JobQueue::Job& job) {
 
 Time JobRunner::JobDemand::act(Calls& calls) {
   const bool queued = asked_ && runner_.jobs_[asked_->id].stage == Stage::Queued;
-  // No event tells what other frameworks do, and their tasks count for rules.
+  // Placement rules also count the tasks of other frameworks, and no event reports changes to those
+  // tasks. So with rules, try again on every call.
   const bool ruled = rules() != nullptr;
   const bool looks = std::exchange(runner_.changed_, false) || ruled;
   if (looks && queued && !held().empty() && runner_.start_only(*asked_, calls))
     idle_since_ = kTimeMax;
-  // Frameworks that block each other give up at different times.
+  // Each framework has a different timeout, so that frameworks that block each other do not all
+  // decline their offers at the same time.
   const Duration patience = kPatience + terms().gathering * 2 * terms().turn;
   if (queued && idle_since_ <= now() - patience) {
     set_aside_.insert(asked_->id);
@@ -152,7 +159,9 @@ Time JobRunner::JobDemand::act(Calls& calls) {
   if (!runner_.unexplained_.empty()) {
     const Time missed = runner_.jobs_[runner_.unexplained_.front()].since + terms().gathering;
     if (missed <= now()) {
-      runner_.explain_new_waits(false);  // The offers for one job do not show what agents lack.
+      // Pass false, because the offers for a single job do not show which resources each agent
+      // lacks.
+      runner_.explain_new_waits(false);
     } else {
       next = std::min(next, missed);
     }

@@ -1,10 +1,11 @@
-// JobDemand is the OfferCollector that asks for one job at a time: see Terms::on_demand.
+// JobDemand is the OfferCollector that sends a demand for one job at a time. See Terms::on_demand.
 //
-// It holds their offers until the job is whole. So the master preempts only for the job that starts
-// next.
+// It holds the resulting offers until they cover the whole job. The master therefore preempts tasks
+// only for the job that starts next.
 //
-// If a job is not whole when none has run for kPatience, its offers are given back and the next job
-// is asked for. So neither a job that is out of reach nor another such framework blocks it.
+// If the offers still do not cover the job after no job has run for kPatience, JobDemand declines
+// them and requests the next job. So the queue cannot be blocked by a job that can never fit, or by
+// another framework that holds offers in the same way.
 #pragma once
 
 #include <cstdint>
@@ -27,18 +28,23 @@ class JobRunner::JobDemand final : public OfferCollector {
   void on_dequeued(const JobQueue::Job& job) override;
 
  private:
-  // Lowers `changes` to the time at which the answer can be another one.
+  // Returns the job to request next, or nullopt if none should be requested now. If the result can
+  // change at a future time, lowers `changes` to that time.
   [[nodiscard]] std::optional<JobQueue::Job> next_job(Time& changes) const;
   void ask_for(std::optional<JobQueue::Job> job, Calls& calls);
   void ask_by_rules(Calls& calls);
   [[nodiscard]] CountedShape allowed_copies(const JobQueue::Job& job);
 
   std::optional<JobQueue::Job> asked_;
-  Requests request_;                   // For `asked_`.
-  RoleDemand ruled_;                   // With placement rules: the last call for `asked_`.
-  std::set<std::uint32_t> set_aside_;  // Waiting jobs that were asked for in vain.
-  Time idle_since_ = kTimeMax;         // It asks for `asked_`, and no job runs.
-  Time rests_until_{INT64_MIN};  // It asks for no job until then, so that others get the room.
+  Requests request_;  // The demand for the tasks of `asked_`.
+  RoleDemand ruled_;  // With placement rules, the demand that was last sent for `asked_`.
+  // The waiting jobs that are skipped because a request for them did not succeed in time.
+  std::set<std::uint32_t> set_aside_;
+  // The time since which `asked_` has been requested while no job was running. kTimeMax if that is
+  // not the case.
+  Time idle_since_ = kTimeMax;
+  // No job is requested until this time, so that other frameworks can get the declined resources.
+  Time rests_until_{INT64_MIN};
 };
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// JobGraph is jobs, and which of them wait for which.
+// JobGraph is the graph of dependencies between jobs.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,10 @@ struct JobGraph {
   struct Node {
     const TraceJob* job = nullptr;
     Duration runs;
-    std::vector<std::uint32_t> followers = {};  // The nodes that wait for this one.
+    std::vector<std::uint32_t> followers = {};  // The nodes of the jobs that depend on this job.
   };
 
-  // A job that never ends counts as 0.
+  // Adds a node for `job`. A job that never ends gets a run time of 0.
   void add(const TraceJob& job) { nodes.push_back({&job, job.duration.value_or(Duration{})}); }
 
   std::vector<Node> nodes;

@@ -1,8 +1,9 @@
-// JobHost is where tasks run that no agent sees, see JobRunner::Terms::whole.
+// JobHost runs simulated tasks that are never sent to an agent. See JobRunner::Terms::whole.
 //
-// It counts what they use, and answers no call. If the computer of a known agent ends, or has
-// ended, it sends the framework an ExecutorFailure at once. That is an event like any other, so a
-// replay needs no host.
+// The host accounts for the resources that these tasks use, and sends no replies. If the machine of
+// an agent that the host knows goes down, or is already down, the host immediately sends the
+// framework an ExecutorFailure. That message is recorded like any other event, so a history replay
+// needs no host.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,8 @@ namespace meseta {
 
 class JobHost {
  public:
-  using Victims = std::map<std::uint32_t, Ref<PreemptionCause>>;  // By their index in the job.
+  // The cause of preemption for each preempted task, keyed by the task's index in its job.
+  using Victims = std::map<std::uint32_t, Ref<PreemptionCause>>;
 
   [[nodiscard]] static std::vector<JobPieces::Span> spans_of(const Victims& victims) {
     std::vector<JobPieces::Span> spans;
@@ -31,18 +33,21 @@ class JobHost {
   JobHost(const JobHost&) = delete;
   JobHost& operator=(const JobHost&) = delete;
 
-  // Whether one task can stand for all tasks of its job.
+  // Returns true if a single TaskInfo may stand for all tasks of its job. Such tasks are called
+  // "joined".
   [[nodiscard]] virtual bool joins_tasks() const = 0;
-  // Jobs can run on the agent with this number from now on, also if it was lost.
+  // Registers the agent under the number `agent`, so that jobs can run on it. This also works for
+  // an agent that was lost before.
   virtual void meet(std::uint32_t agent, AgentId id) = 0;
-  // Its tasks end, and none starts there until it is met again.
+  // Ends all tasks on the agent. No task starts there until meet() is called for the agent again.
   virtual void lose(std::uint32_t agent) = 0;
-  // The tasks start after `delay`, and follow their script. There is only one if they are joined.
+  // Starts the job's tasks after `delay`. Each task then follows its TaskScript. If joins_tasks()
+  // is true, `tasks` has one element, which stands for all tasks.
   virtual void run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,
                    Duration delay) = 0;
-  // They are killed after `delay`. They must not end by themselves until then.
+  // Kills the job's tasks after `delay`. The tasks must not end by themselves before that time.
   virtual void kill(std::uint32_t job, Duration delay) = 0;
-  // These tasks are no longer part of the job. They end in `state` after `delay`.
+  // Removes the `victims` from the job. They end in `state` after `delay`.
   virtual void preempt(std::uint32_t job, const Victims& victims, Duration delay,
                        TaskState state) = 0;
 

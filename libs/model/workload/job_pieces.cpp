@@ -16,7 +16,7 @@ JobPieces::Piece part_of_piece(const JobPieces::Piece& piece, std::uint32_t from
           .room = piece.room};
 }
 
-// Takes the first tasks from a piece with one agent.
+// Splits the first `tasks` tasks off `piece`, which must cover a single agent, and returns them.
 JobPieces::Piece split_on_agent(JobPieces::Piece& piece, std::uint32_t tasks) {
   const auto part = [&](std::int64_t all) { return all / piece.each * tasks; };
   JobPieces::Piece first{

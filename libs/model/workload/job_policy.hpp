@@ -1,5 +1,5 @@
-// JobPolicy is a custom policy that only orders the queue of a trace's jobs. They start in this
-// order, by FCFS or EASY backfilling: see model/workload/job_queue.hpp.
+// JobPolicy is a custom policy that only decides the order of a trace's jobs in the queue. The jobs
+// then start in that order, with FCFS or EASY backfilling. See model/workload/job_queue.hpp.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,10 @@ namespace meseta {
 
 class JobPolicy : public Invariants {
  public:
-  // Called when a job enters the queue. Lower ranks come first, and of equal ranks the earlier job.
-  // Jobs of a higher priority come before all of them.
+  // Returns the rank of a job that enters the queue. The queue is ordered by priority (highest
+  // first), then by rank (lowest first), and then by submission.
   [[nodiscard]] virtual std::int64_t rank(const TraceJob& job) = 0;
-  // The job has started, so long after it entered the queue.
+  // Called when the job starts. `waited` is the time since the job entered the queue.
   virtual void started(const TraceJob& /*job*/, Duration /*waited*/) {}
 };
 

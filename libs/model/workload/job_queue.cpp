@@ -17,7 +17,7 @@ bool continues(const JobQueue::Share& before, std::uint32_t agent, std::uint32_t
   return before.agent + before.agents == agent && before.tasks == tasks;
 }
 
-// Agents are filled in this order if the fullest come first.
+// The sort key for Options::fullest_first: free GPU capacity, then free CPUs, then agent number.
 using Fullness = std::tuple<std::int64_t, std::int64_t, std::uint32_t>;
 Fullness fullness(const NodeCapacity& free, std::uint32_t agent) {
   return {free.cards.total().milli, free.cpus, agent};
@@ -127,9 +127,9 @@ std::vector<JobQueue::Start> JobQueue::end_pass(Pass pass) const {
   return std::move(pass.starts);
 }
 
-// The first job of the queue cannot start. Each set of alike jobs gets a turn for its first job. A
-// start can change the answer for a set that was refused before, so the next job of that set gets a
-// turn then.
+// Starts later jobs when the first job in the queue cannot start. From each group of alike jobs,
+// only the first job is tried. Starting a job can change the decision for a group that was refused
+// earlier, so after each start the next job of every refused group is tried too.
 void JobQueue::start_with_passing(Pass& pass) {
   using Turn = std::pair<Jobs::const_iterator, const Jobs*>;
   const auto is_later = [](const Turn& a, const Turn& b) {
@@ -138,7 +138,8 @@ void JobQueue::start_with_passing(Pass& pass) {
   std::vector<Turn> firsts;
   for (auto alike = alike_.begin(); alike != alike_.end();) {
     const Job& job = *alike->second.begin();
-    // Free room only shrinks in a pass, and the later sets of this need are at least as wide.
+    // Skip all remaining groups with this need. They have at least as many tasks, and free capacity
+    // only shrinks during a pass.
     if (known(job.need).copies < job.tasks) {
       alike = alike_.lower_bound({job.need + 1, 0, std::nullopt});
       continue;
@@ -149,13 +150,16 @@ void JobQueue::start_with_passing(Pass& pass) {
   std::priority_queue turns(is_later, std::move(firsts));
   std::vector<const Jobs*> refused;
   std::vector<Job> started;
-  auto unreserved = queued_.begin();  // The jobs before it are out of reach.
+  // The next candidate for the reservation. The jobs before it have started or can get no
+  // reservation.
+  auto unreserved = queued_.begin();
   while (!turns.empty()) {
     const Job job = *turns.top().first;
     refused.push_back(turns.top().second);
     turns.pop();
     if (!fits(job)) continue;
-    // A reservation costs time, so it is made only when a job could pass.
+    // Computing a reservation is expensive, so it is done only when a later job fits and could
+    // overtake.
     while (!pass.reservation && unreserved->id != job.id)
       pass.reservation = reserve(*unreserved++, pass.now);
     if (pass.reservation && !options_.backfill) break;
@@ -232,7 +236,9 @@ std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent,
   return blockers_.empty() || blockers_[agent] == 0 ? copies(need, agent, in) : 0;
 }
 
-// An agent that never takes such a task needs no count, as it has no room for one anyway.
+// Fills `blockers_` with the number of jobs that must end on each agent before the placement rules
+// allow `need` there. An agent that can never run such a task needs no count, because copies()
+// returns 0 for it anyway.
 void JobQueue::find_blockers(const Need& need) {
   const RuleBook& rules = *options_.rules;
   const std::vector<bool> allowed =
@@ -249,7 +255,8 @@ void JobQueue::find_blockers(const Need& need) {
     blockers_[agent] = allowed[agents_[agent].site] ? 0 : std::max(blockers_[agent], 1U);
 }
 
-// A spread can open an agent again, so it goes round until nothing changes.
+// Under a spread rule, placing a task on one agent can allow more tasks on another agent. So the
+// loop over the agents repeats until it places no further task.
 std::vector<JobQueue::Share> JobQueue::place_by_rules(const Job& job) const {
   const Need& need = needs_[job.need];
   RuleBook& rules = *options_.rules;
@@ -310,7 +317,7 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
       made.copies += copies - std::exchange(copies_on[share.agent], copies);
     }
   }
-  // If rules forbid the job although none runs, waiting does not help it.
+  // If the placement rules forbid the job although no job is running, waiting cannot help.
   if (options_.rules != nullptr && running_.empty()) {
     if (made.copies >= job.tasks) ruled_out_.insert(job.id);
     return std::nullopt;
@@ -320,13 +327,16 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   return std::nullopt;
 }
 
-// More room holds no fewer tasks, so it can go back from the last reservation, and then forward.
+// Computes the reservation incrementally. More free capacity never fits fewer tasks, so the search
+// can start at the previous reserved time, move back while the job still fits, and then move
+// forward until it fits.
 std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job, Time now) {
   AgentBlocks& blocks = *options_.blocks;
   const auto has_room = [&] { return blocks.later() >= job.tasks; };
   blocks.watch(needs_[job.need]);
-  // That is not so for cards. If a job ends in steps, its released cards count twice, and a card
-  // with more than a whole is never chosen.
+  // With GPU cards, more capacity can fit fewer tasks, so the search starts from scratch. If a job
+  // ends in steps, its released cards are counted twice, and a card that appears to have more than
+  // 100 % free is never chosen.
   if (needs_[job.need].cards > 0) {
     blocks.expect_nothing();
     horizon_ = kBeforeAll;
@@ -360,7 +370,7 @@ std::vector<JobQueue::Share> JobQueue::place_in_blocks(const Job& job) {
   std::uint32_t left = job.tasks;
   const auto fill = [&](const Block& on) {
     const std::uint32_t most = on.copies(need, left);
-    // The last agent of the job can get fewer tasks than its neighbours.
+    // The job's last agent can get fewer tasks than the other agents in its block.
     for (std::uint32_t used = 0; most > 0 && left > 0 && used < on.count;) {
       const std::uint32_t first = on.first + used;
       const std::uint32_t each = std::min(most, left);
@@ -408,7 +418,8 @@ std::vector<JobQueue::Share> JobQueue::place(const Job& job) const {
   return shares;
 }
 
-// If it does, the shares are no longer free at the time of the reservation.
+// Returns true if the reserved job still fits at its reserved time while `shares` are in use. If
+// so, the shares are subtracted from the capacity at that time.
 bool JobQueue::leaves_room(const std::vector<Share>& shares, Reservation& reservation) {
   if (options_.blocks != nullptr)
     return options_.blocks->later_without(shares) >= reservation.job.tasks;

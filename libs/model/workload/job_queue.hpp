@@ -1,27 +1,32 @@
-// JobQueue decides which parallel jobs start, and on which agents. It knows no offers and no clock.
+// JobQueue decides which parallel jobs start, and on which agents. It knows nothing about offers,
+// and does not read a clock.
 //
-// Jobs start in their order while they fit. With backfilling (EASY; Lifka, JSSPP 1995) the first
-// job that does not fit gets a reservation: the earliest time at which it fits if the running jobs
-// end as estimated. A later job starts now if the first one still fits at that time.
+// Jobs start in queue order as long as they fit. With backfilling (EASY; Lifka, JSSPP 1995), the
+// first job that does not fit gets a reservation. The reservation is the earliest time at which the
+// job fits if the running jobs end as estimated. A later job may start now if the first job still
+// fits at the reserved time.
 //
 //     agents | running |////// the first job //////|
 //            | short |..|//////////////////////////|
 //            | long, but the first job leaves room for it ...
 //           now         reservation
 //
-// 1. A job gets room for all its tasks, or for none.
-// 2. If no job runs longer than estimated, no job delays the first one. A job that is overdue is
-//    expected to end at any moment.
-// 3. A job is out of reach if it would not fit after all running jobs have ended. It gets no
-//    reservation, and the job after it counts as the first.
-// 4. If other tasks keep a job from an agent by a rule, its reservation counts on that agent only
-//    when all jobs there have ended. If rules forbid it while no job runs, it stays out of reach.
+// 1. A job gets resources for all of its tasks or for none.
+// 2. If no job runs longer than estimated, no later job delays the first job. A job that has
+//    exceeded its estimate is expected to end at any moment.
+// 3. A job is "out of reach" if it would not fit even after all running jobs have ended. Such a job
+//    gets no reservation, and the next job counts as the first.
+// 4. If a placement rule keeps a job off an agent because of other tasks, the job's reservation
+//    includes that agent only after all jobs on the agent have ended. If the rules forbid the job
+//    while no job is running, the job stays out of reach permanently.
 //
-// Jobs are alike if they have the same need, tasks and estimate. Alike jobs get the same answer
-// until some job starts, so a call looks only at the first of them, however long the queue is.
+// Jobs are "alike" if they have the same Need, number of tasks and estimate. The decision for alike
+// jobs is the same until some job starts. A call therefore examines only the first of them, however
+// long the queue is.
 //
-// On single agents each call looks at all of them. With AgentBlocks it decides the same, but looks
-// only at what has changed: it moves the time of the last reservation until it is right again.
+// Without AgentBlocks, each call examines all agents. With AgentBlocks, the decisions are the same,
+// but a call examines only what has changed: it starts from the time of the previous reservation
+// and moves that time until it is correct again.
 #pragma once
 
 #include <cstdint>
@@ -46,27 +51,35 @@ class JobQueue {
  public:
   struct Options {
     bool backfill = true;
-    bool fullest_first = false;  // If false, agents are filled in the order of their numbers.
-    Duration slack;              // Estimated ends that differ by at most this are simultaneous.
-    RuleBook* rules = nullptr;   // Each call leaves it as it was.
-    // If it is set, the queue takes the agents' room from there, and has no rules.
+    // If true, the agents with the least free capacity are filled first. If false, agents are
+    // filled in the order of their numbers.
+    bool fullest_first = false;
+    Duration slack;  // Estimated end times that differ by at most this much count as equal.
+    // The placement rules, or null. The queue may change the book during a call, but restores it
+    // before the call returns.
+    RuleBook* rules = nullptr;
+    // If set, the queue reads the agents' free capacity from these blocks, and `rules` must be
+    // null.
     AgentBlocks* blocks = nullptr;
   };
   struct Agent {
     NodeCapacity free;
-    NodeCapacity spare;       // Not in use, but it can be had only when a task on the agent ends.
-    Text model;               // Of its GPU cards.
-    std::uint32_t site = 0;   // In the RuleBook.
-    std::uint32_t first = 0;  // Not used, like `count`.
+    // Capacity that is unused, but that becomes available only when a task on the agent ends.
+    NodeCapacity spare;
+    Text model;               // The model of the agent's GPU cards.
+    std::uint32_t site = 0;   // The agent's index in the RuleBook.
+    std::uint32_t first = 0;  // `first` and `count` are not used.
     std::uint32_t count = 1;
   };
   struct Job {
     std::uint32_t id = 0;
-    std::uint32_t need = 0;  // Index.
+    // The index of each task's Need among the needs given to the constructor.
+    std::uint32_t need = 0;
     std::uint32_t tasks = 1;
-    std::optional<Duration> estimate;  // Without: it never ends.
-    std::int64_t rank = 0;             // Jobs of one priority are ordered by rank, then by id.
-    Priority priority = 0;             // Higher ones come first.
+    // The estimated run time. If unset, the job is expected never to end.
+    std::optional<Duration> estimate;
+    std::int64_t rank = 0;  // Jobs of equal priority are ordered by rank, then by id.
+    Priority priority = 0;  // Jobs with a higher priority come first.
   };
   struct QueuedBefore {
     bool operator()(const Job& a, const Job& b) const {
@@ -74,19 +87,22 @@ class JobQueue {
     }
   };
   using Jobs = std::set<Job, QueuedBefore>;
-  // The tasks of a job on one agent.
+  // The tasks of one job on one agent, and their total resources.
   struct Share {
     std::uint32_t agent = 0;
     std::uint32_t tasks = 0;
     NodeCapacity room;
-    std::vector<Cards> cards;  // Of each task. Empty without cards.
-    std::uint32_t agents = 1;  // With AgentBlocks: so many from `agent` on have the same.
+    std::vector<Cards> cards;  // The GPU cards of each task. Empty if the tasks need no cards.
+    // With AgentBlocks, the number of consecutive agents, starting at `agent`, that each have these
+    // tasks and resources.
+    std::uint32_t agents = 1;
   };
   struct Start {
     std::uint32_t job = 0;
     std::vector<Share> shares;
   };
-  // The tasks of one need that fitted in AgentBlocks after so many of its changes.
+  // A cached result of AgentBlocks::count(): `copies` tasks of one need fitted after the blocks had
+  // changed `changes` times.
   struct Count {
     std::uint64_t copies = 0;
     std::uint64_t changes = 0;
@@ -95,39 +111,47 @@ class JobQueue {
   JobQueue(Options options, std::vector<Need> needs);
 
   void add(const Job& job);
-  void remove(const Job& job);  // It must wait.
-  // A job that has started is being stopped; it has ended.
+  void remove(const Job& job);  // Removes a job from the queue. The job must be waiting.
+  // stopping() records that a running job is being stopped, and sets its estimated end to `now`.
+  // ended() records that a running job has ended.
   void stopping(std::uint32_t job, Time now);
   void ended(std::uint32_t job);
 
-  // Starts jobs, and takes their room from `agents`. Without `passing` no job starts before an
-  // earlier one. Agents keep their indices from call to call. With AgentBlocks they are not used.
+  // Starts all jobs that may start now, and subtracts their resources from `agents`. If `passing`
+  // is false, no job starts before an earlier job. Each agent must have the same index in every
+  // call. With AgentBlocks, `agents` is ignored.
   [[nodiscard]] std::vector<Start> start(std::span<Agent> agents, Time now, bool passing);
-  // The same for one waiting job, whatever its place. No value if it does not fit.
+  // Starts one waiting job regardless of its position in the queue, and subtracts its resources
+  // from `agents`. Returns nullopt if the job does not fit.
   [[nodiscard]] std::optional<Start> start_only(Job job, std::span<Agent> agents, Time now);
 
   [[nodiscard]] const Jobs& queued() const { return queued_; }
-  // Returns the first waiting job of each need, in the order of the queue.
+  // Returns the first waiting job for each Need, in queue order.
   [[nodiscard]] std::vector<Job> first_of_each_need() const;
-  // Returns a copy of queued(), which the next call of this function replaces.
+  // Returns a copy of queued(). The next call of this function overwrites the copy.
   [[nodiscard]] const std::vector<Job>& waiting() const;
   [[nodiscard]] const Need& need(std::uint32_t index) const { return needs_[index]; }
 
  private:
-  using Ending = std::pair<Time, std::uint32_t>;  // The estimated end of a job, and the job.
+  // The estimated end time of a job, and the job's id.
+  using Ending = std::pair<Time, std::uint32_t>;
   static constexpr Ending kBeforeAll{Time{INT64_MIN}, 0};
   struct Reservation {
     Job job;
     Time at;
-    std::uint64_t copies = 0;  // Tasks of the job that fit at that time, on single agents.
+    // The number of the job's tasks that fit at the time `at`. Not used with AgentBlocks.
+    std::uint64_t copies = 0;
   };
-  // What is known of a need until the next job starts.
+  // Cached results for one Need. They are valid until the next job starts.
   struct Known {
     std::uint64_t version = 0;
-    std::uint64_t copies = 0;             // Tasks that fit now.
-    std::uint64_t refused = UINT64_MAX;   // The rules leave no room for so many tasks.
-    std::uint64_t delaying = UINT64_MAX;  // So many tasks of a long job delay the reservation.
-    std::uint64_t reach = UINT64_MAX;     // Tasks that fit when all running jobs have ended.
+    std::uint64_t copies = 0;  // The number of tasks that fit now.
+    // The placement rules have rejected a job with this many tasks.
+    std::uint64_t refused = UINT64_MAX;
+    // A job with this many tasks that runs past the reserved time would delay the reserved job.
+    std::uint64_t delaying = UINT64_MAX;
+    // The number of tasks that fit after all running jobs have ended.
+    std::uint64_t reach = UINT64_MAX;
   };
 
   using Likeness = std::tuple<std::uint32_t, std::uint32_t, std::optional<Duration>>;
@@ -136,13 +160,15 @@ class JobQueue {
     Time now;
     std::optional<Reservation> reservation = {};
     std::vector<Start> starts = {};
-    std::vector<std::uint32_t> booked = {};  // The needs of `starts`, if there are rules.
+    // The need of each job in `starts`. It is filled only if there are placement rules.
+    std::vector<std::uint32_t> booked = {};
   };
 
   [[nodiscard]] Pass begin_pass(std::span<Agent> agents, Time now);
   void start_with_passing(Pass& pass);
   [[nodiscard]] bool fits(const Job& job);
-  // Starts a job that fits, unless rules or the reservation forbid that. The caller removes it.
+  // Starts a job for which fits() is true, unless placement rules or the reservation forbid it.
+  // Returns true if the job started. The caller must then remove the job from the queue.
   [[nodiscard]] bool try_start(const Job& job, Pass& pass);
   [[nodiscard]] std::vector<Start> end_pass(Pass pass) const;
 
@@ -152,7 +178,8 @@ class JobQueue {
   [[nodiscard]] std::uint32_t most_on(const Need& need, const Agent& on) const;
   [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
   [[nodiscard]] std::vector<Share> place(const Job& job) const;
-  // Adds them to the RuleBook. Empty if the rules leave too little room.
+  // Places the job's tasks under the placement rules, and adds the tasks to the RuleBook. Returns
+  // no shares if the rules do not allow all tasks.
   [[nodiscard]] std::vector<Share> place_by_rules(const Job& job) const;
   void unbook(std::uint32_t need, const std::vector<Share>& shares) const;
   void find_blockers(const Need& need);
@@ -166,25 +193,33 @@ class JobQueue {
 
   Options options_;
   std::vector<Need> needs_;
-  std::vector<Known> known_;   // By need.
-  std::vector<Count> counts_;  // By need, with AgentBlocks.
+  std::vector<Known> known_;  // The cached results, indexed by need.
+  // With AgentBlocks, the cached number of tasks that fit, indexed by need.
+  std::vector<Count> counts_;
   std::uint64_t version_ = 0;
   Jobs queued_;
-  std::map<Likeness, Jobs> alike_;  // It has the jobs of `queued_` again, and no empty set.
+  // The jobs of `queued_`, grouped by need, number of tasks and estimate. No group is empty.
+  std::map<Likeness, Jobs> alike_;
   mutable std::vector<Job> copy_of_queue_;
-  // RuleBook::most() never changes, so its results are kept by kind and site.
+  // The cached results of RuleBook::most(), which never change, indexed by kind and site.
   mutable std::vector<std::vector<std::uint32_t>> most_;
   std::map<Ending, std::vector<Share>> running_;
-  std::map<std::uint32_t, Time> ends_;  // By job.
-  std::set<std::uint32_t> ruled_out_;   // Jobs, see rule 4.
-  // AgentBlocks expects the room of the running jobs before this.
+  std::map<std::uint32_t, Time> ends_;  // The estimated end time of each running job, by job id.
+  // The jobs that placement rules forbade while no job was running. They get no reservation (see
+  // rule 4 at the top of this file).
+  std::set<std::uint32_t> ruled_out_;
+  // The running jobs that sort before this key in `running_` are marked as expected in AgentBlocks,
+  // which means that their resources are free at the reserved time.
   Ending horizon_ = kBeforeAll;
 
-  // Valid during start(), without AgentBlocks.
+  // The following fields are valid only during start(), and only without AgentBlocks.
   std::span<Agent> agents_;
-  std::vector<std::uint32_t> open_;      // The agents with something free, in the order of filling.
-  std::vector<NodeCapacity> future_;     // By agent: what is free at the time of the reservation.
-  std::vector<std::uint32_t> blockers_;  // By agent, with rules: the jobs that must end first.
+  // The agents that have any free capacity, in the order in which they are filled.
+  std::vector<std::uint32_t> open_;
+  std::vector<NodeCapacity> future_;  // The free capacity of each agent at the reserved time.
+  // With placement rules, for each agent, the number of jobs that must end before the reserved job
+  // may use the agent.
+  std::vector<std::uint32_t> blockers_;
 };
 
 }  // namespace meseta

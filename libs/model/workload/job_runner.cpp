@@ -17,8 +17,9 @@ namespace meseta {
 
 namespace {
 
-// Jobs that start at the same time on paper do so some milliseconds apart, and many jobs have the
-// same estimate.
+// Estimated end times that differ by at most this much count as equal. Jobs that would ideally
+// start at the same time really start a few milliseconds apart, and many jobs have the same
+// estimate.
 constexpr Duration kEstimateSlack = milliseconds(100);
 
 std::vector<Need> needs_of_demands(const std::vector<Demand>& demands, const Placer& placer) {
@@ -61,7 +62,8 @@ std::unique_ptr<JobRunner::JobStarter> JobRunner::make_starter() {
 }
 
 std::unique_ptr<JobRunner::OfferCollector> JobRunner::make_collector() {
-  const bool has_jobs = !replay_.demands().empty();  // A request needs at least one shape.
+  // A demand sent to the master must have at least one shape.
+  const bool has_jobs = !replay_.demands().empty();
   if (has_jobs && terms_.on_demand) return std::make_unique<JobDemand>(*this);
   const bool limited = has_jobs && !terms_.limits.empty();
   if (!limited && terms_.turns == 0) return std::make_unique<AllOffers>(*this);
@@ -150,7 +152,7 @@ LoadFollower::Outlook JobRunner::act(Calls& calls) {
   };
   changed_ = changed_ || next_pass() <= now();
   Time next = collector_->act(calls);
-  // A pass that is overdue waits for offers.
+  // If a pass of the Slurm scheduler is overdue, it is waiting for offers and needs no timer.
   const Time pass = next_pass();
   if (pass > now()) next = std::min(next, pass);
   return {.waits = !queue_.queued().empty(),
@@ -158,7 +160,7 @@ LoadFollower::Outlook JobRunner::act(Calls& calls) {
           .next = std::min(next, starter_->next_end())};
 }
 
-// The tasks of a job are submitted one after the other.
+// The tasks of a job are submitted consecutively, so the job enters the queue with its last task.
 void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
   const std::uint32_t id = replay_.job_of(task);
   if (id == jobs_.size()) {
@@ -240,7 +242,7 @@ void JobRunner::follow_end(Job& job, std::uint32_t task, End how, Calls& calls) 
   const TaskState state = how.state;
   const bool fails = script(task).outcome == TaskScript::Outcome::Fail;
   if (job.stage == Stage::Stopping) {
-    // The first cause decides what becomes of the job.
+    // The job is already stopping. The first cause determines whether it is requeued.
   } else if (state == TaskState::Finished || (fails && state == TaskState::Failed)) {
     set_stage(job, Stage::Ending);
   } else {
@@ -262,7 +264,8 @@ void JobRunner::retire(Job& job) {
   changed_ = true;
   tried_ = false;
   if (!std::exchange(job.requeue, false)) {
-    // Only jobs that wait for this one need to know. They do not ask how it ended.
+    // The load needs to be told only if other jobs may depend on this job. Dependencies ignore how
+    // a job ended, so the state is always Finished.
     for (std::uint32_t other = job.first; replay_.chained() && other < end; ++other) {
       hand_back(other, TaskState::Finished);
     }
@@ -281,7 +284,8 @@ bool JobRunner::start_jobs(bool complete, Calls& calls) {
     const Duration due = slurm_->next();
     const std::vector<JobQueue::Start> starts = slurm_->start(held_.agents(), now() - start());
     for (const JobQueue::Start& one : starts) queue_.remove(jobs_[one.job].entry);
-    // Before its first pass a job has missed no opportunity.
+    // Record reasons for waiting only if a pass of the Slurm scheduler was due. Before its first
+    // pass, a job has not missed a chance to start.
     launch_jobs(starts, due <= now() - start() || due == SlurmScheduler::kNever, calls);
     undecided_ = false;
     tried_ = true;
@@ -307,7 +311,8 @@ void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool comple
     begin_job(job);
     starter_->start(job, start.shares);
   }
-  // The calls give up offers, so the jobs that remain look at them first.
+  // send_starts() uses up the offers, so first use the offers to explain why the remaining jobs
+  // wait.
   if (complete) {
     explain_new_waits(true);
     undecided_ = false;

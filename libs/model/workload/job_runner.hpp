@@ -1,18 +1,20 @@
-// JobRunner is the scheduler policy for parallel jobs: all tasks of a job start together, or none.
+// JobRunner is the scheduler policy for parallel jobs, whose tasks must all start together.
 //
-// It follows each job from the queue to its end, and lets JobQueue decide which jobs start. Its
-// Terms choose two parts, which do the rest:
+// It tracks each job from the queue to its end, and lets JobQueue decide which jobs start. Its
+// Terms select two helpers, which do the remaining work:
 //
-//     OfferCollector: when it has offers, and decides      JobStarter: how a job starts and ends
-//       AllOffers      always                                SingleTasks    one launch a task
-//       OfferTurns     in its turns                          AllottedJobs   one call a job
-//       ImitatedTurns  always, but decides in turns          OwnOffers      no call
-//       JobDemand      only those for the next job
+//     OfferCollector: when offers are held and used       JobStarter: how jobs start and end
+//       AllOffers      always holds all offers              SingleTasks    one launch per task
+//       OfferTurns     holds offers during its turns        AllottedJobs   one call per job
+//       ImitatedTurns  always holds, decides in turns       OwnOffers      no calls
+//       JobDemand      holds offers for the next job
 //
-// A job passes another only when all that is free has been offered, or at the end of a turn.
+// A job may overtake an earlier job only when all free resources have been offered, or at the end
+// of a turn.
 //
 // If a task is lost or killed, the other tasks of its job are killed, and the job returns to its
-// place in the queue. If a task fails against its script, the job is stopped for good.
+// position in the queue. If a task fails although its TaskScript does not say so, the job is
+// stopped permanently.
 #pragma once
 
 #include <cstdint>
@@ -36,46 +38,57 @@ struct SlurmPolicy;
 
 class JobRunner final : public LoadFollower {
  public:
-  // Without backfilling, a job that is out of reach is passed when no job has run for so long.
+  // Without backfilling, later jobs may overtake a first job that can never fit, once no job has
+  // run for this long.
   static constexpr Duration kPatience = minutes(10);
 
   struct Terms {
     bool backfill = true;
-    Duration gathering = seconds(3);  // In this time all that is free is offered.
-    std::uint32_t turn = 0;           // Below `turns`.
-    std::uint32_t turns = 0;          // Number of frameworks that take turns. 0: it is alone.
-    // With a limit it takes turns and asks for what its tasks need. Ordinary offers could use up
-    // the limit of memory on agents where they have no CPUs.
+    Duration gathering = seconds(3);  // The time within which the master offers all free resources.
+    // This framework's position among the frameworks that take turns. It is less than `turns`.
+    std::uint32_t turn = 0;
+    // The number of frameworks that take turns holding offers, or 0 if this is the only framework.
+    std::uint32_t turns = 0;
+    // The framework's resource limits. With a limit, the runner takes turns and sends a demand for
+    // what its tasks need. Ordinary offers could otherwise use up the memory limit on agents that
+    // have no free CPUs.
     Limits limits;
     Text role;
-    bool on_demand = false;  // Only without `backfill`.
-    bool lends = false;      // Its role, or one above it.
-    // The time that the messages would take which are left out.
+    // If true, the runner sends a demand for one job at a time. Requires that `backfill` is false.
+    bool on_demand = false;
+    // True if the framework's role, or a role above it, lends its unused guarantee to other roles.
+    bool lends = false;
+    // The delays that stand in for the messages that are not simulated when jobs run as a whole.
     struct Delays {
-      Duration start;   // From when it has the room until the tasks run.
-      Duration known;   // From then until the framework knows it.
-      Duration ended;   // From their end until it releases their room.
-      Duration killed;  // From the decision to kill them until the earliest end.
-      Duration dead;    // From then until it releases the first room.
-      Duration dying;   // From then until the latest end.
-      Duration batch;   // Between two offers of their room.
-      // What the master's work adds to `known` on average, for each task and each agent of the job.
+      Duration start;   // The time from getting the resources until the tasks run.
+      Duration known;   // The time from the start of the tasks until the framework learns of it.
+      Duration ended;   // The time from the end of the tasks until their resources are released.
+      Duration killed;  // The time from the decision to kill the tasks until the first task ends.
+      // The time from the end of the first killed task until its resources are released.
+      Duration dead;
+      Duration dying;  // The time from the end of the first killed task until the last one ends.
+      Duration batch;  // The time between two consecutive offers of a job's released resources.
+      // The average time that the master's processing adds to `known`, for each task and for each
+      // agent of the job.
       Duration per_task;
       Duration per_agent;
     };
-    // With a value it runs each job itself, as a whole, in room that the master allots to it.
+    // If set, the runner launches no individual tasks. It simulates each job as a whole, with these
+    // delays, in resources that the master has allotted or offered.
     std::optional<Delays> whole = {};
-    // It keeps its offers, as the master would only offer the same room to it again.
-    // Only with `whole`, and if the master rescinds no offers but those of lost agents, and would
-    // refuse no task. With `limits` all tasks and all agents must be alike, one agent spare, and
-    // none lost.
+    // If true, the runner never answers its offers and reuses their resources, because the master
+    // would only offer the same resources again. This requires `whole`. The master must not refuse
+    // any task, and may rescind only the offers of lost agents. With `limits`, all tasks must be
+    // identical, all agents must be identical, one agent must remain spare, and no agent may be
+    // lost.
     bool alone = false;
     bool loses_agents = false;
-    // If it is set, a SlurmScheduler decides in place of the queue. It must outlive the runner.
+    // If set, a SlurmScheduler with this policy decides which jobs start, instead of the JobQueue.
+    // The policy must outlive the runner.
     const SlurmPolicy* slurm = nullptr;
   };
 
-  // `policy` can be null. `classes` and `census` must outlive the runner.
+  // `policy` may be null. `classes` and `census` must outlive the runner.
   JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> load,
             std::unique_ptr<JobPolicy> policy, AgentClasses& classes, Census& census);
   ~JobRunner() override;
@@ -92,7 +105,8 @@ class JobRunner final : public LoadFollower {
   enum class Stage : std::uint8_t { Out, Queued, Running, Ending, Stopping };
   struct Job {
     JobQueue::Job entry;
-    std::uint32_t first = 0;  // Its tasks have the numbers from this one on.
+    // The number of the job's first task. The job's tasks are numbered consecutively.
+    std::uint32_t first = 0;
     std::uint32_t live = 0;
     Time since;
     Stage stage = Stage::Out;
@@ -105,7 +119,8 @@ class JobRunner final : public LoadFollower {
     bool preempted = false;
   };
 
-  // Each has an internal header of its name.
+  // Each of these helper classes is defined in its own internal header, such as
+  // offer_collector.hpp.
   class OfferCollector;
   class AllOffers;
   class TurnTaker;
@@ -129,7 +144,8 @@ class JobRunner final : public LoadFollower {
   void on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls& calls) override;
   Outlook act(Calls& calls) override;
 
-  // The stages of a job. A JobStarter reports ends with follow_end(), and the last with retire().
+  // These functions move a job through its stages. A JobStarter calls follow_end() when tasks end,
+  // and retire() after the job's last task has ended.
   void enqueue(Job& job);
   void leave_queue(Job& job, Stage stage);
   void begin_job(Job& job);
@@ -137,22 +153,24 @@ class JobRunner final : public LoadFollower {
   void retire(Job& job);
   void set_stage(Job& job, Stage stage);
 
-  // The decisions, whose time an OfferCollector chooses. They return whether a job has started.
-  // `complete`: all that is free has been offered.
+  // These functions decide which jobs start, and return true if a job started. The OfferCollector
+  // chooses when to call them. `complete` means that all free resources have been offered.
   bool start_jobs(bool complete, Calls& calls);
   bool start_only(const JobQueue::Job& job, Calls& calls);
   void launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls);
-  // These come before and after each chance to call start_jobs(). The second returns the time at
-  // which a decision is due without any change.
+  // Call update_undecided() before each opportunity to call start_jobs(), and update_patience()
+  // after it. update_patience() returns the time at which a new decision is due even if nothing
+  // changes.
   void update_undecided();
   [[nodiscard]] Time update_patience();
   [[nodiscard]] Time end_of_patience() const;
 
-  // Why jobs wait.
+  // These functions find and record the reasons why jobs wait.
   [[nodiscard]] std::optional<Obstacle> hopeless(const JobQueue::Job& job) const;
   [[nodiscard]] bool exceeds_limits(const JobQueue::Job& job, const Quantities& used) const;
   [[nodiscard]] Quantities amounts(const JobQueue::Job& job) const;
-  // `sees_agents`: the offers show what each agent lacks.
+  // Records why each job in `unexplained_` still waits. `sees_agents` is true if the held offers
+  // show which resources each agent lacks.
   void explain_new_waits(bool sees_agents);
   void explain_job(const Job& job, Why why);
 
@@ -169,18 +187,29 @@ class JobRunner final : public LoadFollower {
   HeldOffers held_;
   std::unique_ptr<OfferCollector> collector_;
   std::vector<Job> jobs_;
-  std::vector<std::uint32_t> unexplained_;  // Jobs that have not missed an opportunity yet.
+  // The queued jobs that have had no chance to start yet, and so have no recorded reason for
+  // waiting.
+  std::vector<std::uint32_t> unexplained_;
   std::vector<NodeCapacity> class_rooms_;
-  Quantities used_;             // By the jobs that have started and not ended.
-  std::uint32_t running_ = 0;   // Number of these jobs.
-  std::uint32_t ending_ = 0;    // Number of those of which some tasks have ended by themselves.
-  Time idle_since_ = kTimeMax;  // Jobs wait, and none runs.
-  std::optional<std::uint32_t> passed_;  // The first job, if patience with it has ended.
+  Quantities used_;            // The total resources of the jobs that have started and not ended.
+  std::uint32_t running_ = 0;  // The number of jobs that have started and not ended.
+  // The number of running jobs in which some tasks have already ended by themselves.
+  std::uint32_t ending_ = 0;
+  // The time since which jobs have been waiting while no job was running. kTimeMax if that is not
+  // the case.
+  Time idle_since_ = kTimeMax;
+  // The id of the first job in the queue, once kPatience has expired and later jobs may overtake
+  // it.
+  std::optional<std::uint32_t> passed_;
 
-  bool joined_ = false;     // One task of the load stands for all tasks of its job.
-  bool changed_ = false;    // The queue or the offers, since the last decision.
-  bool undecided_ = false;  // The same, since the last decision with a complete picture.
-  bool tried_ = false;      // There was such a decision since the queue has changed.
+  bool joined_ = false;   // True if one task of the load stands for all tasks of its job.
+  bool changed_ = false;  // True if the queue or the offers have changed since the last decision.
+  // True if the queue or the offers have changed since the last decision for which all free
+  // resources had been offered.
+  bool undecided_ = false;
+  // True if, since the queue last changed, there was a decision for which all free resources had
+  // been offered.
+  bool tried_ = false;
 };
 
 }  // namespace meseta

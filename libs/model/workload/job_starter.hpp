@@ -1,16 +1,18 @@
-// JobStarter is the way in which a JobRunner starts and ends the jobs that its queue has chosen.
+// JobStarter is the interface through which a JobRunner starts and ends the jobs that its queue has
+// chosen.
 //
-//     way            a job costs                      its tasks are ended by
-//     SingleTasks    a launch and updates a task      their agents
-//     AllottedJobs   one call, and a few at its end   the runner's clock, see WholeJobs
-//     OwnOffers      no call                          the same
+//     class          messages for each job                what ends the job's tasks
+//     SingleTasks    a launch and updates for each task   their agents
+//     AllottedJobs   one call, and a few at the end       the runner's clock (see WholeJobs)
+//     OwnOffers      none                                 the runner's clock (see WholeJobs)
 //
-// 1. One decision is start() for each of its jobs, and then send_starts(). The offers stay held
-//    until then.
-// 2. It decides nothing about the queue. If no update tells of the end of a task, it counts down
-//    Job::live itself, and calls the runner's follow_end() and retire().
+// 1. For each decision, the runner calls start() for every chosen job, and then send_starts() once.
+//    The offers stay held until send_starts().
+// 2. A JobStarter makes no decisions about the queue. If no status update reports the end of a
+//    task, the starter decrements Job::live itself and calls the runner's follow_end() and
+//    retire().
 //
-// Agents have the numbers of HeldOffers.
+// Agents are identified by the same numbers as in HeldOffers.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +26,7 @@ namespace meseta {
 
 class JobRunner::JobStarter {
  public:
-  // The runner is still under construction, and has only its terms and its load.
+  // `runner` is still under construction at this point. Only its terms and its load may be used.
   explicit JobStarter(JobRunner& runner) : runner_(runner) {}
   JobStarter(const JobStarter&) = delete;
   JobStarter& operator=(const JobStarter&) = delete;
@@ -32,33 +34,35 @@ class JobRunner::JobStarter {
 
   virtual void start(const Job& job, std::span<const JobQueue::Share> shares) = 0;
   virtual void send_starts(Calls& calls) = 0;
-  // Ends the tasks of the job that are still live.
+  // Kills the job's tasks that have not ended yet.
   virtual void kill(const Job& job, Calls& calls) = 0;
-  // An update has told of the end.
+  // Called when a status update reports that a task of the job has ended.
   virtual void on_task_ended(const Job& /*job*/, std::uint32_t /*task*/) {}
 
-  // The free room. Without blocks it is that of the held offers.
+  // Returns the AgentBlocks that track the free capacity, or null if the held offers are the free
+  // capacity.
   [[nodiscard]] virtual AgentBlocks* blocks() { return nullptr; }
   virtual void hold(std::span<const Offer> offers, Calls& calls);
   virtual void on_rescinded(std::uint32_t /*agent*/) {}
-  // Adds what each agent lacks to `seen`, and returns the number of the job's tasks that fit.
+  // Adds to `seen` which resource each agent lacks for the job, and returns the number of the job's
+  // tasks that fit.
   [[nodiscard]] virtual std::uint64_t look_at_room(const JobQueue::Job& job,
                                                    std::vector<Seen>& seen);
 
-  // The other functions are for tasks that no agent sees.
+  // The remaining functions matter only for starters whose tasks are never sent to an agent.
 
-  // Whether one task of the load can stand for all tasks of its job.
+  // Returns true if one task of the load can stand for all tasks of its job.
   [[nodiscard]] virtual bool joins_tasks() const { return false; }
   virtual void on_queued() {}
-  // Ends the tasks that are due. False if the next decision must wait for another event at the same
-  // instant.
+  // Ends the tasks whose end time has come. Returns false if the next decision must wait for
+  // another event at the same simulated time.
   [[nodiscard]] virtual bool catch_up(Calls& /*calls*/) { return true; }
   [[nodiscard]] virtual Time next_end() const { return kTimeMax; }
-  // Whether on_agent_failed() is wanted for the agent.
+  // Returns true if the runner should call on_agent_failed() for this agent.
   [[nodiscard]] virtual bool watches(AgentId /*agent*/) const { return false; }
   virtual void on_agent_failed(AgentId /*agent*/, Calls& /*calls*/) {}
   virtual void on_computer_ended(AgentId /*agent*/) {}
-  // The master sends these only to a framework that has asked for an allotment.
+  // The master sends these two messages only to a framework that has requested an allotment.
   virtual void on_allotted(const Allotted& /*answer*/, Calls& /*calls*/) { CHECK(false); }
   virtual void on_preempted(const AllotmentPreempted& /*message*/) { CHECK(false); }
 
@@ -69,7 +73,8 @@ class JobRunner::JobStarter {
   [[nodiscard]] const Need& need_of(const JobQueue::Job& job) const {
     return runner_.queue_.need(job.need);
   }
-  // `share` has its cards, and `nth` counts the tasks on one of its agents.
+  // Returns the resources of one task of the job, including the GPU cards that `share` assigns to
+  // it. `nth` is the task's index among the share's tasks on one agent.
   [[nodiscard]] Ref<Resources> resources_of(const Job& job, const JobQueue::Share& share,
                                             std::uint32_t nth) const;
 

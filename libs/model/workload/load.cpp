@@ -19,7 +19,8 @@ Text number_name(std::uint32_t task, std::uint32_t attempt) {
 
 std::optional<Load::Name> parse_number_name(const Text& name) {
   const std::string_view bytes = name.view();
-  // Each update comes here, and most name a first attempt. Nine digits cannot overflow.
+  // Fast path for a plain number: this function runs for every status update, and most updates are
+  // about a first attempt. Nine digits cannot overflow.
   std::uint32_t number = 0;
   std::size_t digits = 0;
   for (; digits < bytes.size() && bytes[digits] >= '0' && bytes[digits] <= '9'; ++digits) {

@@ -21,7 +21,8 @@ LoadFollower::LoadFollower(Options options, std::unique_ptr<Load> load, AgentCla
   census_.busy(options_.framework, !load_->exhausted());
 }
 
-// A new driver has no session and no alarm, and has not suppressed offers.
+// A new driver has no session and no alarm, and has not suppressed offers, so that state is reset
+// here.
 void LoadFollower::started(Time now, Calls& calls) {
   if (!start_) {
     start_ = now;
@@ -58,7 +59,8 @@ void LoadFollower::woken(Time now, Calls& calls) {
   settle(calls);
 }
 
-// The master kills the launched tasks and sends no updates for them.
+// When the master refuses the framework, it kills the launched tasks without sending status
+// updates, so they are counted as lost here.
 void LoadFollower::refused(const Text& message, Time now, Calls& calls) {
   now_ = now;
   refused_ = true;
@@ -73,8 +75,9 @@ void LoadFollower::advance(Time now) {
 }
 
 void LoadFollower::settle(Calls& calls) {
-  // Tasks of other frameworks that begin the run on their recorded agents come first.
-  // At the very start their runners may not exist yet: a replay creates each with its first event.
+  // Pinned tasks of other frameworks must reach their recorded agents first, so this framework
+  // takes no offers for a while. It waits briefly even if no runner has registered pinned tasks
+  // yet, because a history replay creates each runner only at its first event.
   const AgentClasses::Pins& pins = classes_.pins();
   const Duration patience =
       pins.runners > 0 ? Pinning::kPatienceWithOthers : Pinning::kLookInterval;
@@ -191,7 +194,8 @@ void LoadFollower::update(const StatusUpdate& status, Time now, Calls& calls) {
     on_ended(parsed->task, agent, status.state, calls);
     return settle(calls);
   }
-  // A new driver does not know the kills of the one before.
+  // Kill a task that should not be running. An earlier kill is repeated, because a restarted driver
+  // does not know the kills that the previous driver sent.
   if (!live || task.killed) calls.kill(status.task, status.agent);
   if (!live || status.state != TaskState::Running || task.phase == Phase::Running) return;
   task.phase = Phase::Running;

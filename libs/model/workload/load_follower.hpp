@@ -1,8 +1,9 @@
-// LoadFollower is the part of a scheduler policy that follows each task of a load from its
-// submission to its end, and tells the census. A derived class decides what is launched.
+// LoadFollower is a base class for scheduler policies. It tracks each task of a Load from
+// submission to its end, and reports to the Census. The derived class decides which tasks to
+// launch.
 //
-// A lost task counts as ended. If it appears again, it is killed. If the master refuses the
-// framework for good, its live tasks count as lost and no more are launched.
+// A lost task counts as ended, and is killed if it reappears. If the master refuses the framework
+// permanently, the framework's live tasks count as lost and no more tasks are launched.
 #pragma once
 
 #include <cstdint>
@@ -25,16 +26,18 @@ namespace meseta {
 class LoadFollower : public SchedulerPolicy, public Invariants, private Submissions {
  public:
   struct Options {
-    std::uint32_t framework = 0;  // Index in the census.
+    std::uint32_t framework = 0;  // The framework's index in the census.
     Duration refuse = seconds(5);
     Placer::Options placer;
-    std::optional<Duration> polls_every;  // Interval of additional reconciliations.
+    // If set, the framework makes additional reconciliations at this interval.
+    std::optional<Duration> polls_every;
     TaskTerms tasks = {};
   };
 
-  // The tasks that wait, with their time until `end`.
+  // Returns the tasks that are still waiting, with their waiting times measured until `end`.
   [[nodiscard]] std::vector<Census::Wait> waiting(Time end) const;
-  // When the tasks were submitted that are launched, but not known to be running.
+  // Returns the submission times of the tasks that were launched but are not yet known to be
+  // running.
   [[nodiscard]] std::vector<Time> starting() const;
   [[nodiscard]] const std::vector<Demand>& demands() const { return load_->demands(); }
   [[nodiscard]] const Load& load() const { return *load_; }
@@ -49,10 +52,11 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   [[nodiscard]] std::string unsettled() const final;
 
  protected:
-  // Why a task was not launched at its first opportunity.
+  // The reasons why a task was not launched at its first opportunity.
   struct Why {
     ClassObstacles obstacles;
-    std::optional<Obstacle> main;  // Without: the obstacle on most agents.
+    // The main reason. If unset, the main reason is the obstacle that applies to the most agents.
+    std::optional<Obstacle> main;
   };
   struct Seen {
     std::uint32_t agent_class;
@@ -60,12 +64,12 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
     std::uint32_t agents = 1;
   };
   struct Outlook {
-    bool waits = false;    // Tasks wait that can run some day.
-    bool tried = true;     // They have had a chance.
-    Time next = kTimeMax;  // When act() has something to do.
+    bool waits = false;    // True if there are waiting tasks that can eventually run.
+    bool tried = true;     // True if the waiting tasks have had a chance to start.
+    Time next = kTimeMax;  // The next time at which act() has work to do.
   };
 
-  // `classes` and `census` must outlive this.
+  // `classes` and `census` must outlive this object.
   LoadFollower(Options options, std::unique_ptr<Load> load, AgentClasses& classes, Census& census);
 
   [[nodiscard]] const Options& options() const { return options_; }
@@ -77,31 +81,38 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   [[nodiscard]] Text name(std::uint32_t task) const;
   [[nodiscard]] TaskScript script(std::uint32_t task) const;
 
-  // A callback of the derived class begins with advance() and ends with settle().
+  // Each SchedulerPolicy callback in the derived class must call advance() first and settle() last.
   void advance(Time now);
   void settle(Calls& calls);
-  // Asks for offers, or for none. `revive`: also clear the filters.
+  // Revives or suppresses offers, depending on `wanted`. If `revive` is true, wanted offers are
+  // revived even if they were not suppressed, which clears the filters.
   void want_offers(bool wanted, bool revive, Calls& calls);
 
-  // `priority` is for a task without one of its own.
+  // Marks the task as launched on `agent`, and returns its TaskInfo. `priority` applies only if the
+  // task's demand has no priority.
   [[nodiscard]] Ref<TaskInfo> launch(std::uint32_t task, AgentId agent, Ref<Resources> resources,
                                      std::optional<Priority> priority = {});
-  void kill(std::uint32_t task, Calls& calls);  // If it is live.
-  // For tasks that no agent sees, in place of their updates. So many `tasks` were submitted
-  // together with `task`. They run after `delay`.
+  // Kills the task if it was launched and has not ended.
+  void kill(std::uint32_t task, Calls& calls);
+  // The following functions take the place of status updates for tasks that are never sent to an
+  // agent. `tasks` is a number of tasks that were submitted together with `task`, and `delay` is
+  // the time until they run.
   void await_no_update(std::uint32_t task) { tasks_[task].phase = Phase::Running; }
   void count_starts(std::uint32_t task, std::uint32_t tasks, Duration delay);
   void count_never_started(std::uint32_t task, std::uint32_t tasks);
   void count_ends(TaskState state, std::uint32_t tasks);
-  void forget(std::uint32_t task);  // It is no longer live. Its end is counted apart.
+  // Removes the task from the live tasks without counting its end. The caller must call
+  // count_ends() separately.
+  void forget(std::uint32_t task);
   [[nodiscard]] Census& census() const { return census_; }
-  // The load can submit the task again.
+  // Tells the load that the task has ended in `state`. The load may then submit the task again.
   void hand_back(std::uint32_t task, TaskState state) { load_->ended(task, state, now_, *this); }
   void hand_back_preempted(std::uint32_t task);
-  // Whether the task has ended as a victim, and was not submitted since.
+  // Returns true if the task ended by preemption and has not been submitted again since.
   [[nodiscard]] bool preempted(std::uint32_t task) const { return tasks_[task].preempted; }
 
-  // `seen` has the agents that were looked at.
+  // Returns the reasons why a task of this demand waits. `seen` holds the obstacles found on the
+  // agents that were examined.
   [[nodiscard]] Why why(std::uint32_t demand, std::span<const Seen> seen) const;
   void explain(std::uint32_t task, std::shared_ptr<const Why> why);
 
@@ -112,7 +123,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
     AgentId agent;
     std::uint32_t attempt = 0;
     std::uint32_t demand = 0;
-    std::uint32_t slot = 0;  // Index in live_.
+    std::uint32_t slot = 0;  // The task's index in `live_`.
     Phase phase = Phase::None;
     bool killed = false;
     bool preempted = false;
@@ -122,13 +133,13 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   virtual void on_submitted(std::uint32_t task, std::uint32_t demand) = 0;
   virtual void on_withdrawn(std::uint32_t task) = 0;
   virtual void on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls& calls) = 0;
-  // A session has begun or ended, so all offers are invalid.
+  // Called when a session with the master begins or ends, which invalidates all offers.
   virtual void on_session() {}
-  // Comes at the end of each callback.
+  // Called by settle() at the end of each callback, to let the derived class launch tasks.
   virtual Outlook act(Calls& calls) = 0;
-  // Comes before the load begins.
+  // Called once, before Load::begin().
   virtual void on_begin() {}
-  // The number of tasks for which this one counts.
+  // Returns the number of real tasks that this task of the load stands for.
   [[nodiscard]] virtual std::uint32_t copies_of(std::uint32_t /*task*/) const { return 1; }
 
   void submit(std::uint32_t task, std::uint32_t demand) final;
@@ -141,9 +152,9 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   AgentClasses& classes_;
   Census& census_;
   Placer placer_;
-  WaitBook* wait_book_ = nullptr;  // Null without preemption.
+  WaitBook* wait_book_ = nullptr;  // Null if preemption is disabled.
   std::vector<Task> tasks_;
-  std::vector<std::uint32_t> live_;  // Launched or running.
+  std::vector<std::uint32_t> live_;  // The tasks that were launched and have not ended.
   std::optional<Time> start_;
   Time now_;
   Time armed_ = kTimeMax;

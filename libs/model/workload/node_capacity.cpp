@@ -44,7 +44,7 @@ void NodeCapacity::subtract(const NodeCapacity& other) {
 std::uint32_t NodeCapacity::copies(const Need& need, std::uint32_t most) const {
   if (cpus < need.cpus || mem < need.mem || disk < need.disk) return 0;
   std::int64_t count = most;
-  // A division takes long, and most would not lower the count.
+  // Multiply before dividing, because division is slow and most resources do not lower the count.
   if (Int128{count} * need.cpus > cpus) count = cpus / need.cpus;
   if (Int128{count} * need.mem > mem) count = mem / need.mem;
   if (Int128{count} * need.disk > disk) count = disk / need.disk;

@@ -8,26 +8,26 @@
 namespace meseta {
 
 enum class Obstacle : std::uint8_t {
-  NotOffered,  // Never offered while the task waited.
-  TooLarge,    // Too small for the task, even without other tasks.
+  NotOffered,  // The agent was never offered while the task waited.
+  TooLarge,    // The task is too large for the agent, even if the agent is empty.
   WrongModel,
   NoCpus,
   NoMem,
   NoGpuCard,
-  NoOther,  // Ports, disk or another resource is missing.
-  // The allocator withheld free resources.
-  QuotaLimit,      // The task's role may not use more.
-  QuotaGuarantee,  // They are kept for other roles.
-  MaxOffer,        // The largest offer is smaller than the task.
-  HeldBack,        // There was room, but the framework kept it for other tasks.
-  RuledOut,  // A taint, a cordon, a constraint or a volume keeps the task from the whole class.
-  Rule,      // There was room, but a placement rule forbade it.
+  NoOther,  // The agent lacks ports, disk or another resource.
+  // For the next three reasons, the resources were free, but the allocator withheld them.
+  QuotaLimit,      // The task's role has reached its quota limit.
+  QuotaGuarantee,  // The resources are kept free for the guarantees of other roles.
+  MaxOffer,        // The task is larger than the maximum size of an offer.
+  HeldBack,        // The task would fit, but the framework kept the resources for other tasks.
+  // A taint, a cordon, a constraint or a volume excludes the task from all agents of the class.
+  RuledOut,
+  Rule,  // The task would fit, but a placement rule forbade it.
 };
 
 inline constexpr std::uint32_t kObstacles = 13;
 
-// `not-offered`, `too-large`, `wrong-model`, `no-cpus`, `no-mem`, `no-gpu-card`, `no-other`,
-// `quota-limit`, `quota-guarantee`, `max-offer`, `held-back`, `ruled-out`, `rule`.
+// Returns the obstacle's name as reports show it, such as `not-offered` or `no-cpus`.
 constexpr std::string_view to_string(Obstacle obstacle) {
   switch (obstacle) {
     case Obstacle::NotOffered:
@@ -61,14 +61,16 @@ constexpr std::string_view to_string(Obstacle obstacle) {
 }
 
 struct ClassObstacle {
-  std::uint32_t agent_class = 0;  // Index in AgentClasses.
+  std::uint32_t agent_class = 0;  // The index of the class in AgentClasses.
   Obstacle why = Obstacle::NotOffered;
-  std::uint32_t agents = 0;  // Number of agents with this obstacle, above 0.
+  // The number of agents in the class that have this obstacle. It is always above 0.
+  std::uint32_t agents = 0;
 
   friend bool operator==(const ClassObstacle&, const ClassObstacle&) = default;
 };
 
-// Ordered by class, then by obstacle. Empty if there are no agents.
+// The obstacles for one task, ordered by agent class and then by obstacle. Empty if there are no
+// agents.
 using ClassObstacles = std::vector<ClassObstacle>;
 
 }  // namespace meseta

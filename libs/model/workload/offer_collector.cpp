@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-// The master offers an agent again as soon as more is free there, so the filter can be long.
+// The filter duration for offers that are declined between turns. It can be long, because the
+// master offers an agent again as soon as more resources become free on it.
 constexpr Duration kFilterBetweenTurns = minutes(5);
 
 }  // namespace
@@ -20,7 +21,9 @@ void JobRunner::OfferCollector::on_offers(std::span<const Offer> offers, Calls& 
 
 void JobRunner::OfferCollector::give_back(Calls& calls) {
   if (held().empty()) return;
-  // A launch elsewhere can open an agent, and frees nothing there.
+  // Under spread or affinity rules, a launch on another agent can make a declined agent usable
+  // without freeing anything on it. The master would not offer that agent again, so use a short
+  // filter.
   const auto can_open = [&](const JobQueue::Job& job) {
     return rules()->can_open(runner_.queue_.need(job.need).kind);
   };

@@ -1,14 +1,15 @@
-// OfferCollector is the way in which a JobRunner gets offers, and chooses when its queue decides.
+// OfferCollector is the interface through which a JobRunner obtains offers. It also chooses when
+// the runner's queue decides which jobs start.
 //
-// A job needs the offers of many agents at once, and held offers are of no use to other frameworks.
-// So the way depends on what else is in the cluster:
+// A job needs offers from many agents at the same time, but other frameworks cannot use resources
+// in held offers. So the implementation depends on what else runs in the cluster:
 //
-//     AllOffers       no other framework, and no quota limit
-//     OfferTurns      other frameworks, or a limit
-//     ImitatedTurns   a limit, and OwnOffers as its JobStarter
-//     JobDemand       jobs that preempt
+//     AllOffers       there is no other framework and no quota limit
+//     OfferTurns      there are other frameworks, or a quota limit
+//     ImitatedTurns   there is a quota limit, and the JobStarter is OwnOffers
+//     JobDemand       the jobs can preempt other tasks
 //
-// It starts jobs only through the runner's start_jobs() and start_only().
+// A collector starts jobs only through the runner's start_jobs() and start_only().
 #pragma once
 
 #include <span>
@@ -25,13 +26,14 @@ class JobRunner::OfferCollector {
   OfferCollector& operator=(const OfferCollector&) = delete;
   virtual ~OfferCollector() = default;
 
-  // Comes at the end of each callback. Returns the time at which it must come again.
+  // Called at the end of each scheduler callback. Returns the time at which it must be called
+  // again.
   [[nodiscard]] virtual Time act(Calls& calls) = 0;
-  // A session has begun or ended, so no offer is held.
+  // Called when a session with the master begins or ends. No offers are held at that point.
   virtual void on_session() = 0;
-  // By default it holds them all.
+  // Called when offers arrive. The default implementation holds all of them.
   virtual void on_offers(std::span<const Offer> offers, Calls& calls);
-  // The job has entered the queue; it has left it.
+  // on_queued() is called when a job enters the queue, and on_dequeued() when a job leaves it.
   virtual void on_queued(const JobQueue::Job& /*job*/) {}
   virtual void on_dequeued(const JobQueue::Job& /*job*/) {}
 

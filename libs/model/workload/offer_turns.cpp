@@ -9,7 +9,8 @@ namespace meseta {
 
 JobRunner::OfferTurns::OfferTurns(JobRunner& runner, bool limited) : TurnTaker(runner) {
   if (!limited) return;
-  // It gives back most of what it asks for, so no task must end for that.
+  // Most of the requested resources are declined again, so request them at the lowest priority, for
+  // which the master preempts no task.
   shapes_ = runner.demands();
   for (Demand& shape : shapes_) {
     if (runner.options().tasks.preemption) shape.priority = kPriorityMin;
@@ -20,7 +21,7 @@ JobRunner::OfferTurns::OfferTurns(JobRunner& runner, bool limited) : TurnTaker(r
 
 Time JobRunner::OfferTurns::act(Calls& calls) {
   if (calls.subscribed()) return take_turns(calls);
-  request(calls);  // The next session begins with it.
+  request(calls);  // The next session starts with this demand.
   return kTimeMax;
 }
 
@@ -39,7 +40,7 @@ void JobRunner::OfferTurns::on_dequeued(const JobQueue::Job& job) {
 }
 
 bool JobRunner::OfferTurns::decide(bool turn_ends, Calls& calls) {
-  // The clock may have been set back.
+  // Limit `rests_until_` on every call, because the clock may have been set back.
   const Time rested = now() + runner_.options().refuse;
   rests_until_ = turn_ends ? rested : std::min(rests_until_, rested);
   const bool started = (runner_.changed_ || turn_ends) && runner_.start_jobs(turn_ends, calls);
@@ -58,7 +59,8 @@ Time JobRunner::OfferTurns::on_pause(Pause pause, Calls& calls) {
   if (!pause.wants_turn) {
     runner_.want_offers(!waiting().empty(), false, calls);
   } else if (first_try || was_offered) {
-    // It takes what comes until that is too little. Then it keeps out of the turns of others.
+    // Between turns, receive offers only until one is too small for the waiting jobs. Then suppress
+    // offers, so as not to disturb the turns of other frameworks.
     runner_.want_offers(!was_offered, true, calls);
   }
   return runner_.tried_ ? std::max(now(), rests_until_) : now();

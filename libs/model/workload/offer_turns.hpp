@@ -1,9 +1,11 @@
-// OfferTurns is the OfferCollector that holds offers only in its turns: see TurnTaker.
+// OfferTurns is the OfferCollector that holds offers only during the framework's turns. See
+// TurnTaker.
 //
-// Between turns it starts the jobs that fit into what it is offered, and declines the rest. After a
-// turn in vain it waits at least Options::refuse for the next, unless the queue changes.
+// Between turns, it starts the jobs that fit into the offers that arrive, and declines the rest. If
+// jobs still wait after a turn, it waits at least Options::refuse before the next turn, unless the
+// queue changes.
 //
-// Under a quota limit it asks for what its tasks need: see Terms::limits.
+// Under a quota limit, it sends a demand for what its tasks need. See Terms::limits.
 #pragma once
 
 #include <cstdint>
@@ -31,8 +33,10 @@ class JobRunner::OfferTurns final : public TurnTaker {
 
   void request(Calls& calls);
 
-  std::vector<Demand> shapes_;        // The demands as `requests_` asks for them.
-  std::optional<Requests> requests_;  // For all waiting jobs. No value without a limit.
+  // The runner's demands, with the priorities that `requests_` sends to the master.
+  std::vector<Demand> shapes_;
+  // The demand for the tasks of all waiting jobs. It is set only if there is a quota limit.
+  std::optional<Requests> requests_;
   Time rests_until_{INT64_MIN};
 };
 

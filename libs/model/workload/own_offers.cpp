@@ -34,7 +34,8 @@ std::uint64_t JobRunner::OwnOffers::look_at_room(const JobQueue::Job& job,
                                                  std::vector<Seen>& seen) {
   const Need& need = need_of(job);
   std::uint64_t copies = 0;
-  std::vector<std::uint32_t> open(agents_of_class_.size());  // By class.
+  // For each class, the number of agents that have been added to `seen`.
+  std::vector<std::uint32_t> open(agents_of_class_.size());
   const auto see = [&](const Seen& some) {
     seen.push_back(some);
     open[some.agent_class] += some.agents;
@@ -63,8 +64,9 @@ std::uint64_t JobRunner::OwnOffers::look_at_room(const JobQueue::Job& job,
   return copies;
 }
 
-// A computer may have ended at this instant, or before its offer came. The host's message about it
-// must come before the next decision, so that waits for an alarm at the same instant.
+// Delays the next decision until another alarm at the same simulated time. A machine may have gone
+// down at this instant or before its offer arrived, and the JobHost's message about that must be
+// handled before the decision.
 void JobRunner::OwnOffers::await_host() { awaits_host_ = runner_.terms_.loses_agents; }
 
 bool JobRunner::OwnOffers::catch_up(Calls& calls) {
@@ -73,12 +75,12 @@ bool JobRunner::OwnOffers::catch_up(Calls& calls) {
   return true;
 }
 
-// It has given up the agent when its offer was rescinded.
+// give_up() was already called for the agent when its offer was rescinded.
 void JobRunner::OwnOffers::on_agent_failed(AgentId agent, Calls& calls) {
   lose_silent_tasks(number_of(agent), calls);
 }
 
-// This takes the place of the master's next offer.
+// Returns the resources directly to `blocks_`. This replaces the offer that the master would make.
 void JobRunner::OwnOffers::release(const Job&, const JobPieces& ended, const JobPieces&, TaskState,
                                    Calls&) {
   for (const JobPieces::Piece& piece : ended.all()) {
@@ -87,7 +89,9 @@ void JobRunner::OwnOffers::release(const Job&, const JobPieces& ended, const Job
   runner_.changed_ = released_ = true;
 }
 
-// The agent owes their room, so no job passes another before the stopped jobs have returned.
+// Adding and removing the lost tasks makes HeldOffers expect their resources in a later offer. The
+// view of the free resources then counts as incomplete, so no job overtakes another before the
+// stopped jobs are back in the queue.
 void JobRunner::OwnOffers::release_lost(const Job& job, const JobPieces::Piece& piece) {
   held().use(piece.agent, need_of(job.entry), piece.tasks());
   held().use(piece.agent, need_of(job.entry), -std::int64_t{piece.tasks()});

@@ -1,9 +1,12 @@
-// OwnOffers is the JobStarter that runs whole jobs in offers that it keeps: see Terms::alone.
+// OwnOffers is the JobStarter that runs whole jobs inside offers that the framework never answers.
+// See Terms::alone.
 //
-// The master would only offer the same room to this framework again. So it keeps the room of its
-// offers as AgentBlocks, from which the queue takes it, and returns it there when a job ends.
+// The master would only offer the same resources to this framework again. So OwnOffers keeps the
+// offered resources in an AgentBlocks. The queue takes resources from there when a job starts, and
+// they are put back when the job ends.
 //
-// It still learns from the master that an agent is lost: the offer of that agent is rescinded.
+// The framework still learns from the master when an agent is lost, because the master rescinds the
+// agent's offer.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +36,7 @@ class JobRunner::OwnOffers final : public WholeJobs {
   [[nodiscard]] bool catch_up(Calls& calls) override;
   void on_agent_failed(AgentId agent, Calls& calls) override;
 
-  // Whether tasks have released room since the last call.
+  // Returns true if tasks have released resources since the last call.
   [[nodiscard]] bool take_released() { return std::exchange(released_, false); }
 
  private:
@@ -45,7 +48,8 @@ class JobRunner::OwnOffers final : public WholeJobs {
   void await_host();
 
   AgentBlocks blocks_;
-  std::vector<std::vector<std::uint32_t>> agents_of_class_;  // Sorted. Only those with an offer.
+  // For each agent class, the sorted numbers of the agents from which an offer is held.
+  std::vector<std::vector<std::uint32_t>> agents_of_class_;
   bool released_ = false;
   bool awaits_host_ = false;
 };

@@ -1,7 +1,9 @@
-// Parameters is the settings of a custom policy, from `parameters` of its framework in a scenario.
+// Parameters holds the settings of a custom policy, which come from the framework's `parameters` in
+// the scenario.
 //
-// The function that makes the policy reads all of them. It is called once when the scenario is
-// read, so a bad value and a name that it never asks for are errors before the run.
+// The function that creates the policy must read every parameter that the policy supports. That
+// function is also called once while the scenario is read. An invalid value, or a parameter that
+// the function never reads, is therefore reported before the run.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +19,7 @@ namespace meseta {
 
 class Parameters {
  public:
-  // The value of a parameter that is not given, and inclusive bounds.
+  // The default value (`preset`) and the inclusive bounds of a numeric parameter.
   struct Numbers {
     std::int64_t preset = 0;
     std::int64_t min = 0;
@@ -35,22 +37,25 @@ class Parameters {
 
   explicit Parameters(std::map<std::string, std::string> given = {});
 
-  // With a bad value each returns its preset.
+  // Each of the following getters returns the value of the parameter `name`. It returns the default
+  // if the parameter is missing or invalid, and records an invalid value in problem().
   [[nodiscard]] std::int64_t integer(const std::string& name, Numbers rule);
-  // A number with up to three decimals. The result and the rule are in thousandths.
+  // Reads a number with up to three decimals. The result and the values in `rule` are in
+  // thousandths.
   [[nodiscard]] std::int64_t thousandths(const std::string& name, Numbers rule);
   [[nodiscard]] Duration duration(const std::string& name, Durations rule);
   [[nodiscard]] bool boolean(const std::string& name, bool preset);
-  // One of these words. The first is the preset.
+  // Reads a parameter that must be one of `words`. The first word is the default.
   [[nodiscard]] std::string choice(const std::string& name, const std::vector<std::string>& words);
   [[nodiscard]] Resources resources(const std::string& name, const std::string& preset);
   [[nodiscard]] std::string text(const std::string& name, const std::string& preset);
-  // For checks of your own. `expected` completes "expected ...".
+  // Marks the parameter as invalid, for checks that the policy makes itself. The error message ends
+  // with "expected " followed by `expected`.
   void refuse(const std::string& name, const std::string& expected);
 
-  // The first bad value.
+  // Returns the first invalid parameter, or nullopt if there is none.
   [[nodiscard]] const std::optional<Problem>& problem() const { return problem_; }
-  // The names that were asked for, in this order.
+  // Returns the names of the parameters that were read, in the order in which they were first read.
   [[nodiscard]] const std::vector<std::string>& known() const { return known_; }
 
  private:

@@ -1,4 +1,4 @@
-// The part of Runner that launches pinned tasks, see Pinning.
+// This file has the part of Runner that launches pinned tasks. See Pinning.
 #include <algorithm>
 #include <utility>
 
@@ -19,7 +19,8 @@ void Runner::settle_pinning(Calls& calls) {
   if (!pinning_->look(now_, calls.subscribed())) {
     RoleDemand all_offers{.role = pinning_->role()};
     pinning_.reset();
-    // An idle runner suppresses offers before they are restored.
+    // Call settle() first, so that an idle runner suppresses offers before it asks for ordinary
+    // offers again.
     settle(calls);
     if (!requests_) calls.request(std::move(all_offers));
     return;

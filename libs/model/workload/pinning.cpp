@@ -22,7 +22,8 @@ Pinning::Pinning(Text role, std::uint32_t tasks_per_offer_max, const std::vector
   }
 }
 
-// Parts of cards do not add up to a shape.
+// Returns true if the task uses only parts of GPU cards. Such tasks cannot be combined into one
+// shape, so each is requested alone.
 bool Pinning::shares_cards(const Task& task) const {
   const DemandShape& shape = shapes_[task.demand];
   return shape.resources.gpus() != Quantity::whole(shape.cards);
@@ -47,7 +48,8 @@ void Pinning::begin(std::vector<Task> tasks, Time now) {
 }
 
 bool Pinning::look(Time now, bool subscribed) {
-  // All runners have been counted by the first look.
+  // The phase ends only when a periodic check is due. By the first check, all runners have been
+  // counted in `shared_.runners`.
   const bool due = now >= next_look_;
   if (due) {
     next_look_ = now + kLookInterval;
@@ -68,7 +70,7 @@ void Pinning::ask_for_more() {
   while (!unasked_.empty() && asked_.size() < kShapesMax) {
     Group group{.tasks = std::move(unasked_.front())};
     unasked_.pop_front();
-    // Requests names its shapes by numbers alone.
+    // The prefix avoids a clash with the class Requests, whose shape names are plain numbers.
     DemandShape shape{.name = Text("pinned-" + std::to_string(named_++))};
     for (const Task& task : group.tasks) shape.resources.add(shapes_[task.demand].resources);
     const Task& first = group.tasks.front();
@@ -83,7 +85,8 @@ void Pinning::ask_for_more() {
   }
 }
 
-// A quota or `max_offer` may allow the tasks of a group one by one.
+// Splits each requested group into single tasks, because a quota or `max_offer` may allow the tasks
+// one at a time. A group that already has only one task is dropped.
 void Pinning::give_up() {
   for (const auto& [name, group] : asked_) {
     if (group.tasks.size() == 1) continue;
@@ -97,7 +100,8 @@ std::optional<RoleDemand> Pinning::take() {
   if (!std::exchange(outdated_, false)) return std::nullopt;
   RoleDemand call{.role = role_};
   for (const auto& [name, group] : asked_) call.shapes.push_back({group.shape, 1});
-  // A call without shapes would ask for all offers.
+  // A demand without shapes would ask for all offers, so send a placeholder shape with a count of
+  // 0.
   if (call.shapes.empty()) {
     const Resources least(Resource::of(KnownName::Cpus, Quantity{1}));
     call.shapes.push_back({make_ref(DemandShape{.name = Text("pinned"), .resources = least}), 0});

@@ -1,13 +1,15 @@
-// Pinning is the first phase of a Runner if tasks are pinned: their trace says on which agent they
-// run. No runner places another task before all pinned tasks of all runners are launched.
+// Pinning manages the first phase of a Runner whose tasks are pinned, which means that the trace
+// names the agent on which they run. No runner places other tasks until the pinned tasks of all
+// runners have been launched.
 //
-//     tasks of one agent --> group --asked for--> offered --> launched
-//                              | no offer to any runner for kPatience
+//     tasks of one agent --> group --requested--> offered --> launched
+//                              | no runner gets an offer for kPatience
 //                              v
-//                        groups of one task --the same--> ordinary waiting tasks
+//                        groups of one task --again no offer--> ordinary waiting tasks
 //
-// A group is asked for on demand: as one shape, with the hostname as its constraint. So frameworks
-// do not take turns on each agent, and the master applies reservations and quotas as always.
+// Each group is requested as a single demand shape that is constrained to the agent's hostname. So
+// frameworks need not take turns on each agent, and the master applies reservations and quotas as
+// usual.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +29,8 @@ class Pinning {
  public:
   static constexpr Duration kLookInterval = milliseconds(100);
   static constexpr Duration kPatience = seconds(5);
-  // For other runners, which may have crashed or be refused.
+  // How long a runner waits for other runners to launch their pinned tasks. The wait is limited
+  // because those runners may have crashed or been refused by the master.
   static constexpr Duration kPatienceWithOthers = seconds(30);
 
   struct Task {
@@ -36,23 +39,26 @@ class Pinning {
     std::string_view agent;
   };
 
-  // `demands` and `shared` must outlive this.
+  // `demands` and `shared` must outlive this object.
   Pinning(Text role, std::uint32_t tasks_per_offer_max, const std::vector<Demand>& demands,
           AgentClasses::Pins& shared);
 
   [[nodiscard]] bool begun() const { return next_look_ != kTimeMax; }
   void begin(std::vector<Task> tasks, Time now);
-  // Gives up what has taken too long. Returns false if the phase has ended.
+  // Abandons the requests that have timed out, and requests further groups. Returns false if the
+  // pinning phase has ended.
   [[nodiscard]] bool look(Time now, bool subscribed);
   [[nodiscard]] Time next_look() const { return next_look_; }
 
-  // The call to make now, if one is needed.
+  // Returns the demand to send to the master, or nullopt if the demand has not changed since the
+  // last call.
   [[nodiscard]] std::optional<RoleDemand> take();
-  // The master's demand may differ from this one.
+  // Makes the next take() return the demand again, because the master's copy may be out of date.
   void outdate() { outdated_ = true; }
-  // The tasks for which an offer of this shape was made. They are not asked for again.
+  // Returns the tasks for which an offer with this shape name was made, and removes them from the
+  // demand.
   [[nodiscard]] std::vector<Task> answer(const Text& shape);
-  // What one task of the demand takes from an offer.
+  // Returns the resources that one task of the demand takes from an offer.
   [[nodiscard]] const DemandShape& shape_of(std::uint32_t demand) const { return shapes_[demand]; }
   [[nodiscard]] const Text& role() const { return role_; }
 
@@ -69,14 +75,15 @@ class Pinning {
   Text role_;
   std::uint32_t tasks_per_offer_max_;
   AgentClasses::Pins& shared_;
-  std::vector<DemandShape> shapes_;  // By demand.
+  std::vector<DemandShape> shapes_;  // The shape of a single task, indexed by demand.
   std::deque<std::vector<Task>> unasked_;
-  std::map<Text, Group> asked_;  // By the name of the shape.
-  std::uint64_t named_ = 0;      // Number of shapes so far.
+  // The groups that are currently requested, keyed by the name of their shape.
+  std::map<Text, Group> asked_;
+  std::uint64_t named_ = 0;  // The number of shapes created so far, which makes their names unique.
   std::uint64_t offers_seen_ = 0;
   Time quiet_since_;
   Time next_look_ = kTimeMax;
-  bool counted_ = true;  // In the shared number of runners.
+  bool counted_ = true;  // True while this runner is counted in `shared_.runners`.
   bool outdated_ = true;
 };
 

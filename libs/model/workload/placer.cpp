@@ -15,8 +15,6 @@ namespace {
 constexpr std::uint8_t kUnknown = UINT8_MAX;
 constexpr std::uint8_t kFits = UINT8_MAX - 1;
 
-// Large enough for products of totals: cards have at most 2^32 thousandths, cpus 2^52.
-
 std::uint32_t largest_card(const Resources& left) {
   const Cards free = left.cards();
   std::uint32_t largest = 0;
@@ -84,7 +82,9 @@ std::optional<Placer::Place> Placer::place(std::uint32_t demand) {
 }
 
 Placer::Place Placer::place_on(std::uint32_t demand, std::uint32_t offer) {
-  listed_ = 0;  // The offer may have stood for equal ones.
+  // Rebuild the candidates, because this offer may have represented other offers with equal
+  // resources.
+  listed_ = 0;
   return take(demand, offer);
 }
 
@@ -123,7 +123,9 @@ std::optional<std::uint32_t> Placer::first_fit(std::uint32_t demand) {
   return std::nullopt;
 }
 
-// Of equal offers the first is taken, and agents of one class often have equal ones.
+// Lists the offers that best fit must score. Agents of one class often have equal offers, and the
+// first of equal offers always wins. So only the first is listed, and the others are linked through
+// `twin`.
 void Placer::list_candidates() {
   candidates_.clear();
   std::vector<std::uint32_t> last_of_class(classes_.classes().size(), UINT32_MAX);
@@ -175,17 +177,21 @@ Placer::Score Placer::score(const Demand& demand, const Bin& bin) const {
   if (demand.card_milli < Cards::kMilliMax) {
     broken = choose_cards(bin.left->cards(), demand.cards, demand.card_milli)->broken;
   }
-  const std::int64_t cpus_per_card = cpus * 1000 / cards;  // 52 and 10 bits.
+  // This cannot overflow: `cpus` has at most 52 bits, and 1000 has 10.
+  const std::int64_t cpus_per_card = cpus * 1000 / cards;
   return {broken, stranded(cpus_left, cards_left) - stranded(cpus, cards), cpus_per_card, cpus_left,
           mem_left};
 }
 
+// Returns how many thousandths of `cards` cannot be used for lack of CPUs, given the cluster's
+// average number of CPUs per card. The products need 128 bits, because cards can reach 2^32
+// thousandths and CPUs 2^52.
 std::int64_t Placer::stranded(std::int64_t cpus, std::int64_t cards) const {
   const auto [cpus_all, cards_all] = classes_.per_card();
   if (cpus_all == 0) return 0;
-  const Int128 usable = Int128{cpus} * cards_all;  // Times cpus_all.
+  const Int128 usable = Int128{cpus} * cards_all;  // The usable cards, multiplied by cpus_all.
   if (usable >= Int128{cards} * cpus_all) return 0;
-  // A division of 64 bits is several times faster.
+  // Use 64-bit division where possible, because it is several times faster.
   const auto low = static_cast<std::int64_t>(usable);
   return cards - (low == usable ? low / cpus_all : static_cast<std::int64_t>(usable / cpus_all));
 }

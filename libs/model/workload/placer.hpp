@@ -1,19 +1,21 @@
 // Placer chooses an offered agent for each task.
 //
-// It gets all offers of one message, takes the tasks one by one and keeps account of what is left
-// of each offer. First fit takes the first offer that has room. Best fit takes, for a task without
-// GPU cards, an agent without cards, and of those the one with the fewest CPUs left. For a task
-// with cards it takes the offer
-//   1. where the task splits the fewest whole cards,
-//   2. where the fewest cards are left without enough CPUs to use them, relative to the
-//      average of all agents with cards,
-//   3. that had the fewest CPUs per card, because other tasks can use it least,
-//   4. with the fewest CPUs left, then with the least memory left.
-// On the agent it takes the cards with the least free that is enough.
+// The placer receives all offers of one message, places tasks one at a time, and tracks what
+// remains of each offer. First fit chooses the first offer in which the task fits.
 //
-// Offers only shrink within a message. So a demand that found no place is not tried again before
-// the next message, and first fit continues where it stopped. With placement rules, the caller adds
-// each task to the RuleBook before it places the next.
+// For a task without GPU cards, best fit prefers agents without cards, and among those the agent
+// with the fewest remaining CPUs. For a task with cards, it compares offers by these criteria, in
+// order:
+//   1. the fewest unused cards that the task would leave partly used,
+//   2. the fewest cards newly left without enough CPUs, measured by the average number of CPUs per
+//      card on all agents with cards,
+//   3. the fewest CPUs per card before the launch, because that offer is least useful to others,
+//   4. the fewest remaining CPUs, and then the least remaining memory.
+// On the chosen agent, the task gets the cards with the least free capacity that is still enough.
+//
+// Offers only shrink while one message is handled. So a demand that did not fit is not tried again
+// until the next message, and first fit resumes where it stopped. With placement rules, the caller
+// must add each task to the RuleBook before it places the next task.
 #pragma once
 
 #include <array>
@@ -36,10 +38,11 @@ class Placer {
   struct Options {
     Placement placement = Placement::FirstFit;
     std::uint32_t tasks_per_offer_max = 100;
-    std::uint32_t rules = 0;  // The kind of demands that name no placement rules.
+    // The RuleBook kind for demands that name no placement rules of their own.
+    std::uint32_t rules = 0;
   };
 
-  // Thousandths of cpus, mem and gpus.
+  // Amounts of cpus, mem and gpus, in thousandths.
   using Amounts = std::array<std::int64_t, 3>;
   [[nodiscard]] static Amounts amounts_of(const Resources& resources);
   [[nodiscard]] static Amounts amounts_of(const Demand& demand);
@@ -47,16 +50,19 @@ class Placer {
   // `demands` and `classes` must outlive the placer.
   Placer(Options options, const std::vector<Demand>& demands, AgentClasses& classes);
 
-  // Starts with the offers of a message. They must stay in memory until the next begin().
+  // Starts placing tasks in the offers of a new message. `offers` must stay valid until the next
+  // begin().
   void begin(std::span<const Offer> offers);
 
   struct Place {
-    std::uint32_t offer;  // Index.
+    std::uint32_t offer;  // The index of the chosen offer.
     Ref<Resources> resources;
   };
-  // Takes what the demand needs from the chosen offer. No value if no offer has room.
+  // Chooses an offer for one task of the demand, and subtracts the task's resources from it.
+  // Returns nullopt if the task fits in no offer.
   [[nodiscard]] std::optional<Place> place(std::uint32_t demand);
-  // The same for a caller that chooses the offer itself. The demand must fit there.
+  // fits() and place_on() are for callers that choose the offer themselves. place_on() may be
+  // called only if fits() returns true.
   [[nodiscard]] bool fits(std::uint32_t demand, std::uint32_t offer) {
     return !full(offer) && suits(demand, bins_[offer]);
   }
@@ -67,52 +73,67 @@ class Placer {
     return bins_[offer].agent;
   }
   [[nodiscard]] std::uint32_t tasks(std::uint32_t offer) const { return bins_[offer].tasks; }
-  // Whether the offer has as many tasks as one offer may have.
+  // Returns true if the offer has reached Options::tasks_per_offer_max.
   [[nodiscard]] bool full(std::uint32_t offer) const {
     return bins_[offer].tasks >= options_.tasks_per_offer_max;
   }
 
-  // The object that all tasks of a demand without cards share.
+  // Returns the demand's resources without GPUs. If the demand needs no cards, all of its tasks
+  // share this object.
   [[nodiscard]] const Ref<Resources>& resources(std::uint32_t demand) const {
     return known_[demand].resources;
   }
   [[nodiscard]] Amounts needs(std::uint32_t demand) const { return amounts_of(demands_[demand]); }
   [[nodiscard]] const Resources& left(std::uint32_t offer) const { return *bins_[offer].left; }
-  // The first offer from this one on that has these amounts and is not full. offers() if none has.
+  // Returns the index of the first offer at or after `offer` that has at least `amounts` and is not
+  // full(). Returns offers() if there is none.
   [[nodiscard]] std::uint32_t first_with(const Amounts& amounts, std::uint32_t offer) const;
 
-  // Why the offer has no room for the demand. The offer must not be full.
+  // Returns the reason why a task of the demand does not fit into the offer. The offer must not be
+  // full().
   [[nodiscard]] Obstacle obstacle(std::uint32_t demand, std::uint32_t offer) const;
-  // The same if an agent of this class could run the demand.
+  // Returns the reason why a task of the demand cannot use the resources `left`, assuming that the
+  // agent's class can run the demand.
   [[nodiscard]] Obstacle missing(std::uint32_t demand, const Resources& left) const;
-  // Of its placement rules, see RuleBook.
+  // Returns the RuleBook kind of the demand's placement rules.
   [[nodiscard]] std::uint32_t kind(std::uint32_t demand) const { return known_[demand].kind; }
-  // TooLarge, WrongModel or RuledOut if no agent of this class can ever run the demand.
+  // Returns TooLarge, WrongModel or RuledOut if no agent of the class can ever run the demand.
+  // Returns nullopt otherwise.
   [[nodiscard]] std::optional<Obstacle> verdict(std::uint32_t demand,
                                                 std::uint32_t agent_class) const;
 
  private:
   struct Bin {
-    const Resources* left = nullptr;  // Those of the offer, or with tasks an element of rests_.
+    // What remains of the offer. It points to the offer's own resources until a task is placed, and
+    // to an element of `rests_` after that.
+    const Resources* left = nullptr;
     AgentClasses::Agent agent;
     std::uint32_t tasks = 0;
-    std::uint32_t twin = 0;  // A later, equal offer that is no candidate yet. 0: none.
-    std::uint32_t site = 0;  // With rules.
+    // The index of a later offer with the same resources, which becomes a candidate once this offer
+    // is chosen. 0 if there is none.
+    std::uint32_t twin = 0;
+    // The agent's index in the RuleBook. Set only if there are placement rules.
+    std::uint32_t site = 0;
   };
-  // An offer that best fit looks at.
+  // An offer that best fit considers.
   struct Candidate {
-    Amounts most;  // No more than this is left.
+    Amounts most;  // An upper bound on what remains of the offer.
     std::uint32_t offer;
-    std::uint32_t card_milli = Cards::kMilliMax;  // No card has more than this left.
+    // An upper bound on the free part of any one card.
+    std::uint32_t card_milli = Cards::kMilliMax;
   };
-  // Compared element by element. Smaller is better.
+  // The score of an offer under best fit. Scores are compared lexicographically, and the smallest
+  // wins.
   using Score = std::array<std::int64_t, 5>;
-  // State of each demand. All its tasks share one Resources object, unless they use cards.
+  // The state that is kept for each demand. All tasks of the demand share `resources`, unless they
+  // use GPU cards.
   struct Known {
     Ref<Resources> resources;
-    std::vector<std::uint8_t> verdicts;  // By class: an Obstacle, kFits or kUnknown.
-    std::uint64_t message = 0;           // For which `next` holds.
-    std::uint32_t next = 0;              // First fit: earlier offers have no room.
+    // For each agent class, whether it can run the demand: an Obstacle, kFits or kUnknown.
+    std::vector<std::uint8_t> verdicts;
+    std::uint64_t message = 0;  // The number of the message for which `next` is valid.
+    // The offer at which first fit resumes. The demand does not fit into earlier offers.
+    std::uint32_t next = 0;
     std::uint32_t kind = 0;
   };
 
@@ -132,10 +153,12 @@ class Placer {
   const RuleBook* rules_;
   std::vector<Known> known_;
   std::vector<Bin> bins_;
-  std::vector<Resources> rests_;  // By offer. Valid only for those with tasks.
-  std::uint64_t message_ = 0;     // Number of messages.
+  // What remains of each offer. An element is valid only after a task was placed in the offer.
+  std::vector<Resources> rests_;
+  // The number of the current message, which is the number of calls of begin().
+  std::uint64_t message_ = 0;
   std::vector<Candidate> candidates_;
-  std::uint64_t listed_ = 0;  // The message for which `candidates_` holds.
+  std::uint64_t listed_ = 0;  // The number of the message for which `candidates_` is valid.
 };
 
 }  // namespace meseta

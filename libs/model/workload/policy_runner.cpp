@@ -56,7 +56,8 @@ class PolicyRunner::OfferRound final : public Round {
         decline.offers.push_back(offers_[i].id);
         continue;
       }
-      // A full offer has more room for waiting tasks, so it gets no filter.
+      // If the offer reached its maximum number of tasks, waiting tasks may still fit into the
+      // remainder, so set no filter.
       const bool more = !runner_.waiting_.empty() && runner_.placer().full(i);
       calls.accept(launch_on({offers_[i].id}, std::move(launches_[i]), more ? Duration{} : refuse));
     }
@@ -83,7 +84,7 @@ class PolicyRunner::OfferRound final : public Round {
 
   PolicyRunner& runner_;
   std::span<const Offer> offers_;
-  std::vector<std::vector<Ref<TaskInfo>>> launches_;  // By offer.
+  std::vector<std::vector<Ref<TaskInfo>>> launches_;  // The tasks to launch in each offer.
   std::vector<std::uint32_t> launched_;
 };
 
@@ -152,7 +153,8 @@ void PolicyRunner::on_ended(std::uint32_t task, AgentId agent, TaskState state, 
   preempted(task) ? hand_back_preempted(task) : hand_back(task, state);
 }
 
-// Those without a reason are the last of their priority.
+// Records a reason for each waiting task that has none yet. Such tasks are always the last ones of
+// their priority in `waiting_`.
 void PolicyRunner::explain_new_waits() {
   for (const auto& [priority, first] : firsts_) explain_waits_before(first);
   explain_waits_before(waiting_.end());
@@ -183,7 +185,8 @@ void PolicyRunner::explain_waits_before(std::list<WaitingTask>::iterator end) {
 }
 
 LoadFollower::Outlook PolicyRunner::act(Calls& calls) {
-  // Without offers since the last revival there are no filters to remove.
+  // If no offers have arrived since the last revive, there are no filters to clear, so another
+  // revive is unnecessary.
   const bool anew = std::exchange(revive_, false) && !asked_;
   want_offers(!waiting_.empty(), anew, calls);
   asked_ = !waiting_.empty() && (asked_ || anew);

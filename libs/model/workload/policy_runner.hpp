@@ -1,6 +1,6 @@
 // PolicyRunner is the scheduler policy that lets a TaskPolicy place the tasks of a load.
 //
-// It answers offers at once, and suppresses them while no task waits.
+// The runner answers offers immediately, and suppresses offers while no task is waiting.
 #pragma once
 
 #include <cstdint>
@@ -48,13 +48,13 @@ class PolicyRunner final : public LoadFollower {
 
   std::unique_ptr<TaskPolicy> policy_;
   std::list<WaitingTask> waiting_;
-  // The first waiting task of each priority.
+  // For each priority, the position in `waiting_` of the first task with that priority.
   std::map<Priority, std::list<WaitingTask>::iterator, std::greater<>> firsts_;
-  std::vector<Entry> entries_;  // By task.
-  std::vector<bool> hopeless_;  // By demand: too large for every class of agents.
+  std::vector<Entry> entries_;  // The state of each task, indexed by task number.
+  std::vector<bool> hopeless_;  // For each demand, true if no agent class can ever run it.
   Lookup<AgentId, std::uint32_t> tasks_on_;
-  bool revive_ = false;  // A task has come that the policy has not seen.
-  bool asked_ = false;   // It has revived since the last offers.
+  bool revive_ = false;  // True if a task was submitted that the policy has not seen yet.
+  bool asked_ = false;   // True if the runner has revived offers since it last received any.
 };
 
 }  // namespace meseta

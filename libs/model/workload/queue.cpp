@@ -1,4 +1,4 @@
-// The part of Runner with the waiting tasks.
+// This file has the part of Runner that manages the waiting tasks.
 #include <algorithm>
 #include <utility>
 
@@ -88,7 +88,8 @@ void Runner::show_first(std::uint32_t demand) {
   requests_ ? requests_->set_first(demand, turn) : turns_.set(demand, turn);
 }
 
-// Without tasks that are too large for every agent. After a refusal none is launched any more.
+// Tasks that no agent can ever run are not counted. If the master has refused the framework, there
+// is nothing to report, because no more tasks will be launched.
 std::string Runner::unsettled() const {
   return waiting_ == 0 || refused_ ? "" : std::to_string(waiting_) + " of its tasks wait for room";
 }

@@ -50,7 +50,7 @@ Time Requests::follow_rules(Time now) {
   for (const std::uint32_t demand : listed_) {
     Entry& entry = entries_[demand];
     if (entry.waiting == 0) continue;
-    // The clock may have been set back.
+    // A start time in the future also ends the turn, because the clock may have been set back.
     const bool over = now < entry.turn_began || now - entry.turn_began >= rules_->turn();
     const bool turns = entry.partial && !entry.stale && over;
     if (turns) ++entry.turn;
@@ -58,14 +58,16 @@ Time Requests::follow_rules(Time now) {
     const bool can_differ = due && !lasting_ && entry.changes != rules_->changes();
     if (entry.stale || turns || can_differ) choose_agents(demand);
   }
-  // So shapes that find no room do not keep the others out of all calls.
+  // If the shapes do not fit into one call, change the selection periodically. Otherwise shapes
+  // that cannot be placed would keep the other shapes out of every call.
   const auto turn = static_cast<std::uint64_t>(now.ns / rules_->turn().ns);
   if (std::exchange(turn_, turn) != turn && partial_) outdated_ = true;
   return next;
 }
 
-// The names stand for the models of cards, too. A task that ends no other asks with the lowest
-// priority.
+// Replaces the shape's constraints with a list of the agents that the placement rules allow. The
+// list also accounts for the GPU models that the task accepts. If the task's rules do not allow it
+// to preempt, the shape gets the lowest priority.
 void Requests::choose_agents(std::uint32_t demand) {
   Entry& entry = entries_[demand];
   const std::uint32_t kind = placer_->kind(demand);
@@ -100,7 +102,8 @@ const Ref<DemandShape>& Requests::shape_of(std::uint32_t demand) {
                     .priority = needs.priority};
   shape.resources.add(
       Resource::of(KnownName::Gpus, {std::int64_t{needs.cards} * needs.card_milli}));
-  // The master refuses a task that needs nothing. It must be launched to be told so.
+  // Request 0.001 CPUs for a task that needs no resources. The master refuses such a task, but only
+  // once the task is launched, which takes an offer.
   if (shape.resources.empty()) shape.resources.add(Resource::of(KnownName::Cpus, Quantity{1}));
   const AttributeSelector model{AttributeSelector::Kind::AttributeName,
                                 Text(AgentClasses::kModelAttribute)};
@@ -136,7 +139,7 @@ std::optional<RoleDemand> Requests::take() {
   const auto is_cut = [](const CountedShape& one) { return one.count == kShapeCountMax; };
   partial_ = call.shapes.size() < listed_.size() ||
              std::any_of(call.shapes.begin(), call.shapes.end(), is_cut);
-  // A call without shapes would ask for all offers.
+  // A demand without shapes would ask for all offers, so send one shape with a count of 0.
   if (call.shapes.empty()) call.shapes.push_back({shape_of(0), 0});
   return call;
 }

@@ -12,7 +12,9 @@ namespace {
 
 constexpr std::size_t kNamedAgentsMax = 256;
 
-// A task of each agent that was lost waits for that agent, as all others have theirs.
+// Adds an anti-affinity rule to each kind that runs on every agent, so that an agent gets at most
+// one task of the kind. A lost task then waits for its own agent, because all other agents already
+// have such a task.
 placement::Layout with_one_on_each(placement::Layout layout) {
   for (placement::Rules& rules : layout.kinds) {
     if (!rules.every_agent) continue;
@@ -73,8 +75,9 @@ const std::vector<bool>& RuleBook::suitable_sites(std::uint32_t kind) const {
   return suits;
 }
 
-// All agents of a class have the same standing, as no agent is cordoned or removed during a run.
-// Rules about zones also give them the same answer, so only the first agent is asked then.
+// All agents of a class have the same standing, because no agent is cordoned or removed during a
+// run. Rules about zones also give the same result for the whole class. In that case, only the
+// first agent of the class is checked.
 std::vector<bool> RuleBook::allowed_sites(std::uint32_t kind,
                                           const std::vector<bool>& classes) const {
   std::vector<bool> allowed = suitable_sites(kind);
@@ -126,7 +129,8 @@ AttributeConstraint RuleBook::host_test(std::uint32_t site, bool equals) const {
            Text(rule_index_.layout().agents[site].name)}};
 }
 
-// It names the agents of a class, or the class without some, or all agents without some.
+// Keeps the constraints short by choosing among three forms: a list of the open agents of a class,
+// a whole class except its closed agents, or the whole cluster except the closed agents.
 RuleBook::Choice RuleBook::choice(const std::vector<bool>& open, std::uint64_t turn) const {
   std::vector<std::uint32_t> all;
   std::vector<bool> by_class;

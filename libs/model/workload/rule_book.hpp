@@ -1,8 +1,10 @@
-// RuleBook is the placement rules of a run, and the tasks that its frameworks have launched.
+// RuleBook holds the placement rules of a run, and counts the tasks that the frameworks have
+// launched on each agent.
 //
-// All frameworks of a scenario share it, as the pods of all teams share one scheduler in
-// Kubernetes. A task counts from its launch until its framework learns of its end. An agent that is
-// down stays a place for `spread`. A site is the index of an agent in the scenario.
+// All frameworks of a scenario share one RuleBook, just as the pods of all teams share one
+// scheduler in Kubernetes. A task counts from its launch until its framework learns that it has
+// ended. An agent that is down still counts for `spread`. A "site" is the index of an agent in the
+// scenario, and a "kind" is the index of a set of placement rules.
 #pragma once
 
 #include <cstdint>
@@ -18,12 +20,15 @@ namespace meseta {
 
 class RuleBook {
  public:
-  static constexpr Duration kLook = seconds(2);  // A demand follows the tasks of others so often.
+  // The interval at which a demand is updated to reflect the tasks of other frameworks.
+  static constexpr Duration kLook = seconds(2);
 
-  // The agents of a class must follow each other. `grace` is the longest of a victim.
+  // In `layout`, the agents of each class must be consecutive. `grace` is the longest grace period
+  // of any task that can be preempted.
   RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace);
 
-  // Each agent must have this attribute, so that a demand can name its class.
+  // Returns the attribute that marks the agents of a class. Each agent must have this attribute, so
+  // that a demand can select a whole class.
   [[nodiscard]] static Attribute class_mark(std::uint32_t of_class);
 
   [[nodiscard]] const placement::RuleIndex& rule_index() const { return rule_index_; }
@@ -31,7 +36,8 @@ class RuleBook {
   [[nodiscard]] const placement::Rules& rules(std::uint32_t kind) const {
     return rule_index_.layout().kinds[kind];
   }
-  // The agent must be one of the scenario. From then on its id is enough.
+  // Returns the site of the agent, which must belong to the scenario. The site is remembered, so
+  // later calls need only the agent's id.
   std::uint32_t site(AgentId agent, const Text& hostname);
   [[nodiscard]] std::uint32_t site(AgentId agent) const { return *sites_.find(agent); }
   [[nodiscard]] std::uint32_t site(const Text& hostname) const;
@@ -51,22 +57,30 @@ class RuleBook {
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t site) const {
     return rule_index_.most(kind, site);
   }
-  // Returns, by site, whether allows() is true. It is false in the classes that `classes` lacks.
+  // Returns the result of allows() for each site. Sites in a class whose entry in `classes` is
+  // false are reported as not allowed.
   [[nodiscard]] std::vector<bool> allowed_sites(std::uint32_t kind,
                                                 const std::vector<bool>& classes) const;
   [[nodiscard]] bool excludes_class(std::uint32_t kind, std::uint32_t of_class) const;
-  // Whether a launch can make an agent suit the kind.
+  // Returns true if launching a task can make an agent allowed for this kind that was not allowed
+  // before. This is possible with spread and affinity rules.
   [[nodiscard]] bool can_open(std::uint32_t kind) const;
-  // Whether it depends on the agent of one task where the next one may go.
+  // Returns true if tasks of this kind must be placed one at a time, because the placement of one
+  // task affects where the next may run.
   [[nodiscard]] bool goes_singly(std::uint32_t kind) const;
 
-  // For a demand: the sites that are `open`.
+  // The result of choice(): offer constraints that restrict a demand to the sites that are true in
+  // `open`.
   struct Choice {
-    std::optional<std::vector<ConstraintGroup>> groups;  // No value: there is none.
-    bool partial = false;  // They are too many to name, so `turn` has chosen some.
+    // The constraints, or nullopt if no site is open.
+    std::optional<std::vector<ConstraintGroup>> groups;
+    // True if there are too many open sites to name, so that `groups` names only the subset that
+    // `turn` selected.
+    bool partial = false;
   };
   [[nodiscard]] Choice choice(const std::vector<bool>& open, std::uint64_t turn) const;
-  // If agents took turns faster, the room of victims would no longer be asked for when they end.
+  // Returns how long a demand keeps naming the same subset of agents. The time exceeds the grace
+  // period, so that the demand still names an agent when the tasks preempted there have ended.
   [[nodiscard]] Duration turn() const { return grace_ > Duration{} ? grace_ + kLook * 2 : kLook; }
 
  private:
@@ -77,9 +91,12 @@ class RuleBook {
   Lookup<Text, std::uint32_t> kinds_;
   Lookup<Text, std::uint32_t> named_sites_;
   Lookup<AgentId, std::uint32_t> sites_;
-  std::vector<std::uint32_t> first_sites_;        // By class, and one more.
-  mutable Lookup<std::uint64_t, bool> excluded_;  // By filter and class.
-  // By filter and site: whether taints, constraints and volumes allow it. Empty until it is needed.
+  // The first site of each class, followed by the total number of sites.
+  std::vector<std::uint32_t> first_sites_;
+  // The cached results of excludes_class(), keyed by RuleIndex::filter_of() and class.
+  mutable Lookup<std::uint64_t, bool> excluded_;
+  // Whether taints, constraints and volumes allow each site, indexed by RuleIndex::filter_of() and
+  // site. Each row is filled on first use.
   mutable std::vector<std::vector<bool>> suits_;
   std::uint64_t changes_ = 0;
   Duration grace_;

@@ -49,7 +49,8 @@ void Runner::started(Time now, Calls& calls) {
     suppressed_ = options_.suppress_when_idle && !requests_ && !pinning_;
     load_->begin(now);
   }
-  // A new driver has not suppressed offers, and has neither a demand nor an alarm.
+  // A new driver has not suppressed offers, sent a demand or set an alarm, so all three are
+  // restored here.
   if (requests_) requests_->outdate();
   if (pinning_) pinning_->outdate();
   if (suppressed_) calls.suppress();
@@ -83,7 +84,8 @@ void Runner::poll(Time now, Calls& calls) {
   next_poll_ = next_poll_ + *options_.polls_every;
 }
 
-// The master kills the launched tasks and sends no updates for them.
+// When the master refuses the framework, it kills the launched tasks without sending status
+// updates, so they are counted as lost here.
 void Runner::refused(const Text& message, Time now, Calls& calls) {
   refused_ = true;
   census_.removed(options_.framework, message);
@@ -174,14 +176,16 @@ void Runner::place(std::span<const Offer> offers, Calls& calls) {
       continue;
     }
     Accept& accept = accepts[accept_of_[i]];
-    // A full offer has more room for waiting tasks, so it gets no filter.
+    // If the offer reached its maximum number of tasks, waiting tasks may still fit into the
+    // remainder, so set no filter.
     accept.refuse = waiting_ > 0 && placer_.full(i) ? Duration{} : options_.refuse;
     calls.accept(std::move(accept));
   }
   if (!decline.offers.empty()) calls.decline(std::move(decline));
 }
 
-// What is left was asked for by tasks that no longer wait. Others may soon, so it gets no filter.
+// Launches tasks in offers that were made for the runner's demand. Any remainder of an offer was
+// requested for tasks that have stopped waiting. New tasks may need it soon, so no filter is set.
 void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
   Decline decline{.refuse = Duration{}};
   for (const Offer& offer : offers) {
@@ -199,7 +203,8 @@ void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
         break;
       }
       left -= *copy;
-      // A task that needs nothing gets nothing, although its shape has something.
+      // A task that needs no resources is launched without any, although its shape requested a
+      // minimal amount.
       const Demand& needs = demands()[*demand];
       const bool as_asked =
           needs.cards == 0 && (needs.resources.empty() || *copy == needs.resources);
@@ -216,14 +221,17 @@ void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
 
 void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place, Accept& into) {
   Task& launched = tasks_[task];
-  // A task that waits for victims sees no offer until they have ended.
+  // A task that waits for preempted tasks to end sees no offer in the meantime, so `reasons_` does
+  // not know that it waited. With preemption, a task therefore also counts as having waited after
+  // one second.
   const bool late = waits_ != nullptr && now_ - launched.since > seconds(1);
   if (late || reasons_.failed_since(launched.demand, launched.since)) tell_wait(task, true);
   unlink(task);
   launched.phase = Phase::Launched;
   launched.agent = offer.agent.word();
   add_live(task);
-  std::optional<Priority> priority;  // Without, a task gets that of its shape.
+  // If this stays unset, the master gives the task the priority of its shape.
+  std::optional<Priority> priority;
   if (RuleBook* const rules = classes_.rules()) {
     const std::uint32_t kind = placer_.kind(launched.demand);
     rules->add(kind, rules->site(offer.agent, offer.info->hostname));
@@ -255,7 +263,8 @@ void Runner::update(const StatusUpdate& status, Time now, Calls& calls) {
   }
   Task& task = tasks_[name->task];
   if (over) {
-    // The copy of a task that the master did not launch has returned to the demand.
+    // If the master did not launch the task, the task still counts in the master's copy of the
+    // demand, so the demand must be sent again.
     if (requests_ && task.phase == Phase::Launched) requests_->outdate();
     end(name->task, status);
     return settle(calls);
@@ -315,7 +324,8 @@ void Runner::end(std::uint32_t task, const StatusUpdate& status) {
   if (forgets_tasks_ && tasks_[task].phase == Phase::Over) tasks_.forget(task);
 }
 
-// In the order of their numbers. The cost does not depend on tasks that have ended.
+// Returns the live tasks, ordered by task number. The work does not depend on the number of tasks
+// that have ended.
 std::vector<Reconcile::Claim> Runner::claims() const {
   std::vector<std::uint32_t> numbers;
   numbers.reserve(live_);

@@ -1,25 +1,24 @@
-// Runner is the scheduler policy of all workloads. It queues the tasks that a load submits, places
-// them on offered agents and follows each task to its end.
+// Runner is the built-in scheduler policy for workloads whose tasks start individually. It queues
+// the tasks that a Load submits, places them on offered agents, and tracks each task until it ends.
 //
 //     load --submit--> waiting, by demand --offers--> launched --RUNNING--> running --> ended
 //       ^                  | withdraw                     |                    |          |
 //       +------------------+------- submitted again, if the load wants it ----+----------+
 //
-// It answers offers at once: one Accept for each offer that gets tasks, one Decline for the others.
-// It places tasks by priority, then by submission. If a demand finds no place, its other tasks are
-// not tried, and neither are most demands that need more (see DemandTurns). So the cost of a
-// message hardly depends on what waits. At the same instant, tasks are withdrawn before others are
-// placed.
+// The runner answers offers immediately, with one Accept for each offer that gets tasks and one
+// Decline for all others. It places tasks in order of priority, then of submission. If one task of
+// a demand does not fit, the demand's other tasks are skipped, and so are most larger demands (see
+// DemandTurns). The work for one message therefore hardly depends on the number of waiting tasks.
+// Withdrawals that are due at the same instant happen before tasks are placed.
 //
-// When no task waits, the runner suppresses offers, either always or only once its load is
-// exhausted. It revives when a demand begins to wait, because its earlier filters did not consider
-// that demand. Tasks that are too large for every class of agents wait separately and cause no
-// offers. On demand it asks for what waits instead (see Requests). Tasks whose trace names
-// their agent come before all others (see Pinning).
+// When no task is waiting, the runner suppresses offers, either always or only once its load is
+// exhausted. It revives offers when a demand gets its first waiting task, because its earlier
+// filters did not consider that demand. Tasks that no agent class can run wait separately and cause
+// no offers. With Options::on_demand, the runner instead requests offers for its waiting tasks (see
+// Requests). Tasks whose trace names their agent are placed before all others (see Pinning).
 //
-// If the master refuses the framework for good, its live tasks count as lost and no more are
-// launched. A lost task counts as ended. If it appears again after a new attempt was submitted, it
-// is killed.
+// If the master refuses the framework permanently, the framework's live tasks count as lost and no
+// more tasks are launched. A lost task counts as ended, and is killed if it reappears.
 #pragma once
 
 #include <cstdint>
@@ -40,13 +39,16 @@
 
 namespace meseta {
 
-// What a Runner knows of one task. It is small, as there can be millions.
+// The state that a Runner keeps for one task. The struct is kept small, because there can be
+// millions of tasks.
 struct RunnerTask {
   enum class Phase : std::uint8_t { None, Waiting, Launched, Running, Over };
 
-  Time since;                       // Time of its submission.
-  std::uint64_t agent = 0;          // The AgentId as a word, once launched.
-  std::uint32_t next = UINT32_MAX;  // Links the waiting tasks of one demand, or all live tasks.
+  Time since;               // The time at which the task was submitted.
+  std::uint64_t agent = 0;  // The task's AgentId as a 64-bit word. Set when the task is launched.
+  // `next` and `previous` link the task into the waiting list of its demand, or into the list of
+  // live tasks.
+  std::uint32_t next = UINT32_MAX;
   std::uint32_t previous = UINT32_MAX;
   std::uint32_t attempt = 0;
   std::uint32_t demand : 24 = 0;
@@ -54,27 +56,30 @@ struct RunnerTask {
 };
 static_assert(sizeof(RunnerTask) == 32);
 
-// RunnerTasks has the tasks of a Runner by their numbers, in pages. It frees a page when all its
-// tasks are forgotten, so its memory follows the tasks that exist at once.
+// RunnerTasks stores a Runner's tasks by task number, in pages. A page is freed when forget() has
+// been called for all of its tasks, so memory use is proportional to the number of tasks that exist
+// at one time.
 class RunnerTasks {
  public:
-  // A load with `expected` tasks gets no larger first page than it needs.
+  // `expected` is the expected number of tasks. It limits the size of the first page, so that a
+  // small load uses little memory.
   explicit RunnerTasks(std::uint32_t expected) : expected_(expected) {}
 
-  // Returns one more than the highest number so far.
+  // Returns the highest task number added so far, plus one.
   [[nodiscard]] std::uint32_t size() const { return size_; }
-  // The task must have been added, and not forgotten.
+  // Returns the task with this number, which must have been added and not forgotten.
   [[nodiscard]] RunnerTask& operator[](std::uint32_t task) {
     return pages_[task / kPage].tasks[task % kPage];
   }
   [[nodiscard]] const RunnerTask& operator[](std::uint32_t task) const {
     return pages_[task / kPage].tasks[task % kPage];
   }
-  // Returns null for a number that is too high, and can return null for a forgotten task.
+  // Returns the task with this number, or null if it was never added. The result may also be null
+  // for a forgotten task.
   [[nodiscard]] const RunnerTask* find(std::uint32_t task) const {
     return task < size_ && !pages_[task / kPage].tasks.empty() ? &(*this)[task] : nullptr;
   }
-  // Adds the tasks up to this number that are missing.
+  // Adds all missing tasks with numbers up to and including `task`.
   void add_up_to(std::uint32_t task);
   void forget(std::uint32_t task);
 
@@ -93,15 +98,21 @@ class RunnerTasks {
 class Runner final : public SchedulerPolicy, private Submissions {
  public:
   struct Options {
-    std::uint32_t framework = 0;     // Index in the census.
-    Duration refuse = seconds(5);    // Filter for declined and unused resources.
-    bool suppress_when_idle = true;  // If false: only once the load is exhausted.
-    bool explain_waits = true;       // Report each task that had to wait to the census.
+    std::uint32_t framework = 0;  // The framework's index in the census.
+    // How long the master withholds resources that the runner declined or left unused.
+    Duration refuse = seconds(5);
+    // If true, offers are suppressed whenever no task waits. If false, they are suppressed only
+    // once the load is also exhausted.
+    bool suppress_when_idle = true;
+    bool explain_waits = true;  // If true, each task that had to wait is reported to the census.
     std::uint32_t waits_told_max = UINT32_MAX;
     Placer::Options placer;
     Duration kill_grace;
-    std::optional<Duration> polls_every;  // Interval of additional reconciliations.
-    Text on_demand;  // The role in which it is offered on demand. Empty: all offers.
+    // If set, the runner makes additional reconciliations at this interval.
+    std::optional<Duration> polls_every;
+    // The role in which the runner requests offers on demand. If empty, the runner receives
+    // ordinary offers.
+    Text on_demand;
     Text role = Text("*");
     TaskTerms tasks = {};
   };
@@ -109,16 +120,18 @@ class Runner final : public SchedulerPolicy, private Submissions {
   // `classes` and `census` must outlive the runner.
   Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classes, Census& census);
 
-  // A waiting task.
+  // A description of a waiting task, for reports.
   struct Waiting {
     Text task;
-    std::uint32_t demand;  // Index in demands().
+    std::uint32_t demand;  // The index of the task's demand in demands().
     Time since;
-    bool hopeless;  // Too large for every class of agents.
+    bool hopeless;  // True if no agent class can ever run the task.
     ClassObstacles obstacles;
   };
-  [[nodiscard]] std::vector<Waiting> waiting() const;  // Ordered by task number.
-  // When the tasks were submitted that are launched, but not known to be running.
+  // Returns the waiting tasks, ordered by task number.
+  [[nodiscard]] std::vector<Waiting> waiting() const;
+  // Returns the submission times of the tasks that were launched but are not yet known to be
+  // running.
   [[nodiscard]] std::vector<Time> starting() const;
   [[nodiscard]] const std::vector<Demand>& demands() const { return load_->demands(); }
   [[nodiscard]] const Load& load() const { return *load_; }
@@ -150,7 +163,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
     Priority priority = 0;
   };
 
-  // queue.cpp
+  // These functions are defined in queue.cpp.
   void submit(std::uint32_t task, std::uint32_t demand) override;
   void withdraw(std::uint32_t task) override;
   [[nodiscard]] bool is_waiting(std::uint32_t task) const;
@@ -158,7 +171,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   void show_first(std::uint32_t demand);
   void tell_wait(std::uint32_t task, bool launched);
 
-  // pinned_tasks.cpp
+  // These functions are defined in pinned_tasks.cpp.
   void settle_pinning(Calls& calls);
   void place_pinned(std::span<const Offer> offers, Calls& calls);
 
@@ -180,25 +193,29 @@ class Runner final : public SchedulerPolicy, private Submissions {
   Placer placer_;
 
   RunnerTasks tasks_;
-  std::vector<Queue> queues_;  // By demand.
+  std::vector<Queue> queues_;  // The queue of waiting tasks for each demand.
   DemandTurns turns_;
   WaitReasons reasons_;
-  std::unique_ptr<Requests> requests_;  // Null unless it is offered on demand.
-  std::unique_ptr<Pinning> pinning_;    // Null unless pinned tasks are being launched.
-  WaitBook* waits_ = nullptr;           // Null without preemption.
-  std::uint64_t waiting_ = 0;           // Number of waiting tasks, except hopeless ones.
-  std::uint64_t live_ = 0;              // Number of launched and running tasks.
-  std::uint32_t first_live_ = kNone;    // The live task with the latest launch.
+  std::unique_ptr<Requests> requests_;  // Null unless the runner requests offers on demand.
+  // Null except during the initial phase that launches pinned tasks.
+  std::unique_ptr<Pinning> pinning_;
+  WaitBook* waits_ = nullptr;  // Null if preemption is disabled.
+  // The number of waiting tasks, excluding tasks that no agent class can run.
+  std::uint64_t waiting_ = 0;
+  std::uint64_t live_ = 0;  // The number of tasks that were launched and have not ended.
+  // The head of the list of live tasks, which is the task that was launched last.
+  std::uint32_t first_live_ = kNone;
   std::uint32_t waits_told_ = 0;
-  Time now_;  // Time of the current callback.
+  Time now_;  // The time of the current callback.
   bool forgets_tasks_;
   bool begun_ = false;
   bool refused_ = false;
   bool suppressed_ = false;
-  bool revive_ = false;  // A demand began to wait.
+  bool revive_ = false;  // True if a demand has got its first waiting task since the last settle().
   Time armed_ = kTimeMax;
   Time next_poll_ = kTimeMax;
-  std::vector<std::uint32_t> accept_of_;  // Index of the Accept for each offer, or kNone.
+  // For each offer of the current message, the index of its Accept, or kNone.
+  std::vector<std::uint32_t> accept_of_;
 };
 
 }  // namespace meseta

@@ -9,7 +9,8 @@ namespace {
 constexpr Site kLifetime("workload.service.lifetime");
 constexpr Site kServiceFails("workload.service.fails");
 
-// Each attempt of each task has random choices of its own.
+// Returns a distinct ordinal for each attempt of each task, so that each attempt gets its own
+// random choices.
 std::uint64_t ordinal(std::uint32_t instance, std::uint32_t attempt) {
   return (std::uint64_t{attempt} << 32U) | instance;
 }

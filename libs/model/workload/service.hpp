@@ -1,7 +1,7 @@
-// Service keeps a number of equal tasks running.
+// Service is a Load that keeps a fixed number of identical tasks running.
 //
-// A task that ends or is lost is submitted again after a delay. A task that the master refuses
-// (ERROR) is not.
+// A task that ends or is lost is submitted again after a delay. A task that the master refuses with
+// TASK_ERROR is not submitted again.
 #pragma once
 
 #include <cstdint>
@@ -19,13 +19,15 @@ class Service final : public Load {
   struct Options {
     std::uint32_t instances = 0;
     Demand demand;
-    Duration start;                        // From the start of the run.
-    std::optional<Distribution> lifetime;  // Without: tasks do not end by themselves.
+    Duration start;  // The time at which the service starts, measured from the start of the run.
+    // How long each task runs. If unset, tasks never end by themselves.
+    std::optional<Distribution> lifetime;
     Duration restart_delay;
-    std::uint32_t fail_per_million = 0;  // Tasks that fail at the end of their lifetime.
+    // The probability, in millionths, that a task fails at the end of its lifetime.
+    std::uint32_t fail_per_million = 0;
   };
 
-  // `entity` names its random choices. It must differ between frameworks.
+  // `entity` identifies this service's random choices, and must be different for each framework.
   Service(Options options, const Choices& choices, std::uint64_t entity);
 
   [[nodiscard]] const std::vector<Demand>& demands() const override { return demands_; }
@@ -53,7 +55,9 @@ class Service final : public Load {
   Choices choices_;
   std::uint64_t entity_;
   std::vector<Demand> demands_;
-  std::deque<Due> due_;  // In order, because the delay is the same for all.
+  // The pending submissions. Appending keeps them in order of time, because all have the same
+  // delay.
+  std::deque<Due> due_;
   std::uint32_t given_up_ = 0;
 };
 

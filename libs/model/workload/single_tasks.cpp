@@ -6,8 +6,8 @@
 
 namespace meseta {
 
-// Under a limit or with rules, the shapes that are asked for can have a lower priority than the
-// job.
+// Under a quota limit or with placement rules, the requested shapes can have a lower priority than
+// the job. The tasks must then state their priority explicitly.
 JobRunner::SingleTasks::SingleTasks(JobRunner& runner) : JobStarter(runner) {
   const bool asks_for_limit = !runner.terms_.on_demand && !runner.terms_.limits.empty();
   names_priority_ = (asks_for_limit || rules() != nullptr) && runner.options().tasks.preemption;

@@ -1,7 +1,9 @@
-// SingleTasks is the JobStarter that launches each task of a job, as a real framework does.
+// SingleTasks is the JobStarter that launches each task of a job individually, as a real framework
+// does.
 //
-// It accepts the offers of each agent in one call, with the tasks of all jobs that start there.
-// Agents run the tasks, and updates tell of their ends and of lost agents.
+// It accepts all offers of one agent in a single call, which contains the tasks of all jobs that
+// start on that agent. The agents run the tasks, and status updates report ended tasks and lost
+// agents.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +25,13 @@ class JobRunner::SingleTasks final : public JobStarter {
   void on_task_ended(const Job& job, std::uint32_t task) override;
 
  private:
-  // A task that names no priority would get that of the shape in whose offer it is launched.
+  // True if each task must state its priority explicitly. Otherwise the task would get the priority
+  // of the shape for which its offer was made.
   bool names_priority_ = false;
-  std::map<std::uint32_t, std::vector<Ref<TaskInfo>>> unsent_;  // By agent.
-  std::vector<std::uint32_t> agent_of_;                         // By task, once it is launched.
+  // The tasks that send_starts() will launch, by agent number.
+  std::map<std::uint32_t, std::vector<Ref<TaskInfo>>> unsent_;
+  // The agent number of each launched task, indexed by task number.
+  std::vector<std::uint32_t> agent_of_;
 };
 
 }  // namespace meseta

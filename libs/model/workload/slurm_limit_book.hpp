@@ -1,7 +1,9 @@
-// SlurmLimitBook is what running jobs have of each limit of Slurm's accounts, users and QOS.
+// SlurmLimitBook tracks how much of each Slurm limit the running jobs use. Limits belong to
+// accounts, users and QOS.
 //
-// Of the same limit, only that of the first QOS that has one holds, or else those of the
-// associations. A job counts in the others, too.
+// If a job is subject to several limits of the same kind, only the limit of the first QOS that
+// defines one is enforced. If no QOS defines one, the limits of the associations are enforced. The
+// job's usage is also counted against the limits that are not enforced.
 #pragma once
 
 #include <array>
@@ -20,23 +22,26 @@ namespace meseta {
 class SlurmLimitBook {
  public:
   struct Counter {
-    std::string name;  // `cpus of account physics`
+    std::string name;  // The name of the limit, such as `cpus of account physics`.
     SlurmLimits::Kind kind = SlurmLimits::Jobs;
     std::int64_t most = 0;
     std::int64_t used = 0;
-    std::map<std::uint32_t, std::int64_t> jobs_by_node;  // Only for a limit of nodes.
+    // The number of running jobs on each node. Used only for a limit on nodes.
+    std::map<std::uint32_t, std::int64_t> jobs_by_node;
   };
-  // The limits of one job. They refer to the book.
+  // The limits that apply to one job. The pointers refer to counters in the SlurmLimitBook.
   struct Claim {
     std::array<std::int64_t, SlurmLimits::kNames.size()> amounts = {};
     std::vector<Counter*> counted;
     std::vector<const Counter*> enforced;
 
-    // Null if the job may start. Without shares, it is assumed to add as few nodes as it can.
+    // Returns a limit that keeps the job from starting on `shares`, or null if the job may start.
+    // If `shares` is empty, the job is assumed to use no additional nodes.
     [[nodiscard]] const Counter* obstacle(std::span<const JobQueue::Share> shares = {}) const;
-    // A limit that the job exceeds all alone, or null.
+    // Returns a limit that the job exceeds even if no other job runs, or null if there is none.
     [[nodiscard]] const Counter* lasting_obstacle() const;
-    // The job starts, or with a sign of -1 it has ended.
+    // Adds the job's usage to the counters when it starts (`sign` is 1), or subtracts the usage
+    // when it ends (`sign` is -1).
     void count(std::span<const JobQueue::Share> shares, std::int64_t sign) const;
   };
 
@@ -46,10 +51,12 @@ class SlurmLimitBook {
  private:
   using Kinds = std::array<bool, SlurmLimits::kNames.size()>;
 
-  // Returns `replaced`, and the kinds that `limits` has.
+  // Adds `limits` to the claim `to`. The kinds of limit in `replaced` are counted but not enforced.
+  // Returns `replaced` plus the kinds that were added.
   Kinds add(const SlurmLimits& limits, const std::string& owner, Kinds replaced, Claim& to);
 
-  std::map<std::string, Counter> counters_;  // By name.
+  // The counter of each limit, keyed by the limit's name.
+  std::map<std::string, Counter> counters_;
 };
 
 }  // namespace meseta

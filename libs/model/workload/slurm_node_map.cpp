@@ -27,7 +27,8 @@ const SlurmNodeMap::Mask& SlurmNodeMap::allowed(std::uint32_t kind) {
   return mask;
 }
 
-// An agent that returns has a new number.
+// An agent that returns after a failure can have a new number, so each new number replaces the
+// node's previous agent.
 void SlurmNodeMap::begin(std::span<JobQueue::Agent> agents, Duration now) {
   agents_ = agents;
   now_ = now;
@@ -121,8 +122,9 @@ bool SlurmNodeMap::fits_without_jobs(const Request& request) const {
   return tasks >= request.tasks;
 }
 
-// Slurm takes the row of neighbours with the least space that is enough, or else that with the
-// most, and goes on. A last task takes the fullest node of its row.
+// Imitates Slurm's node selection. Among the rows of consecutive nodes, Slurm takes the smallest
+// row that fits all remaining tasks. If no row does, it takes the largest row and repeats. If only
+// one task remains, that task goes to the fullest node of the chosen row.
 std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> rooms,
                                                        std::uint32_t tasks) {
   struct Row {
@@ -182,9 +184,10 @@ SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
   return shares;
 }
 
-// Slurm does not try a job after each end, but after all ends in a window, which doubles each time.
-// The windows count from the next half minute of its clock, which is 15 s away on average.
-// Slurm skips running jobs that have no node in common with the waiting job.
+// Slurm does not test a waiting job after the end of each running job. It tests once after all ends
+// within a time window, and each window is twice as long as the previous one. The windows start at
+// the next half minute of Slurm's clock, which is 15 s away on average. Slurm ignores running jobs
+// that share no node with the waiting job.
 SlurmNodeMap::EndGroups SlurmNodeMap::end_groups(const Request& request) {
   constexpr Duration kFirstWindow = seconds(30);
   const auto [known, fresh] = end_groups_.try_emplace(request.shape);
@@ -209,7 +212,8 @@ SlurmNodeMap::EndGroups SlurmNodeMap::end_groups(const Request& request) {
   return groups;
 }
 
-// A job that is overdue is expected to end in a second.
+// Returns the job's end time, rounded up to the end of its group. A job that has exceeded its time
+// limit is expected to end in one second.
 Duration SlurmNodeMap::expected_end(const Tenant& job, EndGroups groups) const {
   const auto group = std::ranges::lower_bound(groups, job.end);
   return std::max(group == groups.end() ? job.end : *group, now_ + seconds(1));
@@ -242,10 +246,12 @@ SlurmNodeMap::Rooms& SlurmNodeMap::later_rooms(const Request& request) {
   return known.try_emplace({request.length, request.reservation}, plain->second).first->second;
 }
 
-// The start moves to the time at which enough nodes have had a gap, until all have it at once.
+// Moves the start time forward until enough nodes have become available. Nodes that are not
+// available at that time any more are put back, and the search repeats until enough nodes are
+// available at the same time.
 SlurmNodeMap::Slot SlurmNodeMap::find_slot(const Request& request) {
   Rooms& unseen = later_rooms(request);
-  Rooms missed;  // Their first gap has passed.
+  Rooms missed;  // Nodes that were available earlier, but not at the current start time.
   std::vector<Room> seen;
   std::vector<Room> ready;
   std::uint64_t tasks = 0;

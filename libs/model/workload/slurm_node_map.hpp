@@ -1,7 +1,9 @@
-// SlurmNodeMap is what Slurm's schedulers know of nodes: their jobs, their reservations, and the
-// times for which backfilling has planned a job. As in Slurm, a plan takes whole nodes.
+// SlurmNodeMap is the view that Slurm's schedulers have of the nodes: the running jobs, the
+// reservations, and the periods for which backfilling has planned a job. As in Slurm, a planned job
+// occupies whole nodes.
 //
-// Nodes are the sites of the RuleBook. Times count from the start of the run.
+// A node is identified by its site in the RuleBook. All times are measured from the start of the
+// run.
 #pragma once
 
 #include <cstdint>
@@ -19,13 +21,14 @@ namespace meseta {
 
 class SlurmNodeMap {
  public:
-  static constexpr Duration kNever{INT64_MAX / 4};  // Sums with it do not overflow.
+  // A time that is never reached. It is small enough that adding to it cannot overflow.
+  static constexpr Duration kNever{INT64_MAX / 4};
   using Shares = std::vector<JobQueue::Share>;
-  using Mask = std::vector<bool>;  // By node.
+  using Mask = std::vector<bool>;  // A set of nodes, with one entry for each node.
 
   struct Request {
     const Need* need = nullptr;
-    std::uint32_t shape = 0;  // The number of the need.
+    std::uint32_t shape = 0;  // The index of `need`, which serves as a cache key.
     std::uint32_t tasks = 1;
     std::uint32_t tasks_per_node_max = 1;
     Duration length;
@@ -33,28 +36,33 @@ class SlurmNodeMap {
     Text reservation;
   };
 
-  // Both must outlive this.
+  // `policy` and `rules` must outlive this object.
   SlurmNodeMap(const SlurmPolicy& policy, const RuleBook& rules);
 
-  // The nodes that the rules of this kind allow. The reference stays valid.
+  // Returns the nodes that the placement rules of this kind allow. The reference stays valid as
+  // long as this object.
   [[nodiscard]] const Mask& allowed(std::uint32_t kind);
   void remove(std::uint32_t job, const Shares& shares);
 
-  // Begins a pass, without plans or closed nodes. The functions below use the agents.
+  // Begins a scheduling pass, which clears all plans and reopens closed nodes. The functions below
+  // read and update `agents`.
   void begin(std::span<JobQueue::Agent> agents, Duration now);
   [[nodiscard]] bool full() const { return open_.empty(); }
-  // No more jobs start there in this pass.
+  // Prevents any more jobs from starting on `nodes` in this pass.
   void close(const Mask& nodes);
   [[nodiscard]] bool fits_now(const Request& request) const;
   [[nodiscard]] bool fits_without_jobs(const Request& request) const;
-  // It must fit now.
+  // Chooses the nodes on which the request starts now. fits_now() must be true for the request.
   [[nodiscard]] Shares choose(const Request& request) const;
   void add(std::uint32_t job, const Shares& shares, Duration end);
 
-  // The earliest start, if running jobs end at their time limits.
+  // The earliest time at which a job can start, assuming that running jobs end at their time
+  // limits.
   struct Slot {
     Duration from;
-    Shares shares;  // Only their agents. Empty: there is no start within the window.
+    // The chosen nodes, with only `agent` set in each share. Empty if the job cannot start within
+    // the backfill window.
+    Shares shares;
   };
   [[nodiscard]] Slot find_slot(const Request& request);
   void plan(const Slot& slot, Duration length);
@@ -71,51 +79,61 @@ class SlurmNodeMap {
     NodeCapacity room;
   };
   struct Node {
-    std::uint32_t agent = UINT32_MAX;  // Until it is offered.
-    std::vector<Tenant> jobs;          // By their ends.
-    std::vector<Period> reserved;      // By their beginnings, like `planned`.
+    // The node's agent number, or UINT32_MAX until the node is first offered.
+    std::uint32_t agent = UINT32_MAX;
+    std::vector<Tenant> jobs;  // The running jobs, ordered by end time.
+    // The reservations, ordered by start time. `planned` has the same order.
+    std::vector<Period> reserved;
     std::vector<Period> planned;
   };
-  // So many tasks fit on the node from this time on.
+  // States that `tasks` tasks fit on `node` from the time `from` on.
   struct Room {
     Duration from;
     std::uint32_t node = 0;
     std::uint32_t tasks = 0;
-    std::uint32_t space = 0;  // Only for best_fit().
+    std::uint32_t space = 0;  // The result of space_at(), which only best_fit() uses.
 
     friend bool operator>(const Room& a, const Room& b) { return a.from > b.from; }
   };
   using Rooms = std::priority_queue<Room, std::vector<Room>, std::greater<>>;
-  // The last end of each window in which running jobs end, in ascending order.
+  // The end times of running jobs, grouped into time windows. Each element is the latest end in one
+  // window, and the elements are in ascending order.
   using EndGroups = std::span<const Duration>;
 
   [[nodiscard]] bool suits(std::uint32_t node, const Request& request) const;
-  // The first time from this one on at which no reservation and no plan is in the way.
+  // Returns the earliest time at or after `from` at which the request can start on the node without
+  // a conflict with a reservation or a planned job.
   [[nodiscard]] Duration first_gap(std::uint32_t node, const Request& request, Duration from) const;
   [[nodiscard]] std::uint32_t tasks_now(std::uint32_t node, const Request& request) const;
-  // For how many tasks the node has free CPUs, however many the job has. At least 1.
+  // Returns the number of tasks for which the node has free CPUs at the time `at`, regardless of
+  // how many tasks the job has. The result is at least 1.
   [[nodiscard]] std::uint32_t space_at(std::uint32_t node, const Request& request, Duration at,
                                        EndGroups groups) const;
-  // Groups the ends of the jobs that run on the nodes which the request can use. The result is
-  // valid until a job starts or a pass begins.
+  // Groups the end times of the jobs on the nodes that the request can use. The result is valid
+  // until a job starts or a new pass begins.
   [[nodiscard]] EndGroups end_groups(const Request& request);
   [[nodiscard]] Duration expected_end(const Tenant& job, EndGroups groups) const;
   [[nodiscard]] Room later_room(std::uint32_t node, const Request& request, EndGroups groups) const;
-  // Their times are not after their first gaps, which plans can only put off.
+  // Returns a cached heap that says from when the request's tasks fit on each usable node. Each
+  // time is a lower bound for first_gap(), and remains one because new plans can only delay a gap.
   [[nodiscard]] Rooms& later_rooms(const Request& request);
-  // `rooms` are in the order of their nodes, and have enough.
+  // Chooses nodes from `rooms` for `tasks` tasks. `rooms` must be ordered by node, and must have
+  // enough capacity for all tasks.
   [[nodiscard]] static std::vector<Room> best_fit(std::span<const Room> rooms, std::uint32_t tasks);
 
   const SlurmPolicy& policy_;
   const RuleBook& rules_;
   std::vector<Node> nodes_;
-  std::vector<std::uint32_t> node_of_;     // By agent.
-  std::map<std::uint32_t, Mask> allowed_;  // By kind.
+  std::vector<std::uint32_t> node_of_;     // The node of each agent, indexed by agent number.
+  std::map<std::uint32_t, Mask> allowed_;  // The cached results of allowed(), by kind.
   std::span<JobQueue::Agent> agents_;
   Duration now_;
-  std::vector<std::uint32_t> open_;                            // Nodes with a free CPU.
-  std::map<std::uint32_t, std::vector<Duration>> end_groups_;  // By shape.
-  // By shape and tasks on a node, and then by length and reservation. Valid until a job starts.
+  // The nodes that had free CPUs at the start of the pass and have not been closed.
+  std::vector<std::uint32_t> open_;
+  // The cached results of end_groups(), by Request::shape.
+  std::map<std::uint32_t, std::vector<Duration>> end_groups_;
+  // The cached results of later_rooms(), keyed by shape and tasks per node, and then by length and
+  // reservation. They are valid until a job starts.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::map<std::pair<Duration, Text>, Rooms>>
       later_;
 };

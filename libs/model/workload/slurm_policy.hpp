@@ -1,4 +1,4 @@
-// SlurmPolicy is the settings by which Slurm orders and limits jobs, as plain data.
+// SlurmPolicy holds, as plain data, the settings with which Slurm orders and limits jobs.
 // docs/reference/scenarios.md describes the fields.
 #pragma once
 
@@ -12,7 +12,7 @@
 
 namespace meseta {
 
-// The most that the running jobs of a group have together. Memory is in MiB.
+// The maximum resources that all running jobs of a group may use together. Memory is in MiB.
 struct SlurmLimits {
   enum Kind : std::uint8_t { Jobs, Cpus, Mem, Gpus, Nodes };
   static constexpr std::array kNames{"jobs", "cpus", "mem", "gpus", "nodes"};
@@ -26,14 +26,15 @@ struct SlurmLimits {
   }
 };
 
-// An account, or a user in an account.
+// A node in Slurm's account tree: an account, or a user within an account.
 struct SlurmAssociation {
   std::string name;
-  std::string parent;  // An account that is listed earlier. Empty: it is at the top.
+  // The name of the parent account, which must be listed earlier. Empty for a top-level entry.
+  std::string parent;
   bool user = false;
   std::uint32_t shares = 1;
   bool shares_of_parent = false;
-  std::int64_t usage = 0;  // Seconds of one billing unit.
+  std::int64_t usage = 0;  // The usage at the start of the run, in billing units times seconds.
   SlurmLimits limits;
   std::optional<std::int64_t> jobs_max;
 
@@ -91,9 +92,11 @@ struct SlurmPolicy {
   };
   struct Reservation {
     std::string name;
-    Duration from;  // Like `to`, from the start of the run.
+    // The start of the reservation. `from` and `to` are measured from the start of the run.
+    Duration from;
     Duration to;
-    std::vector<std::string> nodes;  // Empty: all.
+    // The names of the reserved nodes. If empty, all nodes are reserved.
+    std::vector<std::string> nodes;
 
     friend bool operator==(const Reservation&, const Reservation&) = default;
     template <class Self, class V>

@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-// Slurm looks for work so often.
+// The interval at which Slurm checks for work.
 constexpr Duration kSlurmTick = seconds(1);
 
 template <class Named>
@@ -26,7 +26,8 @@ double part_of_highest(const std::vector<Ranked>& all, const Ranked* one) {
          std::ranges::max_element(all, {}, &Ranked::priority)->priority;
 }
 
-// The first time from `from` on that is a whole number of intervals before or after `beat`.
+// Returns the first time at or after `from` that differs from `beat` by a whole number of
+// intervals.
 Duration next_beat(Duration beat, Duration interval, Duration from) {
   return from + ((beat - from) % interval + interval) % interval;
 }
@@ -94,7 +95,7 @@ void SlurmScheduler::set_terms(Job& job, const TraceJob& recorded) {
   std::erase(limiting, nullptr);
   job.claim = limits_.claim(recorded, limiting, tree_.associations(job.member));
 
-  constexpr std::int64_t kBillingMax = 100'000'000;  // So that the rate cannot overflow.
+  constexpr std::int64_t kBillingMax = 100'000'000;  // The cap keeps `rate_milli` from overflowing.
   const std::int64_t cpus = job.claim.amounts[SlurmLimits::Cpus];
   job.rate_milli = std::min(of.billing ? *of.billing : cpus, kBillingMax) *
                    (qos == nullptr ? 1000 : qos->usage_factor_milli);
@@ -127,7 +128,7 @@ void SlurmScheduler::remove(std::uint32_t id, Duration now) {
 
 void SlurmScheduler::advance(Duration now) {
   now_ = now;
-  // Passes over an empty queue are not made, but they delay the next one.
+  // Passes over an empty queue are not simulated, but they still delay the next main pass.
   if (queue_.empty()) {
     if (main_pass_ <= now) last_main_pass_ = std::exchange(main_pass_, kNever);
     whole_queue_ = backfilling_ = kNever;
@@ -152,7 +153,7 @@ void SlurmScheduler::want_main_pass() {
   want_passes(now_);
 }
 
-// All timers of Slurm begin when it starts, that of backfilling a little later.
+// All of Slurm's timers begin when Slurm starts. The backfill timer begins one tick later.
 void SlurmScheduler::want_passes(Duration from) {
   whole_queue_ =
       std::min(whole_queue_, next_beat(policy_.first_calc, policy_.sched_interval, from));
@@ -161,7 +162,8 @@ void SlurmScheduler::want_passes(Duration from) {
       std::min(backfilling_, next_beat(policy_.first_calc + kSlurmTick, policy_.bf_interval, from));
 }
 
-// Without a running job, another order starts nothing.
+// Priorities change at the end of each period. That is worth a pass only if a job is running and
+// CPUs are free, because otherwise a different order would start no job.
 Duration SlurmScheduler::next() const {
   if (queue_.empty()) return kNever;
   const bool runs =
@@ -179,7 +181,7 @@ bool SlurmScheduler::limited(std::uint32_t id) const {
 std::vector<JobQueue::Start> SlurmScheduler::start(std::span<JobQueue::Agent> agents,
                                                    Duration now) {
   advance(now);
-  // Agents that come or return are a change, too.
+  // More free CPUs also count as a change, because agents may have joined or returned.
   const std::int64_t before = std::exchange(free_cpus_, 0);
   for (const JobQueue::Agent& agent : agents) free_cpus_ += agent.free.cpus;
   if (free_cpus_ > before) want_passes(now);
@@ -244,7 +246,8 @@ bool SlurmScheduler::may_try(Group& group, std::uint32_t most) const {
   return most == 0 || group.tried++ < most;
 }
 
-// A plan costs a look at all nodes, so it is made only when a later job could start.
+// Planning a job requires a scan of all nodes. So jobs that do not fit are planned only when a
+// later job could start.
 void SlurmScheduler::backfill() {
   ++pass_;
   std::vector<Job*> passed;

@@ -1,15 +1,16 @@
-// SlurmScheduler decides which jobs start, and where, as the two schedulers of Slurm do. It knows
-// no offers and no clock. Times count from the start of the run.
+// SlurmScheduler decides which jobs start and on which nodes, by imitating Slurm's two schedulers.
+// It knows nothing about offers, and does not read a clock. All times are measured from the start
+// of the run.
 //
-//     main scheduler   after ends and submissions   stops at the first job of a partition that
-//                                                   lacks nodes
-//     backfilling      at intervals                 plans a start for each job, and starts those
-//                                                   that delay no plan
+//     main scheduler   runs after a job ends or   stops in each partition at the first job for
+//                      is submitted               which there are not enough free nodes
+//     backfilling      runs at intervals          plans a start time for each job, and starts the
+//                                                 jobs that delay no planned job
 //
-// 1. Both take the jobs by reservation, tier, priority and number, and skip each job that a limit
-//    holds back.
-// 2. Priorities change only at the end of a period.
-// 3. A pass is due only after a change, so a queue that cannot move costs nothing.
+// 1. Both schedulers order jobs by reservation, partition tier, priority and job number. They skip
+//    each job that a limit blocks.
+// 2. Priorities change only at the end of a calculation period.
+// 3. A scheduling pass is due only after a change, so a blocked queue takes no simulation work.
 #pragma once
 
 #include <cstdint>
@@ -30,35 +31,38 @@ class SlurmScheduler {
  public:
   static constexpr Duration kNever = SlurmNodeMap::kNever;
 
-  // All must outlive the scheduler.
+  // All referenced objects must outlive the scheduler.
   struct Options {
     const SlurmPolicy& policy;
     const RuleBook& rules;
-    JobBook& book;  // Gets the waits for limits.
+    JobBook& book;  // The book in which the scheduler records how long limits block each job.
     Time start;
-    std::int64_t cpus_milli = 0;  // Of the cluster.
+    std::int64_t cpus_milli = 0;  // The total CPUs of the cluster, in thousandths.
     bool backfill = true;
   };
 
   explicit SlurmScheduler(const Options& options);
 
-  // `need` must outlive the scheduler.
+  // Adds a submitted job to the queue. `need` must outlive the scheduler.
   void add(const JobQueue::Job& entry, const Need& need, const TraceJob& recorded, Duration now);
-  // The job is withdrawn, or has ended.
+  // Removes a job that was withdrawn or has ended.
   void remove(std::uint32_t id, Duration now);
-  // Makes the passes that are due, and takes the room of their jobs from `agents`.
+  // Runs the scheduling passes that are due, and returns the jobs that start. Their resources are
+  // subtracted from `agents`.
   [[nodiscard]] std::vector<JobQueue::Start> start(std::span<JobQueue::Agent> agents, Duration now);
-  // When start() has something to do, or kNever.
+  // Returns the next time at which start() has work to do, or kNever.
   [[nodiscard]] Duration next() const;
-  // Whether a limit holds the waiting job back.
+  // Returns true if a limit keeps the waiting job from starting.
   [[nodiscard]] bool limited(std::uint32_t id) const;
 
  private:
-  // The jobs of one partition or reservation, or of one user.
+  // The state shared by the jobs of one partition and reservation, or by the jobs of one user.
   struct Group {
-    SlurmNodeMap::Mask nodes;  // Those that its jobs have asked for.
+    SlurmNodeMap::Mask nodes;  // The nodes that the group's jobs are allowed to use.
     std::set<std::uint32_t> kinds;
-    std::uint64_t pass = 0;  // The last that it has blocked, or in which it was counted.
+    // The last pass in which the main scheduler blocked this group, or in which backfilling counted
+    // its jobs in `tried`.
+    std::uint64_t pass = 0;
     std::uint32_t tried = 0;
   };
   struct Job {
@@ -68,28 +72,31 @@ class SlurmScheduler {
     const SlurmLimitBook::Counter* obstacle = nullptr;
     Group* partition = nullptr;
     Group* user = nullptr;
-    std::uint32_t member = 0;  // Of the FairTree.
+    std::uint32_t member = 0;  // The member number of the job's user in the FairTree.
     std::int64_t rate_milli = 0;
     Duration since;
     std::uint32_t tier = 1;
     double fixed_priority = 0;
     std::int64_t priority = 0;
-    SlurmNodeMap::Shares shares;  // Empty while it waits.
+    SlurmNodeMap::Shares shares;  // The job's nodes and resources. Empty while the job waits.
   };
 
-  // A job that has missed its reservation runs outside it, as it did run in the log.
+  // Returns true if the named reservation exists and has not ended. A job that has missed its
+  // reservation runs without it, because the job did run in the recorded log.
   [[nodiscard]] bool lasts(const Text& reservation) const;
   void set_terms(Job& job, const TraceJob& recorded);
   void advance(Duration now);
   void want_main_pass();
-  void want_passes(Duration from);  // Those that come at intervals.
+  void want_passes(Duration from);  // Schedules the next periodic passes at or after `from`.
   void sort_queue();
   void schedule(std::uint32_t depth);
   void backfill();
-  // Counts a job of the group. False if it has had `most` in this pass, unless that is 0.
+  // Counts one more job of the group in this pass. Returns false if `most` jobs were already tried.
+  // A `most` of 0 means no limit.
   bool may_try(Group& group, std::uint32_t most) const;
   void run(Job& job);
-  // Returns whether there is one.
+  // Records which limit blocks the job, where null means none. Returns true if `obstacle` is not
+  // null.
   bool note_obstacle(Job& job, const SlurmLimitBook::Counter* obstacle);
 
   Options options_;
@@ -97,19 +104,23 @@ class SlurmScheduler {
   FairTree tree_;
   SlurmLimitBook limits_;
   SlurmNodeMap nodes_;
-  std::map<std::pair<Text, Text>, Group> partitions_;  // With the reservation.
+  // The groups of jobs, keyed by partition name and reservation name.
+  std::map<std::pair<Text, Text>, Group> partitions_;
   std::map<Text, Group> users_;
   std::map<std::uint32_t, Job> jobs_;
   std::vector<Job*> queue_;
-  std::size_t sorted_ = 0;  // So many at its front have their priority and their order.
+  // The number of jobs at the front of `queue_` that have an up-to-date priority and are sorted.
+  std::size_t sorted_ = 0;
   std::vector<JobQueue::Start> starts_;
-  std::set<Duration> edges_;  // The beginnings and ends of reservations that are still to come.
+  std::set<Duration> edges_;  // The future times at which a reservation begins or ends.
   std::uint64_t pass_ = 0;
-  std::int64_t free_cpus_ = 0;  // After the last pass.
+  std::int64_t free_cpus_ = 0;  // The free CPUs after the last pass, in thousandths.
 
   Duration now_;
   Duration period_began_;
-  Duration main_pass_ = kNever;  // When it is due, like the next two.
+  // The times at which the next main pass, the next main pass over the whole queue, and the next
+  // backfill pass are due.
+  Duration main_pass_ = kNever;
   Duration whole_queue_ = kNever;
   Duration backfilling_ = kNever;
   Duration last_main_pass_;

@@ -1,4 +1,4 @@
-// TaskTerms is what a framework says of preemption in each task that it launches.
+// TaskTerms holds the preemption settings that a framework puts into each task that it launches.
 #pragma once
 
 #include <optional>
@@ -11,12 +11,15 @@
 namespace meseta {
 
 struct TaskTerms {
-  RolePriorities priorities;  // `usual` is that of the framework, if it has one.
+  // The priorities of the framework's role. If the framework has its own priority, that value
+  // replaces `usual`.
+  RolePriorities priorities;
   Duration grace;
-  Ref<AwayLimit> away;      // Null: no limit.
-  bool preemption = false;  // The master preempts.
+  // The limit on tasks that are preempted and not yet replaced, or null for no limit.
+  Ref<AwayLimit> away;
+  bool preemption = false;  // True if preemption is enabled on the master.
 
-  // As the master counts it.
+  // Returns the effective priority of a task of this demand, as the master computes it.
   [[nodiscard]] Priority priority_of(const Demand& demand) const {
     return priorities.effective(demand.priority, std::nullopt);
   }

@@ -16,7 +16,7 @@ namespace meseta {
 
 namespace {
 
-// Separates the name from the number of the attempt.
+// The character that separates a task's name from its attempt number.
 constexpr char kAttempt = '~';
 
 Demand demand_of(const TraceJob& job) {
@@ -29,7 +29,8 @@ Demand demand_of(const TraceJob& job) {
   if (!job.resources.empty())
     demand.resources += parse_resources(job.resources).value_or(Resources());
   demand.rules = Text(job.rules);
-  // The master refuses a task without resources, but one with rules still takes a place.
+  // The master refuses a task without resources, but a task with placement rules must still run,
+  // because it affects where other tasks may go. Give it 0.001 MB of memory.
   if (demand.resources.empty() && job.cards == 0 && !job.rules.empty())
     demand.resources.add(Resource::of(KnownName::Mem, Quantity{1}));
   for (const std::string& model : job.models) demand.models.emplace_back(model);
@@ -61,7 +62,7 @@ void TraceReplay::begin(Time start) {
   tasks_.reserve(tasks_expected());
 }
 
-// A run can end long before its trace.
+// The estimate is capped to save memory, because a run can end long before its trace does.
 std::uint32_t TraceReplay::tasks_expected() const {
   constexpr std::uint64_t kExpectedMax = 1U << 22U;
   std::uint64_t tasks = 0;
@@ -69,7 +70,8 @@ std::uint32_t TraceReplay::tasks_expected() const {
   return static_cast<std::uint32_t>(std::min(tasks, kExpectedMax));
 }
 
-// In chains, a withdrawal can release a job.
+// With JobChains, the replay is not exhausted while deadlines remain, because withdrawing a job at
+// its deadline can release a dependent job.
 bool TraceReplay::exhausted() const {
   return chained() ? chains_->exhausted(book_->framework()) && deadlines_.empty()
                    : submitted_ == which_.size();
@@ -114,11 +116,13 @@ void TraceReplay::submit_job(Submissions& to) {
   if (chained()) positions_.push_back(chains_->take(book_->framework()));
   const TraceJob& of = job(submitted_);
   if (book_ != nullptr) book_->add(of.duration, &of);
-  bool follows = false;  // The task can be found from the first of its job.
+  // True if find() can locate the job's other tasks from its first task, so that they need no entry
+  // in `named_`.
+  bool follows = false;
   for (std::uint32_t i = 0; i < tasks_of(of); ++i) {
     const auto task = static_cast<std::uint32_t>(tasks_.size());
     Text name(tasks_of(of) == 1 ? of.name : of.name + '.' + std::to_string(i));
-    // If two jobs have the same name, the later one gets its number, too.
+    // If a task name is already in use, `#` and the task number are appended to the later one.
     const bool taken = follows ? named_.contains(name) : find(name).has_value();
     if (taken) name = Text(name.str() + '#' + std::to_string(task));
     if (taken || !follows) named_.insert(name, task);
@@ -166,7 +170,8 @@ void TraceReplay::end_for_good(std::uint32_t task, Time now) {
                       joined_ ? job(number).tasks : 1);
 }
 
-// After its deadline it is withdrawn at once, so that its job does not count as done.
+// A preempted task is always submitted again. If its deadline has passed, advance() withdraws it
+// immediately, so that its job counts as withdrawn instead of completed.
 void TraceReplay::preempted(std::uint32_t task, Time now, Submissions& to) {
   now_ = now;
   submit(task, to);
@@ -195,7 +200,8 @@ std::string_view TraceReplay::agent(std::uint32_t task) const {
   return of.agent;
 }
 
-// The tasks of a job mostly start and end one after the other.
+// Returns the number of the task with this name. The previous result and the task after it are
+// checked first, because the tasks of a job mostly start and end in order.
 std::optional<std::uint32_t> TraceReplay::find(const Text& name) const {
   const auto has_it = [&](std::uint64_t task) {
     if (task >= tasks_.size() || tasks_[task].name != name) return false;

@@ -1,11 +1,13 @@
-// TraceReplay is a load that submits the jobs of a trace at the recorded times. Each task runs as
-// long and ends in the same way as recorded.
+// TraceReplay is a Load that submits the jobs of a trace at their recorded times. Each task has its
+// recorded duration and outcome.
 //
-// A job can have several tasks, which are submitted together. Tasks that still wait at the deadline
-// of their job are withdrawn. Tasks that are lost before it are submitted again. A task has the
-// name of its job: `job`, `job.2` if the job has several tasks, and `job~1` in its second attempt.
+// A job can have several tasks, which are submitted together. Tasks that are still waiting at their
+// job's deadline are withdrawn. Tasks that are lost before the deadline are submitted again. A task
+// is named after its job: `job`, or `job.2` if the job has several tasks, or `job~1` in the task's
+// second attempt.
 //
-// If its book follows JobChains, they say when a job is submitted. Its deadline moves with it.
+// If the replay's JobBook has JobChains, the chains decide when each job is submitted. The job's
+// deadline shifts by the same amount as its submission.
 #pragma once
 
 #include <cstdint>
@@ -28,12 +30,13 @@ namespace meseta {
 
 class TraceReplay final : public Load {
  public:
-  // `which` are indices of `jobs`, ordered by time of submission. The jobs must outlive the replay,
-  // or belong to `owner`.
+  // `which` holds the indices in `jobs` of the jobs to submit, ordered by submission time. `jobs`
+  // must outlive the replay, or be kept alive by `owner`.
   TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which,
               std::shared_ptr<const void> owner = nullptr);
 
-  // These pairs of a job and its agent count as jobs without one. They must outlive the replay.
+  // Treats the listed jobs as not pinned to an agent. Each entry is a pair of job name and agent
+  // name. `jobs` must outlive the replay.
   void unpin(const std::set<std::pair<std::string, std::string>>& jobs) { unpinned_ = &jobs; }
 
   [[nodiscard]] const std::vector<Demand>& demands() const override { return demands_; }
@@ -51,22 +54,24 @@ class TraceReplay final : public Load {
 
   [[nodiscard]] std::uint32_t tasks_expected() const override;
 
-  // Jobs are numbered in the order of their submission.
+  // Returns the job with this number. Jobs are numbered in the order in which they are submitted.
   [[nodiscard]] const TraceJob& job(std::uint32_t number) const {
     return jobs_[which_[position_of(number)]];
   }
   [[nodiscard]] std::uint32_t job_of(std::uint32_t task) const { return tasks_[task].job; }
-  // Before begin(). The book must outlive the replay.
+  // Makes the replay record its jobs in `book`. Call this before begin(). The book must outlive the
+  // replay.
   void note_jobs_in(JobBook& book) {
     book_ = &book;
     chains_ = book.chains();
   }
   [[nodiscard]] bool chained() const { return chains_ != nullptr; }
-  // Gives each task a duration of its own, by the index of its job in `jobs` and its own in the
-  // job.
+  // A function that gives each task its own duration. It receives the job's index in `jobs` and the
+  // task's index within the job.
   using Durations = std::function<Duration(std::uint32_t job, std::uint32_t task)>;
   void use_durations(Durations durations) { durations_ = std::move(durations); }
-  // Before begin(). From then on each job has one task, with the job's name, that stands for all.
+  // Makes each job submit a single task, which has the job's name and stands for all of the job's
+  // tasks. Call this before begin().
   void join_tasks() { joined_ = true; }
   [[nodiscard]] std::uint32_t tasks_of(const TraceJob& job) const {
     return joined_ ? 1 : job.tasks;
@@ -74,16 +79,16 @@ class TraceReplay final : public Load {
 
  private:
   struct Task {
-    std::uint32_t job;  // Its number.
-    Text name;          // Name of its first attempt.
+    std::uint32_t job;  // The number of the task's job.
+    Text name;          // The name of the task's first attempt.
     bool waits = false;
-    std::uint32_t index = 0;  // Among the tasks of its job.
+    std::uint32_t index = 0;  // The task's index within its job.
   };
   struct Deadline {
     Time at;
     std::uint32_t task;
 
-    // Reversed, so that the earliest deadline is on top of the heap.
+    // The order is reversed, so that the earliest deadline is on top of the max-heap.
     friend bool operator<(const Deadline& a, const Deadline& b) {
       if (a.at != b.at) return a.at > b.at;
       return a.task > b.task;
@@ -110,20 +115,25 @@ class TraceReplay final : public Load {
   std::shared_ptr<const void> owner_;
   const std::set<std::pair<std::string, std::string>>* unpinned_ = nullptr;
   std::vector<Demand> demands_;
-  std::vector<std::uint32_t> demand_of_;  // By position in which_.
+  // The index in `demands_` of each job's demand, by the job's position in `which_`.
+  std::vector<std::uint32_t> demand_of_;
   Time start_;
   Time now_;
   JobBook* book_ = nullptr;
   JobChains* chains_ = nullptr;
-  std::vector<std::uint32_t> positions_;  // In which_, by number. Only with chains.
+  // Each job's position in `which_`, by job number. Used only with JobChains.
+  std::vector<std::uint32_t> positions_;
   Durations durations_;
-  std::uint32_t submitted_ = 0;  // Number of submitted jobs.
+  std::uint32_t submitted_ = 0;  // The number of jobs submitted so far.
   std::vector<Task> tasks_;
-  // Of a job with several tasks only `job.0`, which the others follow. That keeps it in the cache.
+  // Maps task names to task numbers. For a job with several tasks, only `job.0` is stored, because
+  // the other tasks have the following numbers. This keeps the table small enough for the CPU
+  // cache.
   Lookup<Text, std::uint32_t> named_;
-  std::vector<Deadline> deadlines_;  // A heap. Its top belongs to a waiting task.
+  // A heap of task deadlines. The top entry always belongs to a waiting task.
+  std::vector<Deadline> deadlines_;
   bool joined_ = false;
-  mutable std::uint32_t found_ = 0;  // The task that find() has returned last.
+  mutable std::uint32_t found_ = 0;  // The task that find() returned most recently.
 };
 
 }  // namespace meseta

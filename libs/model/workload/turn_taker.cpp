@@ -11,7 +11,7 @@ void JobRunner::TurnTaker::on_queued(const JobQueue::Job&) {
 
 Time JobRunner::TurnTaker::take_turns(Calls& calls) {
   runner_.update_undecided();
-  // The clock may have been set back.
+  // Limit the remaining length of the turn, because the clock may have been set back.
   if (in_turn()) ends_ = std::min(ends_, now() + terms().gathering);
   const bool begins = now() >= begins_;
   const bool ends = now() >= ends_;
@@ -30,8 +30,8 @@ Time JobRunner::TurnTaker::take_turns(Calls& calls) {
   return std::min(begins_, runner_.update_patience());
 }
 
-// After the last framework's turn there is a pause of the same length. Under a limit a framework
-// takes turns even if it is alone.
+// A cycle has one turn for each framework, followed by a pause as long as one turn. Under a quota
+// limit, a framework takes turns even if it is the only framework.
 Time JobRunner::TurnTaker::next_turn(Time from) const {
   const Duration period = terms().gathering * (std::max(terms().turns, 1U) + 1);
   const Time first = runner_.start() + terms().gathering * terms().turn;

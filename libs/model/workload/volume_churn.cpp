@@ -52,7 +52,8 @@ Resource VolumeChurn::create(Resource disk, const Text& id, Accept& call) {
   return disk;
 }
 
-// Returns the volume that is in its place then, or plain disk.
+// Randomly destroys, recreates, resizes or keeps the volume. Returns the resulting volume, or plain
+// disk if the volume was only destroyed.
 Resource VolumeChurn::change(Resource volume, const Offer& offer, Accept& call) {
   Resource megabyte = without_volume(volume);
   megabyte.scalar = kChurnedMegabyte;

@@ -1,8 +1,9 @@
-// VolumeChurn is a framework that creates, uses, resizes and destroys persistent volumes at random,
-// so that `meseta check` can see what faults do to them. Scenarios name it as a policy.
+// VolumeChurn is a framework that randomly creates, uses, resizes and destroys persistent volumes,
+// so that `meseta check` can test how faults affect volumes. A scenario selects it with `policy:
+// volume-churn`.
 //
-// It uses few ids, so that new volumes take the places of old ones. Each volume has a container
-// path of its own, by which a checker can tell them apart.
+// It uses only a few volume ids, so that new volumes reuse the ids of old ones. Each volume has a
+// unique container path, by which a checker can distinguish the volumes.
 #pragma once
 
 #include <cstdint>
@@ -33,12 +34,14 @@ class VolumeChurn final : public SchedulerPolicy {
   [[nodiscard]] Resource change(Resource volume, const Offer& offer, Accept& call);
   void use(const Offer& offer, Calls& calls);
 
-  std::int64_t steps_;  // That are left.
+  std::int64_t steps_;  // The number of remaining steps. Each step uses one offer.
   Duration pause_;
   Time rests_until_;
   FrameworkId framework_;
   std::uint64_t names_ = 0;
-  std::uint64_t chance_ = 0;  // Comes from the times of offers, and so from the seed.
+  // The state of the random generator. It is mixed from the arrival times of offers, so it depends
+  // on the run's seed.
+  std::uint64_t chance_ = 0;
   std::map<Text, AgentId> tasks_;
 };
 

@@ -48,7 +48,7 @@ void WaitReasons::looked(Time now) {
   looked_ = now;
   for (std::uint32_t i = 0; i < placer_.offers(); ++i) {
     if (placer_.full(i)) continue;
-    // A single demand needs no memory for the offers.
+    // If there is only one demand, record its obstacle directly instead of storing the offer.
     notes_.size() == 1 ? note(notes_[0], placer_.agent(i), placer_.obstacle(0, i)) : remember(i);
   }
 }
@@ -74,7 +74,8 @@ void WaitReasons::remember(std::uint32_t offer) {
 void WaitReasons::catch_up(std::uint32_t demand, Notes& notes) const {
   if (!notes.waits || notes.looks == looks_) return;
   const Placer::Amounts needs = placer_.needs(demand);
-  std::vector<std::optional<Obstacle>> never;  // By class.
+  // For each agent class, the reason why it can never run the demand, if there is one.
+  std::vector<std::optional<Obstacle>> never;
   for (std::uint32_t i = newest_; i != kNone && seen_[i].look > notes.looks; i = seen_[i].older) {
     const Seen& agent = seen_[i];
     while (agent.agent_class >= never.size()) {
@@ -99,7 +100,7 @@ void WaitReasons::note(Notes& notes, AgentClasses::Agent agent, Obstacle why) co
   if (cells > notes.counts.size()) notes.counts.resize(cells);
   std::uint8_t& seen = notes.on[agent.number];
   std::uint32_t* const counts = &notes.counts[std::size_t{agent.agent_class} * kObstacles];
-  // 0 is NotOffered, which is not counted here.
+  // The value 0 means NotOffered, which has no count to decrement.
   if (seen != 0) --counts[seen];
   seen = static_cast<std::uint8_t>(why);
   ++counts[seen];

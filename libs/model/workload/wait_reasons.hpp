@@ -1,14 +1,17 @@
-// WaitReasons is why agents did not take the waiting tasks, by demand and class of agents.
+// WaitReasons records why waiting tasks did not fit on the offered agents, by demand and agent
+// class.
 //
-// Each demand has the last obstacle on each agent that was offered while a task of it waited. A
-// message with offers is noted once, and not for each demand:
+// For each demand, it keeps the most recent obstacle on each agent that was offered while a task of
+// the demand waited. A message with offers is recorded only once, and is evaluated for a demand
+// only when needed:
 //
-//     offers  --looked()-->  agents, the latest offer first
-//                               | those that are new to the demand, when
-//                               v it stops waiting or is asked about
+//     offers  --looked()-->  list of agents, most recently offered first
+//                               | when a demand stops waiting or is queried, the
+//                               v agents offered since its last update are evaluated
 //                            obstacles of one demand
 //
-// So the cost of a wait is at most the number of agents, however many other demands wait.
+// The work for one wait is therefore at most proportional to the number of agents, however many
+// other demands are waiting.
 #pragma once
 
 #include <cstddef>
@@ -24,22 +27,25 @@ namespace meseta {
 
 class WaitReasons {
  public:
-  // `placer` and `classes` must outlive this.
+  // `placer` and `classes` must outlive this object.
   WaitReasons(const Placer& placer, const AgentClasses& classes, std::size_t demands)
       : placer_(placer), classes_(classes), notes_(demands) {}
 
-  // Its first task begins to wait; its last one has stopped waiting.
+  // Call begin() when the demand gets its first waiting task, and end() when its last waiting task
+  // stops waiting.
   void begin(std::uint32_t demand);
   void end(std::uint32_t demand);
-  // No waiting task has a place in what is left of the placer's offers.
+  // Records that no waiting task fits into what remains of the placer's offers.
   void looked(Time now);
 
-  // At most so many of the demands that waited then or have since, those that began first.
+  // Returns up to `count_max` demands that were waiting at the last looked() or have waited since.
+  // The demands that began to wait first come first.
   [[nodiscard]] std::vector<std::uint32_t> waiting(std::size_t count_max) const;
-  // Whether the demand has been without a place at this time or later.
+  // Returns true if the demand failed to fit into the offers at the time `since` or later.
   [[nodiscard]] bool failed_since(std::uint32_t demand, Time since) const;
   [[nodiscard]] ClassObstacles obstacles(std::uint32_t demand) const;
-  // The same, remembered until another offer has no place for the demand.
+  // Returns the same result as obstacles(), but caches it until the demand fails to fit into
+  // another offer.
   [[nodiscard]] const ClassObstacles& told(std::uint32_t demand);
 
  private:
@@ -48,17 +54,22 @@ class WaitReasons {
   struct Notes {
     bool waits = false;
     bool listed = false;
-    std::uint32_t next = kNone;  // Links the listed demands.
+    // `next` and `previous` link the demands for which `listed` is true.
+    std::uint32_t next = kNone;
     std::uint32_t previous = kNone;
-    std::uint64_t looks = 0;             // As many messages have been considered.
-    Time failed{INT64_MIN};              // The time of the last one without a place.
-    std::vector<std::uint8_t> on;        // Last Obstacle, by agent.
-    std::vector<std::uint32_t> counts;   // Number of agents, by class and obstacle.
-    std::optional<ClassObstacles> told;  // If it still holds.
+    // The number of messages with offers that have been evaluated for this demand.
+    std::uint64_t looks = 0;
+    Time failed{INT64_MIN};  // The time of the last message in which the demand did not fit.
+    // The most recent Obstacle on each agent, indexed by agent number.
+    std::vector<std::uint8_t> on;
+    // The number of agents for each combination of class and obstacle.
+    std::vector<std::uint32_t> counts;
+    std::optional<ClassObstacles> told;  // The cached result of told(), if it is still valid.
   };
-  // What was left of the last offer of an agent.
+  // What remained of an agent's most recent offer.
   struct Seen {
-    std::uint64_t look = 0;  // Number of the message. 0: not in the list.
+    // The number of the message that had the offer, or 0 if the agent is not in the list.
+    std::uint64_t look = 0;
     std::uint32_t newer = kNone;
     std::uint32_t older = kNone;
     std::uint32_t agent_class = 0;
@@ -74,11 +85,13 @@ class WaitReasons {
 
   const Placer& placer_;
   const AgentClasses& classes_;
-  std::vector<Notes> notes_;  // By demand.
+  std::vector<Notes> notes_;  // The recorded obstacles of each demand.
   std::uint32_t first_ = kNone;
   std::uint32_t last_ = kNone;
-  std::vector<std::uint32_t> ended_;  // Listed demands that may not wait any more.
-  std::vector<Seen> seen_;            // By agent.
+  // The demands to remove from the linked list at the next looked(), unless they are waiting again.
+  std::vector<std::uint32_t> ended_;
+  // The remainder of each agent's most recent offer, indexed by agent number.
+  std::vector<Seen> seen_;
   std::uint32_t newest_ = kNone;
   std::uint64_t looks_ = 0;
   Time looked_{INT64_MIN};

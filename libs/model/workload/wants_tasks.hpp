@@ -1,6 +1,7 @@
-// WantsTasks is how a SchedulerPolicy says how many tasks it wants to run at all times.
+// WantsTasks lets a SchedulerPolicy declare how many tasks it wants to have running at all times.
 //
-// A policy derives from it as well, and then its runs have `availability` and `outage`:
+// If a policy also derives from this class, the results of its runs include `availability` and
+// `outage`:
 //
 //     class Keeper : public meseta::SchedulerPolicy, public meseta::WantsTasks {
 //      public:

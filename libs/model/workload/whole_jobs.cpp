@@ -1,24 +1,27 @@
-// The method: a job's times are computed when it starts, from its script and from the mean times of
-// the messages that are left out (Terms::Delays). One alarm then replaces all updates of its tasks.
+// All times of a job are computed when the job starts, from its TaskScript and from the mean delays
+// of the messages that are not simulated (Terms::Delays). One alarm then replaces all status
+// updates of the job's tasks.
 //
 //     run()          starts                         ends           alarm
-//       |--- start ---|-------- its script ---------|--- ended ---|-- step --|-- step --|
-//                     |- known -| counts as started               the room is released
+//       |--- start ---|------- TaskScript ----------|--- ended ---|-- step --|-- step --|
+//                     |- known -| counts as started               the resources are released
 //
-// In full detail the tasks of a job do not end at once, and the first room that is offered can
-// decide which job starts next. So the room is released in steps, one for each batch of offers.
+// With `detail: full`, the tasks of a job do not all end at the same time, and the first resources
+// that are offered again can decide which job starts next. So the resources are released in steps,
+// one for each batch of offers.
 //
-// Killed tasks end evenly over the time `dying`. Then n tasks divide it into n + 1 gaps: the first
-// task ends after one gap, and each step releases as many tasks as it has gaps.
+// The ends of killed tasks are spread evenly over the time `dying`, so n tasks divide that time
+// into n + 1 gaps. The first task ends after one gap, and each step releases one task for each gap
+// that fits into the step.
 //
-// An example with OwnOffers, 1 ms for a message, 10 ms for a batch, and no grace period. The delays
-// are then: start 5 ms, ended 12 ms, killed 3 ms, dead 2 ms, dying 19 ms.
+// For example, take OwnOffers with 1 ms for a message, 10 ms for a batch, and no grace period. The
+// delays are then: start 5 ms, ended 12 ms, killed 3 ms, dead 2 ms, dying 19 ms.
 //
-// - A job of 100 s that is placed at 0 runs from 0.005 s to 100.005 s. Its room is free at
-//   100.017 s.
-// - If it is stopped before, with 37 live tasks, a gap is 19 / 38 = 0.5 ms. The room of one task is
-//   free 3 + 0.5 + 2 = 5.5 ms after the decision, that of 20 more at 15.5 ms, and that of the last
-//   16 at 25.5 ms. Only then does the job return to the queue.
+// - A job of 100 s that is placed at time 0 runs from 0.005 s to 100.005 s. Its resources are free
+//   at 100.017 s.
+// - If the job is stopped earlier with 37 live tasks, a gap is 19 / 38 = 0.5 ms. One task's
+//   resources are free 3 + 0.5 + 2 = 5.5 ms after the decision. 20 more tasks follow at 15.5 ms,
+//   and the last 16 at 25.5 ms. Only then does the job return to the queue.
 #include "model/workload/whole_jobs.hpp"
 
 #include <algorithm>
@@ -28,13 +31,13 @@ namespace meseta {
 
 namespace {
 
-// The least time between two releases of one job. If the master offers without a pause, a step
-// would take no time, and each task would cost an event.
+// The minimum time between two releases of one job. Without it, a step would take no time if the
+// master offers resources without a batch delay, and each task would need its own event.
 constexpr Duration kStepMin = milliseconds(1);
 
 }  // namespace
 
-// Rules count single tasks.
+// Tasks cannot be joined if there are placement rules, because the rules count individual tasks.
 bool JobRunner::WholeJobs::joins_tasks() const {
   const std::shared_ptr<JobHost> its = host();
   return rules() == nullptr && (!its || its->joins_tasks());
@@ -86,13 +89,14 @@ void JobRunner::WholeJobs::run(Placed placed) {
   run.ends = run.starts + script.runs;
   run.alarm = run.ends + delays_.ended;
   run.next_tasks = timing_.first_tasks;
-  // The rest must reach the master before its next batch.
+  // The release of the remaining tasks must reach the master before its next allocation batch.
   run.step = std::max(delays_.batch - delays_.known, kStepMin);
   ends_.emplace(run.alarm, id);
 }
 
-// Killed tasks end one after the other, and the job returns to the queue after the last. So the
-// first waiting job can take the room that is offered until then, as it does with a master.
+// Killed tasks end one after another, and the job returns to the queue only after the last has
+// ended. Until then, the first waiting job can take the released resources, as it would with a real
+// master.
 void JobRunner::WholeJobs::kill(const Job& job, Calls&) {
   Run* const run = run_of(job.entry.id);
   if (run == nullptr) return;
@@ -100,7 +104,7 @@ void JobRunner::WholeJobs::kill(const Job& job, Calls&) {
   const Time dead =
       std::max(now() + delays_.killed + runner_.options().tasks.grace + delays_.dying / gaps,
                run->starts + timing_.shortest_run);
-  if (run->ends <= dead) return;  // It ends by itself before the kill has an effect.
+  if (run->ends <= dead) return;  // The job ends by itself before the kill takes effect.
   ends_.erase({run->alarm, job.entry.id});
   run->state = TaskState::Killed;
   run->ends = dead;
@@ -119,7 +123,8 @@ void JobRunner::WholeJobs::end_due_jobs(Calls& calls) {
     Run& run = runs_.at(id);
     const TaskState state = run.state;
     const JobPieces ended(run.pieces.take_first(run.next_tasks));
-    const std::uint32_t tasks = ended.tasks();  // 0 if the others are silent, or were preempted.
+    // This is 0 if all remaining tasks were preempted or are on machines that are down.
+    const std::uint32_t tasks = ended.tasks();
     if (tasks > 0) release(runner_.jobs_[id], ended, run.pieces, state, calls);
     if (run.pieces.all().empty()) {
       runs_.erase(id);
@@ -137,11 +142,11 @@ void JobRunner::WholeJobs::end_tasks(Job& job, std::uint32_t tasks, End how, Cal
   job.live -= tasks;
   runner_.follow_end(job, job.first, how, calls);
   if (job.live > 0) return;
-  // If all its tasks were lost, its alarm is still to come.
+  // If all of the job's tasks were lost, its alarm is still pending and must be removed.
   if (const auto run = runs_.extract(job.entry.id)) {
     ends_.erase({run.mapped().alarm, job.entry.id});
   }
-  // With rules, unbook() has forgotten each task at its own end.
+  // With placement rules, unbook() has already called forget() for each task when it ended.
   if (rules() == nullptr) {
     const std::uint32_t end = job.first + runner_.tasks_of(job);
     for (std::uint32_t task = job.first; task < end; ++task) runner_.forget(task);
@@ -156,7 +161,7 @@ void JobRunner::WholeJobs::unbook(const Job& job, const JobPieces::Piece& piece)
 
 void JobRunner::WholeJobs::meet(std::uint32_t agent) {
   if (agent >= met_.size()) met_.resize(agent + std::size_t{1});
-  // Without faults the host needs to hear of an agent only once.
+  // If no agent can be lost, the host needs to be told about each agent only once.
   if (met_[agent] && !runner_.terms_.loses_agents && down_.empty()) return;
   if (!met_[agent]) numbers_[held().id(agent)] = agent;
   met_[agent] = true;

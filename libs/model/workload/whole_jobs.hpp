@@ -1,17 +1,19 @@
-// WholeJobs is the common part of the JobStarters whose tasks no agent sees: see Terms::whole.
+// WholeJobs is the base class of the JobStarters that never send tasks to agents. See Terms::whole.
 //
-// It runs each job as a whole on its JobHost, and ends it by its own clock. A derived class says
-// where the room of a job comes from, and where it returns to. Its events are the same whether or
-// not the tasks are joined.
+// It runs each job as a whole on the JobHost, and ends the job with its own timer. A derived class
+// decides where a job's resources come from and where they return to. The resulting events are the
+// same whether or not one task stands for all tasks of a job.
 //
-// The host tells it at once if a computer ends, but it acts only when the master knows, too:
+// The host reports immediately when an agent's machine goes down, but WholeJobs treats the agent's
+// tasks as lost only once the master knows too:
 //
-//     executor_failed                 rescinded         agent_failed, or a new offer
-//            |----------------------------|--------------------------|
-//     its tasks do not end,         it has no room      its tasks are lost, and their
-//     and new ones do not start                         jobs are stopped
+//     executor_failed                 rescinded           agent_failed, or a new offer
+//            |----------------------------|----------------------------|
+//     the agent's tasks do not end,   the agent has no      the agent's tasks are lost,
+//     and new tasks do not start      free capacity         and their jobs are stopped
 //
-// A new offer counts only for OwnOffers. Otherwise the master says that the allotment has ended.
+// A new offer has this effect only with OwnOffers. With AllottedJobs, the master reports that the
+// allotment has ended.
 #pragma once
 
 #include <cstdint>
@@ -40,27 +42,32 @@ class JobRunner::WholeJobs : public JobStarter {
 
  protected:
   struct Timing {
-    // The tasks whose room is released first when a job ends by itself. The rest follow in one
-    // step.
+    // The number of tasks whose resources are released first when a job ends by itself. The
+    // remaining tasks are released together in a second step.
     std::uint32_t first_tasks = UINT32_MAX;
-    Duration shortest_run = {};  // A kill ends no task sooner after its start.
+    // The minimum time between the start of a task and its end by a kill.
+    Duration shortest_run = {};
   };
   struct Placed {
     std::uint32_t job = 0;
     JobPieces pieces;
-    std::vector<Ref<TaskInfo>> tasks;  // Only one if they are joined.
+    // The job's tasks, or a single task that stands for all of them if joins_tasks() is true.
+    std::vector<Ref<TaskInfo>> tasks;
   };
   struct Run {
-    JobPieces pieces;  // Those that are still to end, in `state`.
+    JobPieces pieces;  // The tasks that have not been released yet. They will end in `state`.
     Time starts;
     Time ends = kTimeMax;
     TaskState state = TaskState::Finished;
-    Time alarm = kTimeMax;  // When it releases the room of `next_tasks`.
+    // The time at which the resources of the next `next_tasks` tasks are released.
+    Time alarm = kTimeMax;
     std::uint32_t next_tasks = UINT32_MAX;
-    Duration step = {};  // Those of `step_tasks` more follow each time after this.
+    // After the first release, `step_tasks` more tasks are released at each such interval.
+    Duration step = {};
     std::uint32_t step_tasks = UINT32_MAX;
   };
-  // Tasks whose computer has ended.
+  // Tasks on an agent whose machine is down. They are "silent": they neither end nor count as lost
+  // until the master reports the failure.
   struct Silent {
     std::uint32_t job = 0;
     JobPieces::Piece piece;
@@ -70,54 +77,63 @@ class JobRunner::WholeJobs : public JobStarter {
   WholeJobs(JobRunner& runner, const Terms::Delays& delays, Timing timing)
       : JobStarter(runner), delays_(delays), timing_(timing) {}
 
-  // The tasks count as launched from now on. `pieces` are the shares in another form.
+  // Marks the job's tasks as launched on `shares`. `pieces` must describe the same placement as
+  // `shares`.
   [[nodiscard]] Placed place(const Job& job, std::span<const JobQueue::Share> shares,
                              JobPieces pieces);
   void run(Placed placed);
   void end_due_jobs(Calls& calls);
-  // So many tasks of the job have ended, and their room is released.
+  // Records that `tasks` tasks of the job have ended. Their resources must already have been
+  // released.
   void end_tasks(Job& job, std::uint32_t tasks, End how, Calls& calls);
-  // Rules no longer count its tasks.
+  // Removes the piece's tasks from the RuleBook, if there are placement rules.
   void unbook(const Job& job, const JobPieces::Piece& piece);
 
-  // Jobs can run on the agent from now on; they cannot.
+  // meet() allows jobs to run on the agent. give_up() marks the agent as lost, so that no job can
+  // run on it.
   void meet(std::uint32_t agent);
   void give_up(std::uint32_t agent);
-  // What the pieces have on these agents becomes silent.
+  // Moves the job's tasks on `agents`, whose machines are down, from `pieces` to silent().
   void silence_pieces(std::uint32_t job, JobPieces& pieces, const std::set<std::uint32_t>& agents);
   void lose_silent_tasks(std::uint32_t agent, Calls& calls);
 
   [[nodiscard]] const Terms::Delays& delays() const { return delays_; }
-  // Null in a replay.
+  // Returns the JobHost that runs the tasks, or null in a history replay.
   [[nodiscard]] std::shared_ptr<JobHost> host() const {
     return runner_.census().job_host(runner_.options().framework);
   }
   [[nodiscard]] std::uint32_t number_of(AgentId agent) const { return numbers_.at(agent); }
-  // Null if the job does not run.
+  // Returns the state of a running job, or null if the job is not running.
   [[nodiscard]] Run* run_of(std::uint32_t job);
   [[nodiscard]] const std::map<std::uint32_t, std::vector<Silent>>& silent() const {
     return silent_;
   }
 
  private:
-  // The tasks of `ended` have ended in `state`. Those of `rest` follow in later steps.
+  // Releases the resources of the tasks in `ended`, which have ended in `state`. The tasks in
+  // `rest` are released in later steps.
   virtual void release(const Job& job, const JobPieces& ended, const JobPieces& rest,
                        TaskState state, Calls& calls) = 0;
-  // The tasks of the piece were lost with their agent.
+  // Called when the piece's tasks were lost together with their agent.
   virtual void release_lost(const Job& job, const JobPieces::Piece& piece) = 0;
-  // Calls silence_pieces() for the tasks that are no longer part of a Run.
+  // Called when the machines of `agents` go down. A derived class must call silence_pieces() for
+  // the tasks that it has taken out of a Run.
   virtual void on_silenced(const std::set<std::uint32_t>& /*agents*/) {}
 
   void silence(std::uint32_t agent);
 
   Terms::Delays delays_;
   Timing timing_;
-  std::map<std::uint32_t, Run> runs_;                    // By job.
-  std::set<std::pair<Time, std::uint32_t>> ends_;        // The alarms of the runs, with their jobs.
-  std::set<std::uint32_t> down_;                         // Agents, until they are met again.
-  std::map<std::uint32_t, std::vector<Silent>> silent_;  // By agent.
-  std::map<AgentId, std::uint32_t> numbers_;             // Of the agents that were met.
-  std::vector<bool> met_;                                // By agent.
+  std::map<std::uint32_t, Run> runs_;  // The running jobs, by job id.
+  // The next release time of each running job, paired with the job's id.
+  std::set<std::pair<Time, std::uint32_t>> ends_;
+  // The agents that are down or lost. meet() removes an agent from this set.
+  std::set<std::uint32_t> down_;
+  // The tasks on agents whose machines are down, by agent number.
+  std::map<std::uint32_t, std::vector<Silent>> silent_;
+  // The number of each agent for which meet() was called.
+  std::map<AgentId, std::uint32_t> numbers_;
+  std::vector<bool> met_;  // For each agent number, true if meet() was ever called for the agent.
 };
 
 }  // namespace meseta
