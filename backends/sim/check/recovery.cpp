@@ -9,10 +9,12 @@ namespace {
 
 // A recovered run is watched for this long, so that a policy's timer of ten minutes can expire.
 constexpr Duration kHoldTime = minutes(11);
-// A goal may be missed for this long, because a fault can end a task shortly after it has healed.
+// During hold(), a goal may be unmet for this long without counting as missed, because a fault can
+// still end a task shortly after the fault has healed.
 constexpr Duration kLapseMin = minutes(1);
 
-// Returns true for the figures that faults change only until the cluster has recovered.
+// Returns true if the goal is about the current number of running, active or pending tasks. Faults
+// affect these figures only until the cluster has recovered.
 bool counts_present_tasks(const Goal& goal) {
   return goal.path == "tasks.running" || goal.path == "tasks.active" ||
          goal.path == "tasks.pending";
@@ -139,7 +141,8 @@ Summary Recovery::present_figures() const {
   return summary;
 }
 
-// Waiting does not undo a violation, so only the goals about tasks count here.
+// Returns true if a goal about the current tasks is missed. Goals about violations are ignored,
+// because waiting cannot undo a violation.
 bool Recovery::waits_for_goal() const {
   if (std::ranges::none_of(goals_, counts_present_tasks)) return false;
   const Summary present = present_figures();

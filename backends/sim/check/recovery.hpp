@@ -1,14 +1,15 @@
-// Recovery is the rule by which a run is judged after its faults have healed.
+// Recovery judges whether a simulated cluster has recovered after its faults have healed.
 //
 //     ---- faults ----| look --- look --- look --- ... ---| deadline
 //
-// The cluster has recovered at the first look at which master, agents and frameworks agree (Views)
-// and all goals about the present tasks hold. Goals about the course of the run, such as a latency
-// or the number of lost tasks, are not judged, because any fault can make a correct cluster miss
-// them.
+// The cluster is examined at regular intervals, called looks. It has recovered at the first look at
+// which the master, the agents and the frameworks agree (see Views), and all goals about the
+// current tasks are met. Goals about the whole course of the run, such as a latency or the number
+// of lost tasks, are not judged, because any fault can make a correct cluster miss them.
 //
-// A custom policy can be right at one moment and wrong at the next, for example when an old timer
-// expires. So hold() goes on looking, and a goal that lapses meanwhile is missed.
+// A custom policy can be correct at one moment and wrong at the next, for example when an old timer
+// expires. So hold() keeps examining the cluster after it has recovered, and a goal that stops
+// being met during that time counts as missed.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +25,7 @@ namespace meseta {
 // The interval at which a run is examined after its faults have healed.
 inline constexpr Duration kRecoveryLookInterval = seconds(10);
 
-// Why a goal that is judged otherwise is left out in one run.
+// The reason that is shown when a goal is excused in one run, although the goal is normally judged.
 inline constexpr const char* kExcusedByRemoval = "the master removed a framework after a fault";
 
 // Returns why the goal cannot be judged under faults, or an empty string if it can.
@@ -41,26 +42,32 @@ class Recovery {
 
     std::string expr;
     Status status = Status::NotJudged;
-    std::string value;    // The value of the goal's figure. Empty if the status is NotJudged.
-    std::string why_not;  // Empty if the goal is met or missed.
+    std::string value;  // The value of the goal's figure. Empty if the status is NotJudged.
+    // The reason why the goal was not judged or was excused. Empty if the goal is met or missed.
+    std::string why_not;
   };
 
-  // The world, its census and the views, which watch the world, must outlive this object.
+  // The world, the census and `views` must outlive this object. `views` must be a checker of that
+  // world.
   Recovery(World& world, const Census& census, const Views& views, std::vector<Goal> goals);
 
-  // Runs the world until it has recovered, or until `deadline`. If a framework has ended, agreement
-  // can take until the end of the run, because its tasks stay until its failover timeout.
+  // Runs the world until it has recovered, or until `deadline`. If a framework has ended, the wait
+  // for agreement may continue past `deadline` until the end of the run, because that framework's
+  // tasks stay until its failover timeout expires.
   void wait(Time deadline);
-  // Runs a world that has recovered for eleven more minutes, and then waits as wait() does. A goal
-  // lapses if it is missed for a minute although none of its tasks has finished or failed.
+  // If the world has recovered, runs it for eleven more minutes and then calls wait(). During that
+  // time, a goal counts as missed if it is unmet for more than a minute although none of its tasks
+  // has finished or failed.
   void hold(Time deadline);
-  // Returns true if all views have agreed at some look of wait().
+  // Returns true if the master, the agents and the frameworks have agreed at least once during
+  // wait().
   [[nodiscard]] bool has_agreed() const { return has_agreed_; }
-  // Judges all goals at the present time, in their order.
+  // Judges all goals at the current time, and returns the results in the order of the goals.
   [[nodiscard]] std::vector<JudgedGoal> goals() const;
 
  private:
-  // The latest look at which a goal was met, and the result of own_ends() at that look.
+  // The last time at which a goal was seen to be met, and the result of own_ends() for the goal at
+  // that time.
   struct Watch {
     Time met_at;
     std::uint64_t own_ends = 0;
@@ -77,7 +84,9 @@ class Recovery {
   const Census& census_;
   const Views& views_;
   std::vector<Goal> goals_;
-  std::map<std::string, std::string> lapses_;  // The value and the time, by goal.
+  // The goals that stopped being met during hold(). Maps each goal's expression to a text with its
+  // value and the time.
+  std::map<std::string, std::string> lapses_;
   bool has_agreed_ = false;
 };
 

@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-// The word after `before`, without a colon at its end. Empty if there is none.
+// Returns the word that follows `before` in the text, without a trailing colon. Returns an empty
+// string if `before` does not occur.
 std::string word_after(std::string_view text, std::string_view before) {
   const std::size_t at = text.find(before);
   if (at == std::string_view::npos) return {};
@@ -50,7 +51,8 @@ bool SubjectEvents::about_subject(const Handled& what, const std::string& line) 
          line.find(framework_) != std::string::npos;
 }
 
-// `node 7` becomes `node 7 (rack-0003)`.
+// Returns the line with the names of the event's nodes inserted: `node 7` becomes `node 7
+// (rack-0003)`.
 std::string SubjectEvents::named(const Handled& what, std::string line) const {
   std::size_t begin = 0;
   for (const NodeId node : {what.target, what.event.from}) {
@@ -64,7 +66,8 @@ std::string SubjectEvents::named(const Handled& what, std::string line) const {
   return line;
 }
 
-// A message about the task may never arrive, so it is shown with the event that has caused it.
+// Returns one line for each message about the task that an event has sent. Such a message may never
+// arrive, so it is shown together with the event that caused it.
 std::string SubjectEvents::sent(std::span<const Want> wants) const {
   std::string all;
   for (const Want& want : wants) {
@@ -87,7 +90,8 @@ void SubjectEvents::handled(const Handled& what, std::span<const Want> wants) {
     }
   }
   if (failed_) return;
-  failed_ = !world_->violations().empty();  // This event was the last.
+  // If this event caused a violation, it is the last event that is kept.
+  failed_ = !world_->violations().empty();
   std::string line = print(what);
   const std::string sent = this->sent(wants);
   const bool about = !sent.empty() || about_subject(what, line);

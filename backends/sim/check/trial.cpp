@@ -19,7 +19,8 @@ namespace {
 
 // The interval at which the tables of the components are checked.
 constexpr Duration kLookInterval = seconds(10);
-// The extra time for a queue that still moves is the scenario's duration times this factor.
+// While queued tasks are still being launched, a trial may be extended by up to this multiple of
+// the scenario's duration.
 constexpr std::int64_t kCatchUpFactor = 4;
 
 class Memory final : public Sink {
@@ -58,7 +59,8 @@ std::vector<std::string> hit_probes() {
   return names;
 }
 
-// Runs the scenario again, as only its failure says which events matter.
+// Returns the last events about the subject of `failure`. This runs the scenario a second time,
+// because the subject is known only after the first run has failed.
 std::string events_about(const std::string& failure, const Scenario& scenario, Duration lasted) {
   Census census(framework_count(scenario));
   SubjectEvents events(failure);
@@ -98,8 +100,9 @@ std::vector<std::string> idle_policies(const Scenario& scenario, const Census& c
   return idle;
 }
 
-// A long queue is no failure as long as it moves, so the wait is repeated until `end` while each
-// period of `bound` launches a task.
+// Waits for the cluster to recover. A long queue of tasks is not a failure as long as it makes
+// progress. So the wait is repeated, at most until `end`, as long as a task is launched in each
+// period of length `bound`.
 void await_recovery(Recovery& recovery, const World& world, const Census& census, Duration bound,
                     Time end) {
   const auto launched = [&] { return census.total().ended() + census.total().running; };
@@ -111,7 +114,8 @@ void await_recovery(Recovery& recovery, const World& world, const Census& census
   }
 }
 
-// Adds the disagreement at the end of the trial, if there is one, and the results of the goals.
+// Adds to the trial's result the final disagreement between the components, if there is one, and
+// the missed and excused goals.
 void add_recovery(const Recovery& recovery, const std::string& disagreement, Duration waited,
                   Trial& trial) {
   using enum Recovery::JudgedGoal::Status;
@@ -122,7 +126,8 @@ void add_recovery(const Recovery& recovery, const std::string& disagreement, Dur
     if (goal.status != Missed) continue;
     missed.push_back(when + "the goal '" + goal.expr + "' is missed; the value is " + goal.value);
   }
-  // If the trial went on only for a goal, its end can fall between a launch and its update.
+  // If the components had agreed and the trial continued only for a goal, a final disagreement is
+  // ignored, because the trial can end between a launch and its status update.
   const bool in_passing = recovery.has_agreed() && !missed.empty();
   if (!disagreement.empty() && !in_passing) trial.failures.push_back(when + disagreement);
   trial.only_misses_goals = trial.failures.empty() && !missed.empty();
@@ -183,7 +188,8 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   }
   if (!goals) trial.failures.push_back(goals.error().message);
   add_recovery(recovery, views.disagreement(world), trial.simulated - healed, trial);
-  // The last events of the cluster say nothing about a goal that has been missed for long.
+  // A missed goal gets no list of events, because the last events do not explain a goal that has
+  // been missed for a long time.
   if (request.told && !trial.failures.empty() && !trial.only_misses_goals) {
     trial.last_events = events_about(trial.failures.front(), scenario, trial.simulated);
   }

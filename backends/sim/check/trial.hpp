@@ -1,11 +1,11 @@
-// run_trial is one run of a scenario under faults drawn from its seed.
+// run_trial() runs a scenario once, with additional faults that are drawn from its seed.
 //
 //     0 --- faults, drawn from the seed ---> the scenario's duration: all faults heal
 //       --- liveness ---> within liveness_bound() a master leads, all agree, no framework waits,
 //                         and the goals about the present tasks hold
 //
-// The wait is extended while queued tasks are still being launched.
-// Checkers run all the time. The result is plain data, which can be sent to another process.
+// The wait for recovery is extended as long as queued tasks are still being launched. The checkers
+// run during the whole trial. The result is plain data, which can be sent to another process.
 #pragma once
 
 #include <cstdint>
@@ -21,14 +21,17 @@
 namespace meseta {
 
 struct TrialRequest {
-  Scenario scenario;  // With a duration; its seed is the trial's.
+  // The scenario to run. It must have a duration, and its seed is the seed of the trial.
+  Scenario scenario;
   // The kinds of faults to draw, in addition to the scenario's faults.
   std::vector<FaultSpec::Kind> kinds;
-  bool told = false;      // Return the last events about the subject of the first failure.
-  bool recorded = false;  // Return the history instead.
-  bool apart = false;     // Run it in a process of its own.
-  // Set if the trial has run before, for so long. Then it only computes the digest, and no checker
-  // runs. Like the seed it differs for each trial, and is sent separately.
+  // If true, the result includes the last events about the subject of the first failure.
+  bool told = false;
+  bool recorded = false;  // If true, the result includes the history of the run.
+  bool apart = false;     // If true, the trial runs in a separate process.
+  // If the trial has run before, the simulated time that it took. The trial is then repeated only
+  // to compute its digest, without the thorough checkers. Like the seed, this value differs for
+  // each trial, so it is sent separately and is not in visit_fields().
   std::optional<Duration> known;
 
   template <class Self, class V>
@@ -46,16 +49,20 @@ struct Trial {
   std::string digest;
   std::uint64_t events = 0;
   Duration simulated;
-  std::vector<std::string> failures;       // Empty if the cluster survived.
-  std::vector<FaultSpec::Kind> kinds;      // The kinds of the faults that began.
-  std::vector<std::string> probes;         // The probes that were hit.
-  std::string last_events;                 // About the first failure and up to it, if requested.
-  std::string history;                     // If requested.
-  std::vector<Shortfall> shortfalls = {};  // Of its services.
+  // A description of each failure. Empty if the cluster passed the trial.
+  std::vector<std::string> failures;
+  std::vector<FaultSpec::Kind> kinds;  // The kinds of the faults that began.
+  // The names of the PROBE points in the code that the run reached.
+  std::vector<std::string> probes;
+  // The last events about the subject of the first failure. Empty unless TrialRequest::told is set.
+  std::string last_events;
+  std::string history;  // The recorded history. Empty unless TrialRequest::recorded is set.
+  // The shortfalls of the scenario's services, as ShortfallMeter measured them.
+  std::vector<Shortfall> shortfalls = {};
   // The goals that were not judged because the master removed a framework after a fault.
   std::vector<std::string> excused_goals = {};
   bool only_misses_goals = false;  // True if there are failures, and each is a missed goal.
-  // The frameworks that have a custom policy, and have had no task.
+  // The names of the frameworks with a custom policy that submitted no task.
   std::vector<std::string> idle_policies = {};
 
   template <class Self, class V>
@@ -76,10 +83,12 @@ struct Trial {
   }
 };
 
-// The faults of a trial: those of the scenario, then those drawn.
+// Returns all faults of a trial: first the scenario's own faults, then the faults drawn from the
+// seed.
 std::vector<FaultSpec> faults_of(const TrialRequest& request);
 
-// Called before the first event, if set. The dispatcher lives as long as the trial.
+// An optional callback that run_trial() calls before the first event. The dispatcher stays valid
+// until the trial ends.
 using TrialBegan = std::function<void(const Dispatcher&)>;
 
 Trial run_trial(const TrialRequest& request, const TrialBegan& began);

@@ -1,5 +1,6 @@
-// Views is the check at the end of a trial that agents, master and frameworks agree on which tasks
-// run, and that no framework waits for anything. Frameworks that have ended are left out.
+// Views checks, at the end of a trial, that the agents, the master and the frameworks agree on
+// which tasks run, and that no framework is still waiting for anything. Frameworks that have ended
+// are ignored.
 #pragma once
 
 #include <algorithm>
@@ -13,7 +14,8 @@
 
 namespace meseta {
 
-// Give it to the world as its checker.
+// Pass a Views object to the world as WorldOptions::checker, so that it sees which tasks really
+// run.
 class Views final : public Checker {
  public:
   void launched(const Run& run, Time) override { live_.insert({run.framework, run.task.name}); }
@@ -22,8 +24,9 @@ class Views final : public Checker {
     if (task != live_.end()) live_.erase(task);
   }
 
-  // Empty if a master leads, all agree, and no framework waits. A process that is down knows no
-  // tasks.
+  // Returns a description of the first disagreement found. Returns an empty string if a master
+  // leads, all components agree, and no framework is waiting. A process that is down is treated as
+  // knowing no tasks.
   [[nodiscard]] std::string disagreement(const World& world) const {
     if (world.leader() == nullptr) return "no master leads";
     std::string found = difference("the master", master(world));
@@ -85,7 +88,8 @@ class Views final : public Checker {
     for (const TaskId& task : live_) {
       if (task.framework == world.framework_id(*index)) running.insert(task.name);
     }
-    // A fault that reuses the name of a lost task hides that task from the policy, and claims it.
+    // A fault that reuses the name of a lost task claims that task and hides it from the services
+    // policy. Such tasks are not counted as running.
     std::set<Text> hidden;
     for (const Reconcile::Claim& claim : world.cast().claims(*index)) hidden.insert(claim.task);
     for (const Reconcile::Claim& claim : world.policy(*index)->claims()) hidden.erase(claim.task);
@@ -107,7 +111,9 @@ class Views final : public Checker {
     return "task " + task.name.str() + " of framework " + to_string(task.framework);
   }
 
-  std::multiset<TaskId> live_;  // A framework can reuse the name of a task that it has lost.
+  // The tasks that really run. This is a multiset because a framework can reuse the name of a task
+  // that it believes lost.
+  std::multiset<TaskId> live_;
 };
 
 }  // namespace meseta
