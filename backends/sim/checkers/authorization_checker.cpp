@@ -50,7 +50,9 @@ void AuthorizationChecker::subscribes(FrameworkId framework, Time now) const {
   }
 }
 
-// Each operation converts one resource into another.
+// Checks an operation that reserves or unreserves resources, or creates or destroys a volume. Each
+// operation converts one resource into another, so the first entries of `from` and `to` show its
+// kind.
 void AuthorizationChecker::converts(const ApplyOperation& message, const Event& event,
                                     Time now) const {
   Text principal;
@@ -75,7 +77,7 @@ void AuthorizationChecker::converts(const ApplyOperation& message, const Event& 
   }
 }
 
-// An operator's call that changes the registry.
+// Checks the authorization of an operator's call that made the master write to the registry.
 void AuthorizationChecker::writes(const Event& event, Time now) const {
   const auto ask_any = [&](const Text& principal, Action action, const char* what) {
     ask(principal, action, std::nullopt, what, now);

@@ -1,8 +1,10 @@
-// AuthorizationChecker is the check that a master does nothing that ACLs or a module deny.
+// AuthorizationChecker checks that a master does nothing that the ACLs or an authorization module
+// deny.
 //
-// It does not look at refusals, but at what a master does: it sends a task to an agent, registers a
-// framework or an agent, lets an agent convert resources, or writes a record for an operator's
-// call. For each of these the checker evaluates the ACLs itself, in the simplest way.
+// The checker ignores refusals and looks at what a master does: sending a task to an agent,
+// registering a framework or an agent, letting an agent convert resources, or writing a record for
+// an operator's call. For each of these actions, the checker evaluates the ACLs itself with a
+// simple, independent implementation.
 #pragma once
 
 #include <map>
@@ -18,7 +20,7 @@ namespace meseta {
 
 class AuthorizationChecker final : public Checker {
  public:
-  // The books are shown each event first.
+  // `books` must see each event before this checker does.
   AuthorizationChecker(const LeaderBooks& books, Acls acls,
                        std::shared_ptr<const AuthorizationPolicy> policy = nullptr)
       : books_(books), acls_(std::move(acls)), policy_(std::move(policy)) {}
@@ -36,8 +38,10 @@ class AuthorizationChecker final : public Checker {
 
   const LeaderBooks& books_;
   Acls acls_;
-  std::shared_ptr<const AuthorizationPolicy> policy_;  // Of a module, or null.
-  std::map<SessionId, Text> agents_;                   // The principals of RegisterAgent.
+  // The policy of the authorization module, or null if there is none.
+  std::shared_ptr<const AuthorizationPolicy> policy_;
+  // The principal that each session gave in its RegisterAgent message.
+  std::map<SessionId, Text> agents_;
 };
 
 }  // namespace meseta

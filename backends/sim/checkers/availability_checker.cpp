@@ -14,7 +14,9 @@ namespace meseta {
 namespace {
 
 constexpr Duration kReplacementMax = minutes(1);
-constexpr std::uint32_t kFailingAgentsMin = 3;  // With so many, a version may be blamed.
+// If launches have failed on this many agents, the scheduler may treat the service's version as
+// faulty.
+constexpr std::uint32_t kFailingAgentsMin = 3;
 
 bool fails_launches(Trouble kind) {
   return kind == Trouble::FailLaunches || kind == Trouble::FailCard || kind == Trouble::FailImages;
@@ -33,7 +35,8 @@ bool is_covered(const FaultSpec& fault) {
          fault.kind == SlowLaunches || fault.kind == KillTasks;
 }
 
-// Each task of a group counts the ports of its executor, so there is rather more room than this.
+// Returns the resources of a task and its executor. Each task of a group counts the ports of the
+// shared executor again, so the checker tends to underestimate the free capacity.
 Quantities held_by(const TaskInfo& task) {
   Quantities held = task.resources->quantities();
   if (task.executor) held += task.executor->resources.quantities();
@@ -93,7 +96,7 @@ bool AvailabilityChecker::has_room(const services::Service& service) const {
     }
     const AgentInfo& agent = *world_.cast().agent(i);
     if (!task.spread.empty() && !services::property_of(agent, task.spread)) continue;
-    // A master keeps agents with GPUs for the frameworks that use some.
+    // A master offers agents with GPUs only to frameworks that use GPUs.
     if (agent.resources.gpus() > Quantity{} && needed.get(KnownName::Gpus) == Quantity{}) continue;
     Quantities taken = machines_[i].used;
     if (has(Trouble::FailCard)) taken.add(KnownName::Gpus, Quantity::whole(1));
@@ -111,7 +114,8 @@ void AvailabilityChecker::launched(const Run& run, Time now) {
   if (run.starts) {
     course.running += services::instance_of(run.task.name) == run.task.name ? 1U : 0U;
     course.short_since = kTimeMax;
-    // Another task of its group may fail there, and that is after the start.
+    // On an agent with these faults, another task of the same group may fail after this task has
+    // started.
     if (run.task.executor && (troubles_.at(run.place, Trouble::FailLaunches) ||
                               troubles_.at(run.place, Trouble::FailCard))) {
       course.excused = true;
@@ -123,7 +127,8 @@ void AvailabilityChecker::launched(const Run& run, Time now) {
                       run.task.resources->cards().get(0) == 0;
   course.launch_failed = true;
   const services::Service* const service = world_.cast().services()->find(name);
-  // The other tasks of a job's group have started, and a run that has started counts.
+  // A job with a task group is excused, because the group's other tasks have started, and a run
+  // that has started counts as an attempt.
   course.excused = course.excused || service == nullptr || !has_room(*service) ||
                    (service->terms.job && run.task.executor);
 }

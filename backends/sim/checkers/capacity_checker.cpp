@@ -14,7 +14,9 @@ std::string name_of_run(const LaunchWatch::Run& run) {
   return "task " + run.task.name.str() + " of framework " + to_string(run.framework);
 }
 
-// Operations make reservations and volumes of what the computer has.
+// Returns `wanted` in the form in which the computer's `total` lists those resources. Reservations
+// and volumes that operations have created are converted back into the resources they were made
+// from.
 Resources part_of_computer(const Resources& wanted, const Resources& total) {
   return wanted.simple() || total.contains(wanted) ? wanted : as_given(wanted.non_shared());
 }
@@ -66,7 +68,7 @@ void CapacityChecker::gone(const Run& run, Time) {
   std::vector<Excess>& excess = computer->excess;
   if (excess.empty() && run.task.resources->simple())
     return computer->free.add(*run.task.resources);
-  // A shared volume stays free.
+  // A shared volume was not subtracted at the launch, so it is not added back.
   const Resources taken =
       part_of_computer(*run.task.resources, computer->info->resources).non_shared();
   if (excess.empty()) return computer->free.add(taken);
@@ -78,7 +80,7 @@ void CapacityChecker::gone(const Run& run, Time) {
     return;
   }
   computer->free.add(taken);
-  // Tasks in excess may fit now.
+  // Tasks that exceeded the capacity may fit into the released resources.
   std::erase_if(excess, [&](const Excess& one) {
     if (!computer->free.contains(one.resources)) return false;
     computer->free.subtract(one.resources.non_shared());

@@ -1,8 +1,8 @@
-// CapacityChecker is the check that the tasks on a computer never use more than it has, for each
-// resource and each GPU.
+// CapacityChecker checks that the tasks on a computer never use more of any resource, or of any
+// GPU, than the computer has.
 //
-// It does not trust the agent's process: if an agent forgets a task that still runs, the check
-// fails as soon as the agent launches too many others.
+// The checker does not rely on the agent's own accounting. If an agent forgets a task that still
+// runs, the check fails as soon as the agent launches too many other tasks.
 #pragma once
 
 #include <vector>
@@ -14,27 +14,30 @@ namespace meseta {
 
 class CapacityChecker final : public Checker {
  public:
-  // The agents by place, from `first` on.
+  // `agents` lists the agents in the order of their places, and `first` is the place of the first
+  // agent.
   CapacityChecker(Place first, const std::vector<Ref<AgentInfo>>& agents);
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
-  // Loads the memory for gone(). The place must be that of an agent.
+  // Prefetches the memory that gone() will read. `place` must be the place of an agent.
   void prefetch(Place place) const;
 
  private:
-  // A task that did not fit.
+  // A task that was launched although the computer lacked the free resources for it.
   struct Excess {
     TaskId task;
     Resources resources;
   };
   struct Computer {
     Ref<AgentInfo> info;
-    Resources free;  // Of the total, less the tasks that are not in excess.
+    // The computer's total resources minus those of its tasks. The tasks in `excess` are not
+    // subtracted.
+    Resources free;
     std::vector<Excess> excess;
   };
 
-  // Null if the place has no agent.
+  // Returns the computer at this place, or null if the place has no agent.
   [[nodiscard]] Computer* find(Place place);
 
   Place first_;

@@ -1,8 +1,10 @@
-// Checker is an invariant of the whole cluster that is checked from outside of the engine.
+// Checker is the base class for checks of cluster-wide invariants, which are made from outside the
+// engine.
 //
-// It sees at once what the launcher does, and from time to time the tables of all components (see
-// World): between two events, and at the end. With WorldOptions::thorough it also sees the events
-// that watched() names. It changes nothing. Its cost per launch and end is constant.
+// A checker is notified immediately of everything that the launcher does. From time to time between
+// two events, and at the end of the run, World also shows it the tables of all components. With
+// WorldOptions::thorough, a checker also sees the events that its watched() selects. A checker must
+// not change the simulation, and its cost for each launch and each end of a task must be constant.
 #pragma once
 
 #include <optional>
@@ -21,62 +23,70 @@ namespace meseta {
 
 class Master;
 
-// What the tables of the components say at one instant.
+// A snapshot of the tables of all components at one instant.
 struct Sight {
   struct Leader {
     NodeId node;
-    Quantities allocated;  // Its running count.
-    Quantities tasks;      // The sum over the live tasks of its table.
-    Quantities total;      // The sum over the agents of its table. A computer may be two of them.
-    // The sizes of its tables.
+    Quantities allocated;  // The leader's own running total of the resources that tasks use.
+    // The sum of the resources of the live tasks and executors in the leader's tables.
+    Quantities tasks;
+    // The sum of the resources of the agents in the leader's table. One computer can appear there
+    // as two agents.
+    Quantities total;
+    // The number of entries in each of the leader's tables.
     struct Known {
       std::size_t agents = 0;
       std::size_t frameworks = 0;
       std::size_t offers = 0;
       std::size_t tasks = 0;
-      std::size_t calls = 0;  // In the queues of rate limits.
+      std::size_t calls = 0;  // The number of calls in the queues of rate limits.
     };
     Known known = {};
   };
   struct Framework {
     NodeId node;
-    std::vector<FrameworkId> ids;  // All ids it has had: its counts go on under a new one.
+    // All ids that the framework has had. Its counts continue when it gets a new id.
+    std::vector<FrameworkId> ids;
     Census::Counts counts;
   };
 
   struct Agent {
     NodeId node;
-    std::size_t tasks = 0;  // In its table.
+    std::size_t tasks = 0;  // The number of tasks in the agent's table.
   };
 
   Time now;
-  std::optional<Leader> leader;  // None while nobody leads.
-  Census::Counts counts;         // Of all frameworks.
+  std::optional<Leader> leader;  // Empty while no master leads.
+  Census::Counts counts;         // The task counts, summed over all frameworks.
   std::vector<Framework> frameworks;
-  std::vector<Agent> agents = {};  // Only with WorldOptions::thorough.
+  std::vector<Agent> agents = {};  // Empty unless WorldOptions::thorough is set.
   Time calm_since = {};            // See FaultPlan::calm_since().
 };
 
-// Walks the master's table of tasks.
+// Returns a snapshot of the leader's tables. This walks over all of the leader's tasks.
 Sight::Leader sight_of(NodeId node, const Master& leading);
 
 class Checker : public LaunchWatch {
  public:
-  // Must be called first.
+  // Sets the list to which violations are reported. Must be called before any other function.
   void report_to(Violations& violations) { violations_ = &violations; }
 
   virtual void look(const Sight& /*sight*/) {}
-  // A task of a whole job becomes a victim. No KillTask says so.
+  // Called when a task of a job that is simulated as a whole is preempted. No KillTask message is
+  // sent for such a task.
   virtual void preempted(const TaskId& /*task*/, const Ref<PreemptionCause>& /*cause*/, Time) {}
-  // Called for each event that watched() names, after the component has handled it and before its
-  // wants are carried out. `what` has the time of the component's clock, `now` the true time.
+  // Called for each event that watched() selects, after the component has handled the event and
+  // before the actions in `wants` are carried out. The time in `what` is from the component's own
+  // clock, and `now` is the global time.
   virtual void handled(const Handled& /*what*/, std::span<const Want> /*wants*/, Time /*now*/) {}
-  // A backup of the masters' registry was restored, with so many of its records. All masters have
-  // ended.
+  // Called when a backup of the masters' registry has been restored. `records` is the number of
+  // records that remain. All masters have ended at this point.
   virtual void restored(std::size_t /*records*/, Time /*now*/) {}
-  // The checker is shown events with at least one of these.
+  // Returns the kinds of events, sent messages and actions that this checker needs. handled() is
+  // called for each event that matches at least one of them.
   [[nodiscard]] virtual EventFilter watched() const { return {}; }
-  // The leader of this epoch will get a compacted form of these records.
+  // Called when the leader of `epoch` is about to receive a compacted registry. `written` has the
+  // records before the compaction.
   virtual void compacted(Epoch /*epoch*/, const std::vector<Record>& /*written*/) {}
 
  protected:

@@ -1,4 +1,4 @@
-// CheckerList is a list of checkers that shows each of them only the events it watches.
+// CheckerList is a list of checkers that passes each event only to the checkers that watch it.
 #pragma once
 
 #include <array>
@@ -14,17 +14,18 @@ class CheckerList {
  public:
   static constexpr std::size_t kMax = 32;
 
-  // The checker must outlive this. There may be at most kMax (CHECKed).
+  // Adds a checker, which must outlive the list. Adding more than kMax checkers fails a CHECK.
   void add(Checker& checker);
 
-  // In the order in which they were added. `what` and `now` as Checker::handled has them.
+  // Calls Checker::handled() with these arguments on each checker that watches the event, in the
+  // order in which the checkers were added.
   void show(const Handled& what, std::span<const Want> wants, Time now) const;
 
   [[nodiscard]] const std::vector<Checker*>& all() const { return all_; }
 
  private:
   std::vector<Checker*> all_;
-  // By EventFilter::place(), a bit for each checker.
+  // For each index from EventFilter::place(), a mask with one bit for each checker that watches it.
   std::array<std::uint32_t, EventFilter::kSize> watchers_{};
 };
 

@@ -1,7 +1,7 @@
-// Checkers is all checkers of a run, with the violations they found.
+// Checkers holds all checkers of a run and the violations that they have found.
 //
-// Capacity and conservation are always checked. The other checkers look at every event, which is
-// slow, and run only after watch().
+// Capacity and conservation are always checked. The other checkers inspect every event, which is
+// slow, so they run only after watch() is called.
 #pragma once
 
 #include <memory>
@@ -19,14 +19,15 @@ class ShortfallMeter;
 
 class Checkers final : public LaunchWatch, private Observer {
  public:
-  // `first`: the place of the first agent. The cast must outlive this.
+  // `first` is the place of the first agent. `cast` must outlive this object.
   Checkers(const ScenarioComponents& cast, Place first, Time start);
 
-  // Adds a checker, which must outlive this.
+  // Adds a checker, which must outlive this object.
   void add(Checker& checker);
   void own(std::unique_ptr<Checker> checker);
-  // Observes the dispatcher of this scenario's world, and shows each event to `next` as well, if
-  // there is one. All but the scenario must outlive this.
+  // Adds the checkers that inspect events, and starts observing the dispatcher of the scenario's
+  // world. Each event is also passed on to `next`, unless that is null. All arguments except
+  // `scenario` must outlive this object.
   void watch(Dispatcher& dispatcher, const SimClock& clock, const Scenario& scenario,
              Observer* next);
 
@@ -34,14 +35,15 @@ class Checkers final : public LaunchWatch, private Observer {
   void preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now);
   void ended(const Run& run, TaskState state, Time now) override;
   void gone(const Run& run, Time now) override;
-  // Loads the memory for the end of a task on this agent.
+  // Prefetches the memory that is read when a task ends on the agent at `place`.
   void prefetch(Place place) const;
   void look(const Sight& sight);
   void restored(std::size_t records, Time now);
-  // Empty before watch(), or without services.
+  // Returns the shortfalls of services that ShortfallMeter has measured. The result is empty before
+  // watch() is called, and if the scenario has no services.
   [[nodiscard]] std::vector<Shortfall> shortfalls(Time now) const;
   void compacted(Epoch epoch, const std::vector<Record>& written);
-  // What was found by other means than a checker.
+  // Records a violation that was detected by code other than a checker.
   void violated(Time now, NodeId node, const std::string& what) {
     violations_.add(now, node, what);
   }
@@ -55,7 +57,7 @@ class Checkers final : public LaunchWatch, private Observer {
   Violations violations_;
   std::vector<std::unique_ptr<Checker>> owned_;
   CheckerList checker_list_;
-  const SimClock* clock_ = nullptr;  // Null before watch().
+  const SimClock* clock_ = nullptr;  // Null until watch() is called.
   Observer* next_ = nullptr;
   const ShortfallMeter* meter_ = nullptr;
 };

@@ -20,7 +20,8 @@ bool ClaimChecker::has_own_tasks(std::uint32_t framework) const {
          dynamic_cast<const LoadFollower*>(world_.policy(framework)) == nullptr;
 }
 
-// A policy can use the name again on another agent.
+// Returns true if the policy claims the task on this agent, or without naming an agent. The agent
+// matters because a policy can reuse a task name on another agent.
 bool ClaimChecker::is_claimed(std::uint32_t framework, const Text& task, AgentId agent) const {
   return std::ranges::any_of(world_.policy(framework)->claims(), [&](const Reconcile::Claim& one) {
     return one.task == task && (one.agent == agent || !one.agent.valid());

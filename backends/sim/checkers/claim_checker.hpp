@@ -1,10 +1,12 @@
-// ClaimChecker is the check that a custom SchedulerPolicy acts on the end of a task.
+// ClaimChecker checks that a custom SchedulerPolicy reacts to the end of a task.
 //
-// If the policy is told that a task has finished, failed or was killed, claims() must not name the
-// task when the driver reconciles more than kGrace later. The answer to that reconciliation is
-// another state, which would hide that the policy ignores the first.
+// After the policy is told that a task has finished, failed or was killed, its claims() must not
+// list that task when the driver reconciles more than kGrace later. The reconciliation would be
+// answered with a different task state, which would hide that the policy has ignored the first
+// update.
 //
-// The states that only the master reports are left out, because the task can still be running.
+// Task states that only the master reports are not checked, because the task can still be running
+// in those states.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +21,7 @@ class World;
 
 class ClaimChecker final : public Checker {
  public:
-  // The time for which a policy can put off the handling of an update.
+  // The time for which a policy may delay its reaction to an update.
   static constexpr Duration kGrace = minutes(1);
 
   explicit ClaimChecker(const World& world) : world_(world) {}
@@ -44,8 +46,9 @@ class ClaimChecker final : public Checker {
   void check_ends(std::uint32_t framework, NodeId node, Time now);
 
   const World& world_;
-  std::map<NodeId, Process> processes_;  // Only the processes of custom policies.
-  // The ends after which the policy has still claimed the task, by framework and task.
+  std::map<NodeId, Process> processes_;  // The scheduler processes that run a custom policy.
+  // The tasks that a policy still claimed after it was told of their end, keyed by framework index
+  // and task name.
   std::map<std::pair<std::uint32_t, Text>, End> ends_;
 };
 

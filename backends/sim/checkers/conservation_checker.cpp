@@ -12,7 +12,7 @@ void ConservationChecker::ended(const Run& run, TaskState state, Time) {
   const auto next = static_cast<std::uint32_t>(ran_of_.size());
   const auto [slot, fresh] = slots_.insert(run.framework, next);
   if (fresh) ran_of_.emplace_back();
-  // The launcher kills a task that runs for too long, and the agent reports it as failed.
+  // A task that exceeds its deadline is killed by the launcher, but the agent reports it as failed.
   const bool has_deadline =
       run.task.supervision && run.task.supervision->completion_max > Duration{};
   if (state == TaskState::Killed && has_deadline) state = TaskState::Failed;

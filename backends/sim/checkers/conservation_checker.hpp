@@ -1,14 +1,14 @@
-// ConservationChecker is the check that no task and no resource appears or disappears in the counts
-// of frameworks and masters.
+// ConservationChecker checks that no task and no resource appears or disappears in the counts of
+// frameworks and masters:
 //
-//   1. submitted = pending + withdrawn + running + finished + failed + killed + lost + error, of
-//      each framework and of all;
-//   2. no framework counts more tasks as finished (failed) than finished (failed) on the agents;
-//   3. the leading master counts as allocated what the live tasks of its table use, and
-//   4. that is no more than its agents have.
+//   1. submitted = pending + withdrawn + running + finished + failed + killed + lost + error. This
+//      holds for each framework and for the sum of all frameworks.
+//   2. No framework counts more finished or failed tasks than really finished or failed on agents.
+//   3. The resources that the leader counts as allocated equal those of its live tasks.
+//   4. The leader's live tasks use no more resources than its agents have.
 //
-// A framework may count fewer ends than there were, as updates are lost with their agent. Each
-// violation is reported once for each node.
+// A framework may count fewer ended tasks than there really were, because updates are lost together
+// with their agent. Each kind of violation is reported only once for each node.
 #pragma once
 
 #include <set>
@@ -27,7 +27,7 @@ class ConservationChecker final : public Checker {
   void look(const Sight& sight) override;
 
  private:
-  // How many tasks ended how on the agents.
+  // The numbers of tasks that have really finished and failed on the agents.
   struct Ran {
     std::uint64_t finished = 0;
     std::uint64_t failed = 0;

@@ -1,8 +1,9 @@
-// CycleChecker is the check that no two demands preempt each other for ever, nor one itself.
+// CycleChecker checks that two demands do not preempt each other's tasks forever, and that a demand
+// does not keep preempting its own tasks.
 //
-// A lender and a higher priority can both have the right to end a task of the other. So only turns
-// count in which nothing else happens to the two: none of their tasks ends by itself, no quota
-// changes, and no agent registers.
+// A role that takes back a loan and a role with a higher priority can each have the right to
+// preempt the other. So alternating preemptions count as a cycle only while nothing else happens to
+// the two demands: none of their tasks ends by itself, no quota changes, and no agent registers.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +23,8 @@ class CycleChecker final : public PreemptionRule {
     ShapeKey key;
     Time at;
   };
-  // In a turn the loser of the previous one ends a task that the winner has launched since.
+  // Counts the alternating preemptions between two demands. A new turn is counted when the loser of
+  // the previous turn preempts a task that the winner has launched since then.
   struct Turns {
     std::uint32_t count = 0;
     ShapeKey loser;
@@ -31,7 +33,8 @@ class CycleChecker final : public PreemptionRule {
 
   void judge(const Handled& what, Time now) override;
 
-  std::map<TaskId, Launch> launches_;  // Of the tasks that stay.
+  // The demand and the launch time of each task that has neither ended nor been preempted.
+  std::map<TaskId, Launch> launches_;
   std::map<std::pair<ShapeKey, ShapeKey>, Turns> pairs_;
 };
 

@@ -80,7 +80,8 @@ void DataChecker::check_receipts(Time now) const {
 void DataChecker::check_operation(const Operation& operation, Time now) {
   if (const auto* const launch = std::get_if<Operation::Launch>(&operation.content)) {
     for (const Ref<TaskInfo>& task : launch->tasks) {
-      if (!task->role.empty()) check_succession(*task->resources, now);  // Else it is a fault's.
+      // A task without a role was launched by a fault, not by the services policy.
+      if (!task->role.empty()) check_succession(*task->resources, now);
     }
   }
   if (const auto* const group = std::get_if<Operation::LaunchGroup>(&operation.content)) {

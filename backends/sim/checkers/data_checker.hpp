@@ -1,13 +1,16 @@
-// DataChecker is the check that the framework of services loses nothing that users gave it.
+// DataChecker checks that the framework that runs the services never loses the data or the changes
+// of its users:
 //
-//   1. No two instances run on one volume. Sidecars and steps count, and so do unreachable agents.
-//   2. It destroys a volume only if a user has asked for that, or no task has started on it.
-//   3. An instance gets the volume of the one before it, unless a user has deleted or forgotten
-//      that, it is not in a restored registry, or it was destroyed as no task had started on it.
-//   4. The state has each change that was acknowledged since the registry was last restored.
-//   5. It kills no instance that a restored registry lacks, until a user asks for that.
+//   1. No two instances run on one volume. This includes sidecars, steps, and tasks on unreachable
+//      agents.
+//   2. The framework destroys a volume only if a user asked for it, or no task has started on it.
+//   3. An instance gets the volume of its predecessor. The exceptions are a volume that a user has
+//      deleted or forgotten, that a restored registry lacks, or that was destroyed unused.
+//   4. The framework's state has every change that was acknowledged since the last restore of the
+//      registry.
+//   5. The framework kills no instance that a restored registry lacks, until a user asks for it.
 //
-// VolumeChecker sees to it that a volume which nobody destroys keeps its data.
+// VolumeChecker checks separately that a volume keeps its data as long as nobody destroys it.
 #pragma once
 
 #include <map>
@@ -20,8 +23,8 @@ namespace meseta {
 
 class DataChecker final : public Checker {
  public:
-  // The cast must have services, and outlive this.
-  // `moves`: data move in the scenario, so rule 3 is left to SimTransfers.
+  // `cast` must have services and must outlive this checker. `moves` is true if the scenario moves
+  // data between agents. SimTransfers then checks which volume each instance gets (rule 3).
   explicit DataChecker(const ScenarioComponents& cast, bool moves = false)
       : cast_(cast), moves_(moves) {}
 
@@ -43,9 +46,11 @@ class DataChecker final : public Checker {
 
   const ScenarioComponents& cast_;
   bool moves_;
-  NodeId node_;                                // The framework's latest process.
-  std::map<std::string, Writer> writers_;      // By mark.
-  std::map<std::string, std::string> latest_;  // The mark that was last launched on, by id.
+  NodeId node_;  // The most recent scheduler process of the framework that runs the services.
+  // The instance that uses each volume, keyed by the volume's mark (see services::volume_mark()).
+  std::map<std::string, Writer> writers_;
+  // For each volume id, the mark of the volume on which a task was last launched.
+  std::map<std::string, std::string> latest_;
 };
 
 }  // namespace meseta

@@ -1,9 +1,11 @@
-// DrainChecker is the check that a drain holds back only the kills that it may, and not for long.
+// DrainChecker checks that a drain delays the kills of tasks only where that is allowed, and not
+// for too long. A framework whose tasks are not killed yet is called spared.
 //
-//   1. A master spares only frameworks that have a delay for drains;
-//   2. it then has an alarm, at most that delay after it began to spare them, unless a service
-//      has `at_least`. A new leader also waits for the declaration of that;
-//   3. an agent kills no task of a framework that it is told to spare.
+//   1. A master spares only frameworks that have set a drain delay.
+//   2. When it spares a framework, the master sets an alarm that is due at most that delay after
+//      the sparing began. This does not apply if a service has `at_least`. A new leader may also
+//      wait for the services to declare their `at_least`.
+//   3. An agent kills no task of a framework that it is told to spare.
 #pragma once
 
 #include <map>
@@ -24,7 +26,9 @@ class DrainChecker final : public Checker {
   std::map<SessionId, Time> sparing_since_;
   Time elected_;
   bool has_minimum_ = false;
-  Time latest_;  // On any clock, as a fault can set one back.
+  // The latest time seen on any component's clock. The maximum is kept because a fault can set a
+  // clock back.
+  Time latest_;
 };
 
 }  // namespace meseta

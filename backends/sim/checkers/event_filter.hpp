@@ -1,7 +1,8 @@
-// EventFilter is a set of kinds of events, sent messages and other wants.
+// EventFilter is a set of kinds of events, kinds of sent messages, and kinds of other actions
+// (Want) of a component.
 //
-// Most events matter to few checkers. Each checker names the kinds it watches, and is shown
-// only events with one of them.
+// Most events matter to only a few checkers. So each checker lists the kinds that it watches, and
+// sees only the events that match one of them.
 #pragma once
 
 #include <bitset>
@@ -17,7 +18,9 @@ class EventFilter {
   static constexpr std::size_t kSize =
       2 * std::size_t{kKinds} + static_cast<std::size_t>(Want::Verb::Volumes) + 1;
 
-  // heard: events of these kinds; sent: messages of these kinds; wanted: other wants of this verb.
+  // These functions create filters. heard() matches events of the given types, sent() matches
+  // events that send a message of the given types, and wanted() matches events that request another
+  // action with the given verb.
   template <EventType... T>
   [[nodiscard]] static EventFilter heard() {
     EventFilter all;
@@ -41,7 +44,8 @@ class EventFilter {
     return a;
   }
 
-  // Each happening has a place, below kSize.
+  // These functions return the index of an event kind or an action in the set. Every index is less
+  // than kSize.
   [[nodiscard]] static std::size_t place(Kind heard) { return heard; }
   [[nodiscard]] static std::size_t place(const Want& want) {
     return want.verb == Want::Verb::Send ? kKinds + want.body.kind() : place(want.verb);

@@ -12,7 +12,8 @@ namespace meseta {
 namespace {
 
 constexpr Duration kHealthLook = seconds(2);
-constexpr Duration kNewsDelay = seconds(30);  // Of a write of the registry, an update and a step.
+// The time allowed for a registry write, a status update and one step of the services policy.
+constexpr Duration kNewsDelay = seconds(30);
 
 bool keeps_news_timely(FaultSpec::Kind kind) {
   using enum FaultSpec::Kind;
@@ -36,7 +37,8 @@ HealthChecker::HealthChecker(const World& world) : world_(world) {
   if (scenario.policy.preemption.enabled) kills_until_ = world.start();
 }
 
-// The alarms of all components are its clock.
+// The checker has no timer, so it watches the alarms of all components in order to be called
+// regularly.
 EventFilter HealthChecker::watched() const {
   return EventFilter::heard<Boot, Alarm, Elected, Subscribed>();
 }

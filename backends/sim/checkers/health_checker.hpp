@@ -1,13 +1,13 @@
-// HealthChecker is the check that health is neither claimed for the dead, nor a cause of outages.
+// HealthChecker checks that dead instances are not listed as healthy, and that health checks do not
+// cause outages:
 //
-//   1. An instance that is gone does not count as healthy for longer than a master needs to miss
-//   its
-//      agent, from when the framework has subscribed to the present leader;
-//   2. of a service that was complete, failing checks take only one instance that has served within
-//      `update.timeout`.
+//   1. An instance that is gone is listed as healthy for no longer than a master needs to notice a
+//      lost agent. The time counts only once the framework has subscribed to the current leader.
+//   2. If a service had all its instances, failing health checks remove at most one serving
+//      instance within `update.timeout`.
 //
-// Rule 1 holds until a fault begins that delays messages or changes clocks, and rule 2 until any
-// but `fail_checks` does.
+// Rule 1 is checked until a fault begins that delays messages or changes clocks. Rule 2 is checked
+// until any fault other than `fail_checks` begins.
 #pragma once
 
 #include <map>
@@ -22,7 +22,7 @@ class World;
 
 class HealthChecker final : public Checker {
  public:
-  // The world must have services, and outlive this.
+  // The world must have services and must outlive this checker.
   explicit HealthChecker(const World& world);
 
   [[nodiscard]] EventFilter watched() const override;
@@ -34,7 +34,7 @@ class HealthChecker final : public Checker {
   struct Complete {
     std::uint32_t version = 0;
     std::uint32_t instances = 0;
-    Time at;  // The latest time at which it was.
+    Time at;  // The last time at which the service had all its instances.
   };
 
   void check_listed(const services::Service& service, Time now);
@@ -44,7 +44,7 @@ class HealthChecker final : public Checker {
   Duration silence_max_;
   Time listed_until_ = kTimeMax;
   Time kills_until_ = kTimeMax;
-  NodeId node_;  // The framework's latest process.
+  NodeId node_;  // The most recent scheduler process of the framework that runs the services.
   Time subscribed_ = kTimeMax;
   Time next_look_;
   std::map<Text, Time> gone_;

@@ -48,7 +48,8 @@ void JobChecker::handled(const Handled& what, std::span<const Want>, Time now) {
 }
 
 void JobChecker::check_schedule(const services::Service& service, Job& job, Time now) const {
-  constexpr int kTimesMax = 100;  // A clock can leap.
+  // Limits the scheduled times that are checked, because a clock can jump far ahead.
+  constexpr int kTimesMax = 100;
   Time time = std::exchange(job.scheduled, service.scheduled);
   const auto schedule = services::Schedule::parse(service.terms.schedule);
   if (time == kTimeMax || service.scheduled == kTimeMax || !schedule) return;
@@ -73,7 +74,8 @@ void JobChecker::check_end(const services::Service& service, Job& job, Time now)
   if (job.run == 0) return;
   const services::JobRun& run = service.job.runs.back();
   if (run.ended == kTimeMax || std::exchange(job.judged, run.number) == run.number) return;
-  const Duration lasted = run.ended - run.began;  // Below 0 if a fault has set the clock back.
+  // The duration is negative if a fault has set the clock back.
+  const Duration lasted = run.ended - run.began;
   if (std::exchange(job.heard_failure, false) || run.failure.empty() || service.removed ||
       run.version != service.target.number || lasted >= absence_ || now - job.began >= absence_ ||
       lasted < Duration{}) {

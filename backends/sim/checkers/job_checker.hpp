@@ -1,8 +1,8 @@
-// JobChecker is the check that the record of a job is true, and has no gap.
+// JobChecker checks that the recorded runs of a job are correct and complete:
 //
-//   1. Each time of its schedule begins a run, or is recorded as missed;
-//   2. a run fails only after its framework has heard that a task of it has ended badly, or has
-//      waited as long as the master expects an agent back.
+//   1. Each time in the job's schedule either starts a run or is recorded as missed.
+//   2. A run is recorded as failed only after the framework has received an unsuccessful end of one
+//      of its tasks, or has waited for as long as the master waits for an agent to reregister.
 #pragma once
 
 #include <map>
@@ -16,7 +16,8 @@ namespace meseta {
 
 class JobChecker final : public Checker {
  public:
-  // The cast must have services, and outlive this.
+  // `cast` must have services and must outlive this checker. `absence` is the time for which the
+  // master waits for an agent to reregister.
   JobChecker(const ScenarioComponents& cast, Duration absence) : cast_(cast), absence_(absence) {}
 
   [[nodiscard]] EventFilter watched() const override;
@@ -27,8 +28,8 @@ class JobChecker final : public Checker {
   struct Job {
     Time scheduled = kTimeMax;
     bool rests = true;
-    std::uint32_t run = 0;     // The number of the latest one.
-    Time began;                // Its true time.
+    std::uint32_t run = 0;     // The number of the job's latest run.
+    Time began;                // The global time at which the latest run began.
     std::uint32_t judged = 0;  // The number of the latest run whose end was checked.
     bool heard_failure = false;
   };
@@ -38,8 +39,10 @@ class JobChecker final : public Checker {
 
   const ScenarioComponents& cast_;
   Duration absence_;
-  NodeId node_;               // The framework's latest process.
-  bool is_restored_ = false;  // Then runs are given up on purpose.
+  NodeId node_;  // The most recent scheduler process of the framework that runs the services.
+  // True once the registry has been restored. Checking then stops, because the framework abandons
+  // runs on purpose after a restore.
+  bool is_restored_ = false;
   std::map<std::string, Job> jobs_;
 };
 

@@ -12,7 +12,8 @@ Resources total_of(const RegisterAgent& message) {
   return message.info->resources;
 }
 
-// An agent of an earlier release reports a victim as killed.
+// Changes the state of a preempted task from Killed to Gone. This is needed because an agent of an
+// earlier release reports a preempted task as killed.
 void correct_victim(LeaderBooks::Task& task) {
   if (!task.preempted) return;
   if (task.latest == TaskState::Killed) task.latest = TaskState::Gone;
@@ -44,7 +45,7 @@ void LeaderBooks::drop_tasks(AgentId agent) {
   std::erase_if(tasks_, [&](const auto& task) { return task.second.agent == agent; });
 }
 
-// A fact is durable.
+// Updates the books with a registry record that has become durable.
 void LeaderBooks::apply(const Record& record) {
   if (const auto* admitted = std::get_if<AgentAdmitted>(&record)) {
     Agent& agent = agents_[admitted->agent];
@@ -75,7 +76,7 @@ void LeaderBooks::apply(const Record& record) {
   }
 }
 
-// A fact is on its way.
+// Updates the books with a registry record that the leader is writing, but that is not durable yet.
 void LeaderBooks::stage(const Record& record) {
   if (const auto* admitted = std::get_if<AgentAdmitted>(&record)) {
     const auto [agent, fresh] = agents_.try_emplace(admitted->agent);
@@ -127,7 +128,8 @@ void LeaderBooks::hear(const OperationStatus& outcome, SessionId session) {
   operations_.erase(operation);
 }
 
-// An acknowledgement is passed on, and a task that has ended is forgotten with it.
+// Handles an acknowledgement that the leader forwards to an agent. If it acknowledges the task's
+// terminal update, the task is removed from the books.
 void LeaderBooks::forget(const AckForward& ack, SessionId session) {
   const auto task = tasks_.find({ack.framework, ack.task});
   if (task == tasks_.end() || agents_[task->second.agent].session != session) return;
@@ -169,7 +171,7 @@ void LeaderBooks::hear(const Event& event) {
   if (body.is<Decline>()) answer(body.as<Decline>().offers, event.session);
 }
 
-// The agent is registered with the tasks in its RegisterAgent.
+// Marks the agent as registered, and adds the tasks from its RegisterAgent message.
 void LeaderBooks::welcome(AgentId id, SessionId session) {
   const auto greeting = greetings_.find(session);
   const bool again = !agent_sessions_.insert({session, id}).second;
@@ -189,7 +191,7 @@ void LeaderBooks::welcome(AgentId id, SessionId session) {
     if (!fresh && known->second.agent != id) continue;
     running.insert(name);
     if (fresh) known->second = {id, task.task, task.state, task.state, {}};
-    // The update that waits for an acknowledgement is the one reported.
+    // If an update is waiting for its acknowledgement, that update counts as the last one reported.
     if (task.status_uuid.valid()) {
       known->second.told = task.status_state;
       known->second.uuid = task.status_uuid;
@@ -204,7 +206,8 @@ void LeaderBooks::welcome(AgentId id, SessionId session) {
     const TaskId name{victim.framework, victim.task};
     if (!victim.ended && running.contains(name)) tasks_.at(name).preempted = true;
   }
-  // Terminal tasks that the agent does not know are finished. The master asks about all others.
+  // Terminal tasks that the agent does not list are removed. Other unlisted tasks stay, because the
+  // master asks the agent about them.
   std::erase_if(tasks_, [&](const auto& task) {
     return task.second.agent == id && is_terminal(task.second.latest) &&
            !running.contains(task.first);
@@ -233,7 +236,7 @@ void LeaderBooks::say(const Want& want) {
     if (greeting != greetings_.end()) frameworks_[id] = greeting->second.info;
   } else if (said.is<Offers>()) {
     for (const Offer& offer : said.as<Offers>().offers) {
-      // Ids grow, so its place is the end.
+      // Offer ids increase, so the new offer belongs at the end of the map.
       offers_.insert_or_assign(offers_.end(), offer.id,
                                Offered{want.session, offer.role, offer.resources});
     }

@@ -1,10 +1,11 @@
-// LeaderBooks is what the leading master must know, derived from the messages it has got and sent.
+// LeaderBooks tracks what the leading master must know, based on the messages that it has received
+// and sent.
 //
-// Checkers need it to decide whether an answer or an offer of the master is right. It is a second,
-// simple version of the master's tables, made from outside: from the registry that the master got,
-// from the messages it handled, and from those it sent. Where the effect of a message is uncertain,
-// such as that of a call in the queue of a rate limit, the books have less than the master, never
-// more.
+// Checkers use the books to decide whether an answer or an offer of the master is correct. The
+// books are a second, simple version of the master's tables. They are built from outside: from the
+// registry that the master loaded, the messages that it handled, and the messages that it sent.
+// Where the effect of a message is uncertain, as for a call in the queue of a rate limit, the books
+// contain less than the master's tables, never more.
 #pragma once
 
 #include <cstdint>
@@ -26,8 +27,8 @@ namespace meseta {
 class LeaderBooks final : public Checker {
  public:
   enum class Standing : std::uint8_t {
-    Admitting,  // Its first record is not durable yet.
-    Awaited,    // In transition: it must reregister or be marked unreachable.
+    Admitting,  // The agent's first registry record is not durable yet.
+    Awaited,    // The agent must either reregister or be marked unreachable.
     Registered,
     Unreachable,
     ShutDown,
@@ -35,16 +36,19 @@ class LeaderBooks final : public Checker {
   };
   struct Agent {
     Standing standing = Standing::Awaited;
-    bool accounted = false;  // It has registered with its tasks.
-    SessionId session;       // Invalid while it has none.
-    Resources total;         // Without the resources of operations that are pending.
+    // True if the agent has registered with this leader and reported its tasks.
+    bool accounted = false;
+    SessionId session;  // Invalid while the agent is not connected.
+    // The agent's resources, without those that pending operations are converting.
+    Resources total;
   };
   struct Task {
     AgentId agent;
     Ref<TaskInfo> info;
-    TaskState latest = TaskState::Staging;  // The newest state,
-    TaskState told = TaskState::Staging;    // and the one reported last, which may be older.
-    Uuid uuid;                              // The uuid of that report.
+    TaskState latest = TaskState::Staging;  // The newest known state of the task.
+    // The state in the last reported update. It can be older than `latest`.
+    TaskState told = TaskState::Staging;
+    Uuid uuid;  // The uuid of the last reported update.
     bool preempted = false;
   };
   struct Offered {
@@ -53,36 +57,38 @@ class LeaderBooks final : public Checker {
     Resources resources;
   };
 
-  // `limits` apply while the registry has none.
+  // `limits` are the rate limits that apply as long as the registry has none.
   explicit LeaderBooks(RateLimits limits = {}) : first_limits_(std::move(limits)) {}
 
-  // Invalid before the first election.
+  // Returns the node of the most recently elected leader. It is invalid before the first election.
   [[nodiscard]] NodeId leader() const { return leader_; }
   [[nodiscard]] const std::map<AgentId, Agent>& agents() const { return agents_; }
   [[nodiscard]] const std::map<TaskId, Task>& tasks() const { return tasks_; }
   [[nodiscard]] const std::map<OfferId, Offered>& offers() const { return offers_; }
-  // The frameworks that are subscribed or are being admitted, as in their last Subscribe.
+  // Returns the frameworks that are subscribed or are being admitted, each with the info from its
+  // last Subscribe call.
   [[nodiscard]] const std::map<FrameworkId, Ref<FrameworkInfo>>& frameworks() const {
     return frameworks_;
   }
-  // The frameworks that were removed.
+  // Returns the frameworks that the master has removed.
   [[nodiscard]] const std::set<FrameworkId>& removed() const { return removed_; }
-  // The registry's, by role.
+  // Returns the quotas that are stored in the registry, by role.
   [[nodiscard]] const std::map<Text, QuotaConfig>& quotas() const { return quotas_; }
-  // The registry's; absent if none were ever set.
+  // Returns the rate limits that are stored in the registry, or nothing if none were ever set.
   [[nodiscard]] const std::optional<RateLimits>& rate_limits() const { return rate_limits_; }
-  // Whether this framework has a rate limit.
+  // Returns true if a rate limit applies to the calls of this framework.
   [[nodiscard]] bool limited(FrameworkId framework) const;
-  // The framework of this session; invalid if there is none.
+  // Returns the framework that has subscribed on this session, or an invalid id if there is none.
   [[nodiscard]] FrameworkId framework(SessionId session) const;
-  // As in its last Subscribe; null if it has not subscribed.
+  // Returns the info from the framework's last Subscribe call, or null if the framework has not
+  // subscribed.
   [[nodiscard]] Ref<FrameworkInfo> info(FrameworkId framework) const;
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  // The RegisterAgent or Subscribe of a session.
+  // The contents of the RegisterAgent or Subscribe message that a session has sent.
   struct Greeting {
     std::vector<RegisterAgent::Running> tasks;
     Resources total;
@@ -121,7 +127,7 @@ class LeaderBooks final : public Checker {
   std::map<TaskId, Task> tasks_;
   std::map<OfferId, Offered> offers_;
   std::map<Uuid, Converted> operations_;
-  std::map<SessionId, Greeting> greetings_;  // The last of each session.
+  std::map<SessionId, Greeting> greetings_;  // The most recent greeting of each session.
   std::map<SessionId, AgentId> agent_sessions_;
   std::map<SessionId, FrameworkId> framework_sessions_;
   std::map<FrameworkId, Ref<FrameworkInfo>> frameworks_;

@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// With these a master either works or plainly does not.
+// Returns true for the faults under which a master either works normally or clearly does not work,
+// instead of being slow or erratic.
 bool is_plain_fault(const FaultKind& fault) {
   return fault.of == FaultKind::Of::Processes || fault.of == FaultKind::Of::Leadership ||
          (fault.kind >= Trouble::CutOff && fault.kind <= Trouble::CutFromQuorum) ||
@@ -96,7 +97,8 @@ void LeadershipChecker::check() {
 }
 
 void LeadershipChecker::check_service(const Master* leader, Place place) {
-  // A computer that has lost its disk is two agents for a while.
+  // The leader can know more agents than there are computers, because a computer that has lost its
+  // disk appears as two agents for a while.
   const std::size_t known = leader == nullptr ? 0 : leader->agents_known();
   if (2 * sound_agents_.size() <= std::max(known, agents_.size())) {
     served_at_ = world_.now();
@@ -135,7 +137,8 @@ void LeadershipChecker::check_marking(const Master& leader, Place place) {
   const Duration excused = kSimulatedSessionTimeout + network.break_detected_within + seconds(1) +
                            passed / 1'000'000 * network.clock_drift_ppm_max;
   const Duration silence = policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1);
-  // A record from before the calm can take this long, and then the agent's timeout begins.
+  // A registry write from before the calm can be delayed by a slow disk, and the agent's
+  // reregistration timeout begins only after that write.
   const Duration absence =
       policy.agent_reregister_timeout + Duration{2 * fault_kind(Trouble::SlowDisk).size_max};
   if (passed <= std::min(silence, absence) + excused) return;
@@ -143,7 +146,9 @@ void LeadershipChecker::check_marking(const Master& leader, Place place) {
     const AgentRecord& agent = leader.agents()[slot];
     const bool kept = agent.state == AgentState::Registered ||
                       agent.state == AgentState::Disconnected || agent.state == AgentState::Awaited;
-    if (!kept || agent.lost != 0) continue;  // The latter waits for agent_removal_interval.
+    // An agent that the leader already considers lost is waiting for agent_removal_interval, so it
+    // is skipped too.
+    if (!kept || agent.lost != 0) continue;
     const std::uint32_t index = agents_.at(agent.info->hostname);
     if (world_.agent(index) != nullptr && linked(place, {masters_ + index})) continue;
     const bool pinged = agent.watched && !unpinged_.contains(agent.node);

@@ -1,15 +1,17 @@
-// LeadershipChecker is the check that a useful master leads while faults last.
+// LeadershipChecker checks that a working master leads the cluster even while faults are active.
 //
-// A calm is a time in which no fault begins or ends. If some master without a fault reaches the
-// store and most agents, which have none either, then within a bound
-//   1. a master leads that can write, accepts sessions, and has half of these agents or more;
-//   2. and the calm has no more elections than masters, and two.
-// Whether or not there is such a master,
-//   3. the leader marks agents that it cannot reach, at most a session timeout later than a single
-//      master would.
+// A calm is a period in which no fault begins or ends. Suppose that a master without a fault can
+// reach the store and a majority of the agents, and that these agents have no fault either. Then:
+//   1. Within a bounded time, the leader is a master that can write, accepts sessions, and has at
+//      least half of these agents registered.
+//   2. The number of elections during the calm is at most the number of masters plus two.
+// One more rule holds whether or not there is such a master:
+//   3. The leader marks the agents that it cannot reach as unreachable, at most one session timeout
+//      later than the only master of a cluster would.
 //
-// Nothing is expected while a master has a fault that makes it slow or erratic: no report shows
-// those. A master that resigns for its limit of removals begins a new calm.
+// Nothing is checked while a master has a fault that makes it slow or erratic, because the masters'
+// fitness reports do not show such faults. A new calm also begins when a master resigns because it
+// has reached its limit of agent removals.
 #pragma once
 
 #include <map>
@@ -28,7 +30,7 @@ class LeadershipChecker final : public Checker {
  public:
   LeadershipChecker(const World& world, const Links& links, const Troubles& troubles);
 
-  void check();  // To be called every few seconds.
+  void check();  // Checks all rules at the current time. Call this every few seconds.
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
@@ -43,14 +45,18 @@ class LeadershipChecker final : public Checker {
   const World& world_;
   const Links& links_;
   const Troubles& troubles_;
-  std::uint32_t masters_;                 // They have the first places, and the agents the next.
-  std::map<Text, std::uint32_t> agents_;  // By hostname.
+  // The number of masters. The masters have the lowest place numbers, and the agents follow them.
+  std::uint32_t masters_;
+  std::map<Text, std::uint32_t> agents_;  // The index of each agent, by hostname.
   Epoch epoch_;
   Time elected_at_;
-  std::set<std::pair<NodeId, NodeId>> silent_;  // Masters with their agents.
-  std::set<NodeId> unpinged_;  // Agents that registered while silent, and so cannot fall silent.
+  // The pairs (master, agent) for which the master's last ping report was PeerSilent.
+  std::set<std::pair<NodeId, NodeId>> silent_;
+  // The agents that registered while they were reported as silent. No further PeerSilent is
+  // reported for them.
+  std::set<NodeId> unpinged_;
 
-  // Of the present calm.
+  // The following fields describe the current calm, the period in which no fault begins or ends.
   std::uint64_t faults_pending_ = UINT64_MAX;
   std::uint64_t resignations_ = 0;
   Time began_;

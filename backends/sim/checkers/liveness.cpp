@@ -15,7 +15,8 @@ Duration liveness_bound(const Scenario& scenario) {
   for (const FrameworkSpec& framework : scenario.frameworks) {
     asked = std::max(asked, framework.reconciliation_interval);
   }
-  // The longest wait for a rate limit of calls, or of agent removals.
+  // `limited` is the longest wait for a rate limit of calls, plus the wait for the rate limit of
+  // agent removals.
   Duration limited = policy.rate_limits.aggregate_default_interval.value_or(Duration{}) * 10'000;
   for (const RateLimit& limit : policy.rate_limits.limits) {
     if (limit.interval) limited = std::max(limited, *limit.interval * 10'000);

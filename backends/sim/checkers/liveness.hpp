@@ -1,5 +1,5 @@
-// liveness_bound is the time in which master, agents and frameworks must agree after the last
-// fault.
+// liveness_bound() computes the time after the last fault within which the master, the agents and
+// the frameworks must agree.
 #pragma once
 
 #include "engine/base/time.hpp"
@@ -7,10 +7,11 @@
 
 namespace meseta {
 
-// The sum of these delays: a standby is elected; lost connections are detected; agents that do not
-// reregister are marked unreachable; nodes in backoff try again; lost updates are sent again; and
-// frameworks reconcile all their tasks, and again those without an answer. There is no bound for a
-// framework that reconciles only after a subscription.
+// Returns the sum of the longest times that the steps of a recovery can take: a standby is elected;
+// lost connections are detected; agents that do not reregister are marked unreachable; nodes in
+// backoff try again; lost updates are sent again; and frameworks reconcile all their tasks, and
+// retry those that got no answer. The bound does not hold for a framework that reconciles only
+// after it subscribes.
 Duration liveness_bound(const Scenario& scenario);
 
 }  // namespace meseta

@@ -32,7 +32,8 @@ bool LoanChecker::calm(Time from, Time to) const {
       faults_, [&](const auto& span) { return span.first <= to && from < span.second; });
 }
 
-// Whether sums decide where the shape fits.
+// Returns true if resource amounts alone decide where the shape fits, so that no constraint, port,
+// GPU or other restriction matters.
 bool LoanChecker::plain(const ShapeKey& key) const {
   const DemandShape& shape = *books().shapes().at(key).shape;
   const Ref<FrameworkInfo> info = books().leader().info(key.framework);
@@ -42,7 +43,8 @@ bool LoanChecker::plain(const ShapeKey& key) const {
          (info->capabilities.region_aware || books().policy().domain.empty());
 }
 
-// What some borrowers on the agent use that can all be victims at once.
+// Returns the resources of a set of tasks on the agent that borrow from `lender` and can all be
+// preempted together.
 Quantities LoanChecker::returnable(AgentId agent, const QuotaConfig& lender,
                                    const ShapeKey& key) const {
   Quantities sum;
@@ -77,7 +79,8 @@ bool LoanChecker::fits(AgentId agent, const QuotaConfig& lender, const ShapeKey&
     free -= task.info->resources->ordinary();
     const auto leaving = books().leaving().find(id);
     if (leaving == books().leaving().end()) continue;
-    // What is free may be held for another demand. A kill can still be slow from a fault.
+    // Give up if a task is being killed for another reason, because the free resources may then be
+    // held for another demand. Also give up if a fault may still be slowing the kill.
     if (leaving->second.key != key || !calm(leaving->second.since, checked_)) return false;
     returning += task.info->resources->ordinary();
   }
@@ -138,7 +141,8 @@ bool LoanChecker::has_keeper(const Text& role) const {
 }
 
 void LoanChecker::check_kept(const QuotaConfig& lender, Time now) const {
-  Quantities offered;  // In this event, to roles that have no guarantee to call on.
+  // The resources that this event has offered to roles that have no guarantee of their own.
+  Quantities offered;
   std::size_t left = books().news().offered.size();
   for (auto at = books().offers().rbegin(); left > 0 && at != books().offers().rend();
        ++at, --left) {
@@ -149,7 +153,8 @@ void LoanChecker::check_kept(const QuotaConfig& lender, Time now) const {
   }
   if (offered.empty() || !has_keeper(lender.role)) return;
   Quantities unused = guarantee_in(lender) - books().use(lender.role).all();
-  // Room can be held for each copy that waits.
+  // The master may hold resources for each waiting copy of the lender's shapes, so these do not
+  // count as unused.
   for (const auto& [key, wanted] : books().shapes()) {
     if (!counts_for(key.role, lender.role)) continue;
     if (!books().certain(key.framework)) return;
@@ -185,7 +190,8 @@ void LoanChecker::judge(const Handled& what, Time now) {
     offering_ = false;
     if (!books().leader().agents().empty()) recovered_ = now + options.recovery + options.hold;
   }
-  // A hold ends with the session of its agent or framework.
+  // Restart the measured waits, because the master's hold on resources ends with the session of its
+  // agent or its framework.
   if (news.elected || news.quotas || news.registered.valid() || what.event.body.is<Subscribe>())
     waits_.clear();
   note_delays(what.event, now);

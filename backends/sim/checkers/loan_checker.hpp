@@ -1,10 +1,12 @@
-// LoanChecker is the check that loans return, and that nothing is lent that could not.
+// LoanChecker checks that a role gets its lent guarantee back when it needs it, and that nothing is
+// lent that could not be taken back. The role that owns the guarantee is the lender.
 //
-//  1. While no fault lasts, a shape that can call a loan back waits for at most the longest grace
-//     period, the hold and 30 s until its lender is offered something. The time counts only while
-//     a simple choice of victims, within guarantees and away limits, makes it fit on some agent.
-//  2. No ordinary offer lends a guarantee while a framework of its owner takes offers without a
-//  demand.
+//  1. While no fault is active, a shape that may take back a loan waits at most for the longest
+//     grace period, plus the preemption hold time, plus 30 s. By then its lender must be offered
+//     something. The time counts only while a simple choice of victims, which respects guarantees
+//     and `away` limits, would make the shape fit on some agent.
+//  2. No ordinary offer lends a guarantee while a framework of the lender takes offers without
+//     stating a demand.
 #pragma once
 
 #include <map>
@@ -18,7 +20,7 @@ namespace meseta {
 
 class LoanChecker final : public PreemptionRule {
  public:
-  // `start` is the begin of the run.
+  // `start` is the time at which the run begins.
   LoanChecker(const PreemptionBooks& books, const Scenario& scenario, Time start);
 
   void look(const Sight& sight) override;
@@ -41,13 +43,19 @@ class LoanChecker final : public PreemptionRule {
   [[nodiscard]] bool fits(AgentId agent, const QuotaConfig& lender, const ShapeKey& key) const;
 
   std::vector<std::pair<Time, Time>> faults_;
-  Duration grace_;  // The longest of any task that was killed.
+  Duration grace_;  // The longest grace period of any task that has been killed.
   Time checked_;
   Time elected_;
-  Time recovered_;                       // From then on the leader waits for nobody.
-  bool offering_ = false;                // The pause for quotas is over.
-  std::map<FrameworkId, Time> delayed_;  // By a filter, or for an offer that it has not used.
-  std::map<FrameworkId, std::uint32_t> victims_;  // All so far. No more of its tasks can be away.
+  // The time from which the current leader has stopped waiting for agents after its election.
+  Time recovered_;
+  // True once the leader has made an offer, so its pause for quota recovery has ended.
+  bool offering_ = false;
+  // The time until which the offers to each framework may be delayed, because it has set a filter
+  // or has left an offer unused.
+  std::map<FrameworkId, Time> delayed_;
+  // The number of tasks of each framework that have been preempted so far. This is an upper bound
+  // for the tasks that count against its `away` limit.
+  std::map<FrameworkId, std::uint32_t> victims_;
   std::map<ShapeKey, Wait> waits_;
 };
 

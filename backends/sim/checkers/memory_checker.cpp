@@ -26,7 +26,7 @@ void MemoryChecker::hear(const Body& body, Tasks& tasks) {
     const bool all = body.is<ShutdownAgent>();
     std::erase_if(tasks.live, [&](const auto& task) {
       if (!all && task.first.framework != body.as<ShutdownFramework>().framework) return false;
-      // A task that has ended is forgotten at once.
+      // A task that has already ended is forgotten at once. Any other task may stay until it ends.
       if (!task.second.valid()) tasks.muted.insert(task.first);
       return true;
     });

@@ -1,6 +1,6 @@
-// MemoryChecker is the check that the tables of masters and agents do not leak.
+// MemoryChecker checks that the tables of masters and agents do not leak entries.
 //
-// A table may hold what is live, and what still has to be reported:
+// A table may contain only entries that are live or that still have to be reported:
 //
 //     leader    a task      from its launch until its end is acknowledged
 //               an offer    until it is answered, rescinded, or its session ends
@@ -9,8 +9,9 @@
 //     agent     a task      from the request to run it until its end is acknowledged, or until it
 //                           has ended if its framework or the agent was shut down
 //
-// Completed tasks and frameworks are limited by options and not checked here. Calls in the queue of
-// a rate limit still hold the offers they answer, so offers are not checked while there are any.
+// Completed tasks and frameworks are limited by options and are not checked here. A call in the
+// queue of a rate limit keeps the offers that it answers in the master's table, so offers are not
+// checked while any call is queued.
 #pragma once
 
 #include <map>
@@ -24,7 +25,7 @@ namespace meseta {
 
 class MemoryChecker final : public Checker {
  public:
-  // The books are shown each event first.
+  // `books` must see each event before this checker does.
   explicit MemoryChecker(const LeaderBooks& books) : books_(books) {}
 
   void look(const Sight& sight) override;
@@ -33,10 +34,14 @@ class MemoryChecker final : public Checker {
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  // The tasks that one process of an agent may hold.
+  // The tasks that one agent process may have in its table.
   struct Tasks {
-    std::map<TaskId, Uuid> live;  // With its last update, if that is terminal.
-    std::set<TaskId> muted;       // Their ends are not reported.
+    // The tasks whose end has not been acknowledged, each with the uuid of its terminal update. The
+    // uuid is invalid until that update is sent.
+    std::map<TaskId, Uuid> live;
+    // The tasks that still run after their framework or the agent was shut down. Their ends are not
+    // reported.
+    std::set<TaskId> muted;
   };
 
   void hear(const Body& body, Tasks& tasks);

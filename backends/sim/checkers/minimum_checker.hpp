@@ -1,11 +1,12 @@
-// MinimumChecker is the check that a master keeps the `at_least` of services that it was told of.
+// MinimumChecker checks that a master respects the `at_least` values that services have declared to
+// it:
 //
-//   1. After a preemption the service has that many other instances;
-//   2. a drain that is not forced kills none of its instances. Their framework ends them, which
-//      ServiceChecker judges.
+//   1. When an instance is preempted, its service has at least `at_least` other instances.
+//   2. A drain that is not forced kills no instance of such a service. The framework stops these
+//      instances itself, and ServiceChecker checks how it does so.
 //
-// An instance counts until the framework has heard of its end, so a fault cannot make a right
-// choice look wrong.
+// An instance is counted until the framework has learned of its end, so that a fault cannot make a
+// correct decision look wrong.
 #pragma once
 
 #include <map>
@@ -19,7 +20,7 @@ namespace meseta {
 
 class MinimumChecker final : public Checker {
  public:
-  // The cast must have services, and outlive this.
+  // `cast` must have services and must outlive this checker.
   explicit MinimumChecker(const ScenarioComponents& cast) : cast_(cast) {}
 
   [[nodiscard]] EventFilter watched() const override;
@@ -30,8 +31,12 @@ class MinimumChecker final : public Checker {
   void check_preemption(const Text& victim, NodeId master, Time now);
 
   const ScenarioComponents& cast_;
-  NodeId told_;                    // The leader that has the declaration.
-  std::set<SessionId> unguarded_;  // A drain was forced on them, or sent without that.
+  // The leader that has received the services' declaration of `at_least`. Invalid if the current
+  // leader has not.
+  NodeId told_;
+  // The agent sessions whose drain may kill any instance, because the drain was forced or the
+  // leader had no declaration of `at_least` when it sent the drain.
+  std::set<SessionId> unguarded_;
   std::set<Text> victims_;
 };
 

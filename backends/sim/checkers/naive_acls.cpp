@@ -10,7 +10,8 @@ bool is_one_of(const std::string& asked, const std::vector<Text>& values, bool r
   for (const Text& value : values) {
     const std::string text = value.str();
     if (text == asked) return true;
-    // `eng/%` has `eng/` in common with all that lies below.
+    // The pattern `eng/%` matches every role below `eng`, that is, every role that begins with
+    // `eng/`.
     const bool pattern = roles && text.ends_with("/%");
     if (pattern && asked.size() >= text.size() &&
         asked.starts_with(text.substr(0, text.size() - 1))) {

@@ -1,7 +1,7 @@
-// naively_permits is what ACLs permit, evaluated from the first rule to the last, as in
-// docs/reference/authorization.md.
+// naively_permits() evaluates ACLs in the simplest way, from the first rule to the last, as
+// docs/reference/authorization.md describes.
 //
-// engine/authorizer gives the same answers from prepared tables.
+// The real implementation in engine/authorizer computes the same answers from precomputed tables.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,8 @@
 
 namespace meseta {
 
-// No principal: a client that is not authenticated. No object: any object.
+// Returns true if the ACLs permit the action. An empty `principal` stands for a client that is not
+// authenticated, and an empty `object` stands for any object.
 [[nodiscard]] bool naively_permits(const Acls& acls, const std::optional<Text>& principal,
                                    Action action, const std::optional<Text>& object);
 

@@ -46,7 +46,8 @@ void OfferChecker::handled(const Handled& what, std::span<const Want> wants, Tim
   Leader& leader = found->second;
   if (body.is<Accept>()) accepted(body.as<Accept>(), what.event.session, leader);
   if (body.is<RegisterAgent>()) {
-    // An earlier leader launched it. If the agent loses it before it starts, it is launched again.
+    // An earlier leader has launched these tasks. This leader may send such a task again if the
+    // agent loses the task before it starts.
     for (const RegisterAgent::Running& running : body.as<RegisterAgent>().tasks) {
       leader.launched.insert({running.framework, running.task->name});
     }

@@ -1,9 +1,9 @@
-// OfferChecker is the check that no task is launched on an offer that was invalid when the
-// framework accepted it.
+// OfferChecker checks that no task is launched on an offer that was invalid when the framework
+// accepted it.
 //
-// An offer is valid for one answer, on the session on which it was made: not after another master
-// is elected, not after its framework has resubscribed, not for another framework, and not after it
-// was rescinded, even if the framework does not know that yet.
+// An offer can be answered only once, and only on the session on which it was made. So another
+// framework cannot use it. The offer becomes invalid when another master is elected, when its
+// framework resubscribes, and when it is rescinded, even if the framework does not know that yet.
 #pragma once
 
 #include <map>
@@ -25,12 +25,16 @@ class OfferChecker final : public Checker {
  private:
   // What one master has done since its election.
   struct Leader {
-    Lookup<OfferId, SessionId> offers;  // The valid ones.
+    // The offers that are still valid, each with the session on which it was made.
+    Lookup<OfferId, SessionId> offers;
     Lookup<SessionId, FrameworkId> frameworks;
-    std::set<TaskId> launched;  // On valid offers.
+    // The tasks that the master may launch: those accepted on valid offers, and those that agents
+    // reported when they registered.
+    std::set<TaskId> launched;
   };
 
-  // True if all of them were valid. Afterwards none is.
+  // Marks the session's offers among `offers` as used. Returns true if the list is not empty and
+  // all its offers were valid for this session.
   static bool answered(const std::vector<OfferId>& offers, SessionId session, Leader& leader);
   static void accepted(const Accept& call, SessionId session, Leader& leader);
   void runs(FrameworkId framework, const Text& task, const Leader& leader, NodeId master,

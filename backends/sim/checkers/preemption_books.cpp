@@ -131,7 +131,7 @@ bool PreemptionBooks::within_limits(const ShapeKey& key, bool surely) const {
   for (const QuotaConfig* const quota : over(key.role)) {
     if (quota->limits.empty()) continue;
     const Use used = use(quota->role);
-    // The copy may lie in reservations, which count already.
+    // The copy may use reserved resources, which are already counted in the role's use.
     const Quantities more = surely ? copy : copy - used.reserved;
     const Quantities then = (surely ? used.all() : used.staying) + more;
     for (const auto& [name, limit] : quota->limits) {

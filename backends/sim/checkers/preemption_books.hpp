@@ -1,6 +1,9 @@
-// PreemptionBooks is what LeaderBooks lack to judge a preemption: demands, kills and priorities.
+// PreemptionBooks tracks the facts that are needed to judge a preemption and that LeaderBooks
+// lacks: demands, kills and priorities.
 //
-// Of a PreemptionCause they believe only which demand it names. Holds cannot be seen from outside.
+// The only information that the books trust in a PreemptionCause is which demand it names. The
+// books do not know which resources the master holds for a demand, because that cannot be seen from
+// outside.
 #pragma once
 
 #include <compare>
@@ -25,7 +28,7 @@ struct ShapeKey {
   friend std::strong_ordering operator<=>(const ShapeKey&, const ShapeKey&) = default;
 };
 
-// Whether the role is `above` or below it.
+// Returns true if `role` is the role `above` or one of its descendants.
 [[nodiscard]] bool counts_for(const Text& role, const Text& above);
 [[nodiscard]] Quantities guarantee_in(const QuotaConfig& quota);
 
@@ -33,18 +36,22 @@ class PreemptionBooks final : public Checker {
  public:
   struct Wanted {
     Ref<DemandShape> shape;
-    std::uint32_t count = 0;  // With the copies in offers.
-    bool listed = true;       // It is part of the latest demand.
-    bool redefined = false;   // The name has stood for another shape in this session.
+    // The number of copies that the framework wants, including those in outstanding offers.
+    std::uint32_t count = 0;
+    bool listed = true;  // True if the shape is part of the framework's latest demand.
+    // True if the framework has used this name for a different shape earlier in the same session.
+    bool redefined = false;
   };
   struct Copies {
     ShapeKey key;
     AgentId agent;
-    std::uint32_t count = 0;  // 0 in an ordinary offer.
+    // The number of copies of the shape in the offer, or 0 for an ordinary offer.
+    std::uint32_t count = 0;
   };
   struct Leaving {
-    Time since;                   // The true time.
-    std::optional<ShapeKey> key;  // Absent unless it is a victim.
+    Time since;  // The global time at which the kill of the task was first seen.
+    // The demand for which the task is preempted. Empty if the task is killed for another reason.
+    std::optional<ShapeKey> key;
   };
   struct TaskFor {
     TaskId task;
@@ -55,13 +62,15 @@ class PreemptionBooks final : public Checker {
     bool elected = false;
     bool quotas = false;
     AgentId registered;
-    std::vector<TaskFor> victims;  // Without repeated kills.
+    // The tasks that were preempted. A repeated kill of the same task is not listed again.
+    std::vector<TaskFor> victims;
     std::vector<TaskFor> launched;
     std::vector<Copies> offered;
-    std::set<ShapeKey> lowered;  // The framework wants fewer copies than before.
+    // The shapes of which the framework wants fewer copies than before, or that it has redefined.
+    std::set<ShapeKey> lowered;
   };
 
-  // `books` must be shown each event first.
+  // `books` must see each event before this object does.
   PreemptionBooks(const LeaderBooks& books, PolicySpec policy)
       : books_(books), policy_(std::move(policy)) {}
 
@@ -73,22 +82,27 @@ class PreemptionBooks final : public Checker {
   [[nodiscard]] const std::map<TaskId, Leaving>& leaving() const { return leaving_; }
   [[nodiscard]] const std::map<Text, QuotaConfig>& quotas() const { return quotas_; }
 
-  // False if its calls can wait in a queue, so that the master may act on earlier ones.
+  // Returns true if the master handles the framework's calls immediately. Returns false if the
+  // calls can wait in a rate-limit queue, so that the master may still be acting on older calls.
   [[nodiscard]] bool certain(FrameworkId framework) const { return !queued_.contains(framework); }
-  // Whether it is connected for certain, and has not suppressed the role.
+  // Returns true if the framework is connected, is certain(), and has not suppressed offers for the
+  // role.
   [[nodiscard]] bool listens(FrameworkId framework, const Text& role) const;
-  [[nodiscard]] std::uint32_t waiting(const ShapeKey& key) const;  // Copies that are in no offer.
+  // Returns the number of wanted copies of the shape that are not in any outstanding offer.
+  [[nodiscard]] std::uint32_t waiting(const ShapeKey& key) const;
   [[nodiscard]] bool offerable(AgentId agent) const;
 
-  [[nodiscard]] const LeaderBooks::Task* live(const TaskId& task) const;  // Null if it has ended.
+  // Returns the leader's record of the task, or null if the task has ended or is unknown.
+  [[nodiscard]] const LeaderBooks::Task* live(const TaskId& task) const;
   [[nodiscard]] Text role_of(const TaskId& task) const;
   [[nodiscard]] Priority priority(FrameworkId framework, const Text& role,
                                   std::optional<Priority> own) const;
-  [[nodiscard]] std::vector<const QuotaConfig*> over(const Text& role) const;  // The nearest first.
+  // Returns the quotas of the role and of its ancestors, with the nearest role first.
+  [[nodiscard]] std::vector<const QuotaConfig*> over(const Text& role) const;
 
-  // Of a role and those below it.
+  // The resources that a role and its descendants use.
   struct Use {
-    Quantities staying;  // With `reserved`.
+    Quantities staying;  // The resources of the tasks that are not being killed, plus `reserved`.
     Quantities leaving;
     Quantities offered;
     Quantities reserved;
@@ -96,13 +110,16 @@ class PreemptionBooks final : public Checker {
     [[nodiscard]] Quantities all() const { return staying + leaving + offered; }
   };
   [[nodiscard]] Use use(const Text& role) const;
-  // The nearest role that lends, and whose guarantee has room for a copy beside its staying tasks
-  // or, if `surely`, beside all that it has. Null if there is none.
+  // Returns the quota of the nearest role, at or above the shape's role, that lends its guarantee
+  // and has enough unused guarantee for one copy of the shape. Returns null if there is none. If
+  // `surely` is false, only Use::staying counts as used. If it is true, tasks that are being killed
+  // and offers count too.
   [[nodiscard]] const QuotaConfig* lender(const ShapeKey& key, bool surely) const;
   [[nodiscard]] bool borrows(const TaskId& task, const QuotaConfig& lender) const;
   [[nodiscard]] bool within_limits(const ShapeKey& key, bool surely) const;
 
-  // Checkers that read news() must watch the same.
+  // A checker that reads news() must watch the same events as this object, so that it misses no
+  // change.
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
@@ -139,7 +156,8 @@ class PreemptionBooks final : public Checker {
   std::optional<std::vector<Text>> whitelist_;
 };
 
-// A checker that is shown the leader's events after the books.
+// The base class for checkers of preemption rules. judge() is called for each event of the leader,
+// after PreemptionBooks has seen that event.
 class PreemptionRule : public Checker {
  public:
   explicit PreemptionRule(const PreemptionBooks& books) : books_(books) {}

@@ -84,7 +84,8 @@ void PresenceChecker::handled(const Handled& what, std::span<const Want> wants, 
     names_[self] = body.as<Subscribed>().framework;
     frameworks_[names_[self]] = link;
   }
-  // The master may have closed the session since.
+  // Ignore an update from an earlier session, which the master may have closed since it sent the
+  // update.
   if (body.is<UpdateForward>() && frameworks_[names_[self]].session == session) {
     hear(body.as<UpdateForward>().status, now);
   }
@@ -103,7 +104,8 @@ void PresenceChecker::handled(const Handled& what, std::span<const Want> wants, 
   }
 }
 
-// A namespace that has forgotten an instance is never told that it has ended.
+// After a restore, a namespace may have forgotten an instance, and then never learns that the
+// instance has ended. So the beliefs about instances that do not run are dropped.
 void PresenceChecker::restored(std::size_t, Time) {
   if (!options_.has_namespace) return;
   std::erase_if(beliefs_, [&](const auto& belief) {

@@ -1,8 +1,8 @@
-// PresenceChecker is the check that frameworks and agents agree on which tasks run.
+// PresenceChecker checks that frameworks and agents agree on which tasks run:
 //
-//   1. A task does not run on if its framework did not launch it, has killed it or believes that it
-//      has ended, or was removed;
-//   2. a framework does not go on believing that a task runs if no agent runs it.
+//   1. A task does not keep running if its framework did not launch it, has killed it, believes
+//      that it has ended, or was removed.
+//   2. A framework does not keep believing that a task runs if no agent runs the task.
 //
 //     framework   wants it ------+ is told that it is lost
 //     computer    runs it --------------------------------+ ends it
@@ -10,10 +10,11 @@
 //                                                |        |
 //                                                +-- a violation from here on
 //
-// Nodes cannot agree while one of them is disconnected, or while a fault such as a hung disk stalls
-// it. So the time limit, `patience`, starts when no fault is left to heal and all nodes that must
-// know of the task are connected, and starts over after each disconnection. It is as long as all
-// timeouts of the protocol together (patience_with): a disagreement that lasts longer would stay.
+// Nodes cannot agree while one of them is disconnected, or is stalled by a fault such as a hung
+// disk. So the time limit, `patience`, starts when all faults have healed and all nodes that must
+// know of the task are connected. It restarts after each disconnection. The limit is the sum of all
+// timeouts of the protocol (see patience_with()), so a disagreement that lasts longer would never
+// be resolved.
 #pragma once
 
 #include <map>
@@ -26,17 +27,21 @@
 
 namespace meseta {
 
-// kTimeMax - Time{}, which is forever, if a framework never reconciles.
+// Returns how long a disagreement about a task may last in this scenario. If some framework does
+// not reconcile periodically, returns kTimeMax - Time{}, which means forever.
 [[nodiscard]] Duration patience_with(const Scenario& scenario);
 
 class PresenceChecker final : public Checker {
  public:
   struct Options {
-    Place first;  // Of the agents.
+    Place first;  // The place of the first agent.
     Duration patience;
-    bool has_namespace = false;  // Its state goes back with the registry.
+    // True if the services run in a namespace, whose state is rolled back when the registry is
+    // restored.
+    bool has_namespace = false;
   };
-  // `nodes` knows which nodes are alive. `books` must be shown each event first.
+  // `nodes` is used to find out which nodes are alive. `books` must see each event before this
+  // checker does.
   PresenceChecker(const Dispatcher& nodes, const LeaderBooks& books, Options options)
       : nodes_(nodes), books_(books), options_(options) {}
 
@@ -49,7 +54,7 @@ class PresenceChecker final : public Checker {
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  // A session with a master.
+  // The session of an agent or a framework with a master.
   struct Link {
     NodeId self;
     NodeId master;
@@ -59,12 +64,15 @@ class PresenceChecker final : public Checker {
   struct Belief {
     bool wanted = false;
     Time since;
-    Time absent;           // When it ended on the last computer that ran it.
-    bool doubled = false;  // Another task of this name was launched: an ERROR is about that one.
+    Time absent;  // The time at which the task ended on the last computer that ran it.
+    // True if the framework has launched a second task with this name. A TASK_ERROR update then
+    // refers to that second task.
+    bool doubled = false;
   };
   using Running = std::pair<TaskId, Place>;
 
-  // Since when it is connected to the leading master; kTimeMax if it is not.
+  // Returns the time since which the agent or framework `id` has been connected to the leader, or
+  // kTimeMax if it is not connected.
   template <class Id>
   [[nodiscard]] Time linked(const std::map<Id, Link>& links, const Id& id) const;
   void believe(const TaskId& task, bool wanted, Time now);
@@ -74,14 +82,14 @@ class PresenceChecker final : public Checker {
   const Dispatcher& nodes_;
   const LeaderBooks& books_;
   Options options_;
-  Lookup<NodeId, Place> places_;  // Of agents.
+  Lookup<NodeId, Place> places_;  // The place of each agent process.
   std::map<Place, Link> agents_;
   std::map<FrameworkId, Link> frameworks_;
   Lookup<NodeId, FrameworkId> names_;
   std::set<SessionId> open_;
   std::map<FrameworkId, Time> removed_;
   std::map<TaskId, Belief> beliefs_;
-  std::map<Running, Time> running_;  // Since when.
+  std::map<Running, Time> running_;  // The launch time of each task that really runs.
   std::set<TaskId> told_;
 };
 

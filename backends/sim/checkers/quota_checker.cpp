@@ -47,7 +47,8 @@ void QuotaChecker::check(const QuotaConfig& quota, const Offers& offers, Time no
   if (quota.limits.empty()) return;
   Quantities offered;
   for (const Offer& offer : offers.offers) {
-    // Kept room only replaces what the role had.
+    // An offer of kept capacity only replaces resources that the role already had, so it is not
+    // counted.
     if (offer.shape.view().starts_with(kKeptRoomMark)) continue;
     if (covers(quota.role, offer.role)) offered += counted(offer.resources);
   }

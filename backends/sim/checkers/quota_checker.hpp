@@ -1,12 +1,13 @@
-// QuotaChecker is the check that no offer takes a role above its quota limit.
+// QuotaChecker checks that no offer takes a role above its quota limit.
 //
 //     limit        8 ------------------------------------
 //     held         5     7 (an offer of 2)     9: an agent reregistered with tasks
 //     offers             allowed               none of the resource above its limit
 //
-// A role holds the unreserved resources that it and the roles below it were offered or use, except
-// revocable ones, and all resources reserved for them. It may hold more than the limit after the
-// limit was lowered or an agent reregistered. Then it must not be offered more of that resource.
+// A role holds all resources that are reserved for it or its descendants, and the unreserved,
+// non-revocable resources that these roles use or are offered. A role may hold more than its limit
+// after the limit was lowered or an agent reregistered. The role must then not be offered more of
+// that resource.
 #pragma once
 
 #include <map>
@@ -19,7 +20,8 @@ namespace meseta {
 
 class QuotaChecker final : public Checker {
  public:
-  // `quotas` apply while the registry has none. `books` must be shown each event first.
+  // `quotas` apply as long as the registry has none. `books` must see each event before this
+  // checker does.
   QuotaChecker(const LeaderBooks& books, std::vector<QuotaConfig> quotas)
       : books_(books), quotas_(std::move(quotas)) {}
 

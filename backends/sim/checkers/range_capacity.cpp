@@ -56,7 +56,7 @@ std::uint32_t RangeCapacity::first_of_range(std::uint32_t agent) const {
   return word * 64 + 63 - static_cast<std::uint32_t>(std::countl_zero(bits));
 }
 
-// The first agent of the range after that of `agent`, or `end` if that is less.
+// Returns the first agent of the range that follows the range of `agent`, but at most `end`.
 std::uint32_t RangeCapacity::next_range(std::uint32_t agent, std::uint32_t end) const {
   std::uint32_t word = agent / 64;
   std::uint64_t bits = firsts_[word] & (UINT64_MAX - 1) << (agent % 64);
@@ -65,14 +65,15 @@ std::uint32_t RangeCapacity::next_range(std::uint32_t agent, std::uint32_t end) 
                    : std::min(end, word * 64 + static_cast<std::uint32_t>(std::countr_zero(bits)));
 }
 
-// Makes the agent the first of a range.
+// Splits the agent's range, so that the agent becomes the first of a new range.
 void RangeCapacity::cut(std::uint32_t agent) {
   if (agent == free_.size()) return;
   free_[agent] = free_[first_of_range(agent)];
   firsts_[agent / 64] |= std::uint64_t{1} << (agent % 64);
 }
 
-// Joins the range that begins with the agent to the one before it, if they are alike.
+// Merges the range that begins with `agent` into the previous range, if both have the same free
+// resources.
 void RangeCapacity::join(std::uint32_t agent) {
   if (agent == 0 || agent == free_.size() || free_[first_of_range(agent - 1)] != free_[agent])
     return;

@@ -1,8 +1,10 @@
-// RangeCapacity is the check of CapacityChecker for jobs that are placed as a whole: no agent runs
-// more than it has. Its cost depends on the ranges of agents that are alike, not on their lengths.
+// RangeCapacity checks that no agent runs more than it has, as CapacityChecker does, but for jobs
+// that are placed as a whole. It groups neighbouring agents with equal free resources into ranges,
+// so its cost depends on the number of ranges and not on the number of agents.
 //
-// It counts the resources of the tasks, and trusts no room that the framework has computed. It
-// knows no GPU cards, as tasks are not joined in a cluster that has any.
+// It counts the resources of the tasks itself, and does not trust the free capacity that the
+// framework has computed. It ignores GPU cards, because tasks are never joined in a cluster that
+// has cards.
 #pragma once
 
 #include <array>
@@ -18,10 +20,12 @@ namespace meseta {
 
 class RangeCapacity {
  public:
-  // The agent with the next number.
+  // Adds an agent with the capacity `total`. Agents are numbered in the order in which they are
+  // added.
   void add(const NodeCapacity& total);
 
-  // Each task of the piece takes `task`. Returns the first agent that had too little, if any.
+  // Subtracts the resources `task` for each task of the piece. Returns the first agent that had too
+  // few free resources, or nothing if all tasks fit.
   [[nodiscard]] std::optional<std::uint32_t> take(const JobPieces::Piece& piece,
                                                   const Resources& task);
   void give_back(const JobPieces::Piece& piece, const Resources& task);
@@ -38,8 +42,11 @@ class RangeCapacity {
   void cut(std::uint32_t agent);
   void join(std::uint32_t agent);
 
-  std::vector<Amounts> free_;  // By agent. That of the first of a range holds for all of it.
-  std::vector<std::uint64_t> firsts_;  // A bit for each agent that is the first of a range.
+  // The free resources, indexed by agent. Only the entry of the first agent of a range is kept up
+  // to date, and it applies to every agent in the range.
+  std::vector<Amounts> free_;
+  // A bitmap with one bit per agent, which is set if the agent is the first of a range.
+  std::vector<std::uint64_t> firsts_;
 };
 
 }  // namespace meseta

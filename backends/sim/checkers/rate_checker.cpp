@@ -56,7 +56,8 @@ void RateChecker::handled(const Handled& what, std::span<const Want> wants, Time
     limits_ = limits;
   }
   if (!may_serve_calls(body)) return;
-  // One call may launch any number of tasks, or get any number of answers.
+  // One call can launch many tasks or get many answers, so these effects count as one call per
+  // framework.
   std::set<FrameworkId> launched;
   std::set<FrameworkId> answered;
   for (const Want& want : wants) {

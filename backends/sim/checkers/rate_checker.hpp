@@ -1,15 +1,16 @@
-// RateChecker is the check that a master serves no more calls of a principal than its rate limit
-// allows.
+// RateChecker checks that a master serves no more calls of a principal than the principal's rate
+// limit allows.
 //
-// Permits are an interval apart and do not accumulate, so it is enough to compare each served call
-// with the one before:
+// A rate limit allows one call per interval, and unused intervals do not accumulate. So it is
+// enough to compare the time of each served call with that of the previous call:
 //
 //     calls   AB C                  interval = |--------|
 //     served  A        B        C
 //
-// The checker sees a call by its effect: the master forwards an acknowledgement or a kill, launches
-// tasks, or answers a reconciliation. It does not see calls without an effect, and may so miss a
-// violation. Limits apply on the master's clock, from its election or from when they are durable.
+// The checker detects a served call by its effect: the master forwards an acknowledgement or a
+// kill, launches tasks, or answers a reconciliation. Calls without such an effect are not seen, so
+// the checker can miss a violation. Intervals are measured on the master's clock. Limits apply from
+// the master's election, and changed limits apply from the moment they are durable.
 #pragma once
 
 #include <map>
@@ -23,7 +24,8 @@ namespace meseta {
 
 class RateChecker final : public Checker {
  public:
-  // `limits` apply while the registry has none. `books` must be shown each event first.
+  // `limits` apply as long as the registry has none. `books` must see each event before this
+  // checker does.
   RateChecker(const LeaderBooks& books, RateLimits limits)
       : books_(books), limits_(std::move(limits)), first_(limits_) {}
 
@@ -31,9 +33,9 @@ class RateChecker final : public Checker {
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  // The limit of a principal; nothing if it has none.
+  // The rate limit that applies to a principal.
   struct Limit {
-    Text principal;  // Empty: shared by all principals that are not listed.
+    Text principal;  // Empty for the default limit, which all unlisted principals share.
     Duration interval;
   };
   [[nodiscard]] std::optional<Limit> limit(const Text& principal) const;
@@ -42,7 +44,8 @@ class RateChecker final : public Checker {
   const LeaderBooks& books_;
   RateLimits limits_;  // The limits in force.
   RateLimits first_;
-  std::map<Text, Time> latest_;  // By Limit::principal, on the master's clock.
+  // The time of the last served call on the master's clock, keyed by Limit::principal.
+  std::map<Text, Time> latest_;
 };
 
 }  // namespace meseta

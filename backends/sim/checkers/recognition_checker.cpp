@@ -21,7 +21,8 @@ void RecognitionChecker::registers(const Handled& what, std::span<const Want> wa
   const auto& message = what.event.as<RegisterAgent>();
   const bool foreign = message.cluster.valid() && message.cluster != cluster_;
   for (const Want& want : wants) {
-    // With preemption any event sets the timer of the next round.
+    // Timers are ignored, because with preemption any event can set the timer of the next
+    // preemption round.
     if (want.verb == Want::Verb::Arm) continue;
     const bool refuses = want.verb == Want::Verb::Send && want.body.is<AgentRefused>();
     const bool closes = want.verb == Want::Verb::Close && want.session == what.event.session;

@@ -1,15 +1,15 @@
-// RecognitionChecker is the check that a master recognizes agents and frameworks, so that no
-// running task is lost.
+// RecognitionChecker checks that a master recognizes its agents and frameworks, so that no running
+// task is lost:
 //
-//   1. A master shuts a framework down on an agent only if the framework was removed;
-//   2. it shuts an agent down only if an operator or a master had decided that before, never as its
-//      id is unknown;
-//   3. it refuses agents of other clusters, and does nothing else about them;
-//   4. it refuses no others;
-//   5. a task is not started again on a computer where it runs.
+//   1. A master shuts a framework down on an agent only if the framework was removed.
+//   2. A master shuts an agent down only if an operator or a master decided that earlier, and
+//      never because the agent's id is unknown.
+//   3. A master refuses agents of other clusters, and takes no other action about them.
+//   4. A master never refuses an agent of its own cluster.
+//   5. A task is not started a second time on a computer where it already runs.
 //
-// Without a registry the master must learn of agents, frameworks and tasks from the agents that
-// return.
+// If the registry is lost, the master must learn about agents, frameworks and tasks from the agents
+// that reregister.
 #pragma once
 
 #include <set>
@@ -21,7 +21,7 @@ namespace meseta {
 
 class RecognitionChecker final : public Checker {
  public:
-  // `books` must be shown each event first.
+  // `books` must see each event before this checker does.
   explicit RecognitionChecker(const LeaderBooks& books) : books_(books) {}
 
   void launched(const Run& run, Time now) override;

@@ -11,7 +11,7 @@ namespace {
 
 using Standing = LeaderBooks::Standing;
 
-// States that are reported only to partition-aware frameworks.
+// Returns true for the task states that are reported only to partition-aware frameworks.
 bool is_of_partitions(TaskState state) {
   return state == TaskState::Dropped || state == TaskState::Unreachable ||
          state == TaskState::Gone || state == TaskState::GoneByOperator ||
@@ -84,7 +84,8 @@ void ReconciliationChecker::check(FrameworkId framework,
   }
 }
 
-// Checks each answer by itself.
+// Checks that each reconciliation answer in `wants` is correct, without checking whether an answer
+// is missing.
 void ReconciliationChecker::check_each(std::span<const Want> wants, Time now) const {
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send || !want.body.is<UpdateForward>()) continue;
@@ -124,7 +125,8 @@ void ReconciliationChecker::handled(const Handled& what, std::span<const Want> w
   }
   std::vector<Reconcile::Claim> claims = what.event.as<Reconcile>().tasks;
   if (claims.empty()) {
-    // The question is about all tasks the master knows. The order of the answers is free.
+    // An empty list asks about all tasks of the framework that the master knows. The answers may
+    // come in any order.
     for (const auto& [task, known] : books_.tasks()) {
       if (task.framework == framework) claims.push_back({task.name, known.agent});
     }

@@ -1,5 +1,6 @@
-// ReconciliationChecker is the check that a master answers reconciliations as the table in
-// docs/reference/scheduler_api.md says.
+// ReconciliationChecker checks that a master answers reconciliation requests as the table in
+// docs/reference/scheduler_api.md specifies. The answer about a task depends on what the master
+// knows:
 //
 //     the master knows the task        the state that was reported last
 //     its agent is in transition       no answer
@@ -9,9 +10,9 @@
 //     its agent was marked gone        GONE_BY_OPERATOR
 //     the agent is unknown             UNKNOWN
 //
-// A framework that is not partition-aware gets LOST for the last four. Calls in the queue of a rate
-// limit are answered at any later time. So for frameworks with a rate limit the checker checks that
-// each answer is right, not that none is missing.
+// A framework that is not partition-aware gets LOST in the last four cases. A call in the queue of
+// a rate limit can be answered at any later time. So for a framework with a rate limit, the checker
+// verifies that each answer is correct, but not that every task gets an answer.
 #pragma once
 
 #include <optional>
@@ -24,7 +25,7 @@ namespace meseta {
 
 class ReconciliationChecker final : public Checker {
  public:
-  // `books` must be shown each event first.
+  // `books` must see each event before this checker does.
   explicit ReconciliationChecker(const LeaderBooks& books) : books_(books) {}
 
   [[nodiscard]] EventFilter watched() const override;
@@ -35,7 +36,8 @@ class ReconciliationChecker final : public Checker {
 
   [[nodiscard]] std::optional<TaskState> state(FrameworkId framework,
                                                const Reconcile::Claim& claim) const;
-  // Nothing if the master must not answer.
+  // Returns the state that the master must report for the claimed task, or nothing if the master
+  // must not answer.
   [[nodiscard]] std::optional<TaskState> expected(FrameworkId framework,
                                                   const Reconcile::Claim& claim) const;
   void check(FrameworkId framework, const std::vector<Reconcile::Claim>& claims,

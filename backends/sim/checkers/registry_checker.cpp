@@ -11,7 +11,9 @@ namespace meseta {
 
 namespace {
 
-// Not by Registry::records(), which is what compacts.
+// Returns the state that results from applying the records, in a form that can be compared.
+// Registry::records() is not used for this, because it performs the compaction that is being
+// checked.
 auto registry_facts(const std::vector<Record>& records) {
   Registry registry({});
   for (const Record& record : records) registry.apply(record);
@@ -42,7 +44,8 @@ void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
                  ", which node " + std::to_string(other.value) + " has had");
   }
   masters_[master] = elected.epoch;
-  // Its process was paused, and learns only now that it was elected once.
+  // Ignore an outdated election. A master whose process was paused can learn of its election after
+  // a newer one.
   if (elected.epoch < newest_) return;
   newest_ = elected.epoch;
 
@@ -89,7 +92,8 @@ void RegistryChecker::admitted(Id id, const Text& owner, std::map<Id, Text>& kno
              "registry: " + to_string(id) + " is a new id, expected one of the master's epoch " +
                  std::to_string(masters_.at(master).value));
   }
-  // A master that has lost its registry may know a framework only by its tasks.
+  // The name can be empty, because a master that has lost its registry may know a framework only
+  // from its tasks.
   if (owner.empty()) return;
   const Text before = std::exchange(place->second, owner);
   if (before.empty() || before == owner) return;
@@ -98,7 +102,8 @@ void RegistryChecker::admitted(Id id, const Text& owner, std::map<Id, Text>& kno
 }
 
 void RegistryChecker::written(const Record& record, Write write, Time now) {
-  // The store refuses a master that does not know yet that another was elected.
+  // The store refuses the writes of a former leader that does not know yet that another master was
+  // elected.
   if (masters_.at(write.first) < newest_) {
     lost_.insert(write);
     return;

@@ -1,19 +1,20 @@
-// RegistryChecker is the check that no durable record of the registry is lost when masters fail.
+// RegistryChecker checks that no durable record of the registry is lost when masters fail.
 //
-// It logs what each leader writes to the registry, and compares it with what the next leader gets:
+// The checker logs what each leader writes to the registry, and compares that log with the records
+// that the next leader receives:
 //
 //     written      1 2 3 4 5 6        reported as durable: 1 2 3 4
 //     next leader  1 2 3 4 5          6 was lost on its way, and is never reported as durable
 //
-//   1. No two masters have the same epoch;
-//   2. a new leader gets all durable records, in their order, and none that no master wrote;
-//   3. a record that it does not get is not reported as durable afterwards;
-//   4. a new id has the epoch of the leader that assigns it, and no other agent or framework ever
-//      has it;
-//   5. a compacted registry has the facts of the records that it replaces.
+//   1. No two masters have the same epoch.
+//   2. A new leader receives all durable records in order, and no record that was never written.
+//   3. A record that the new leader did not receive is never reported as durable afterwards.
+//   4. A new id contains the epoch of the leader that assigns it, and is never given to another
+//      agent or framework.
+//   5. A compacted registry has the same facts as the records that it replaces.
 //
-// After a restored backup the next leader gets the records of the backup. The ids that were
-// assigned since stay assigned.
+// After a backup is restored, the next leader receives only the records of that backup. Ids that
+// were assigned after the backup was taken must still not be assigned again.
 #pragma once
 
 #include <map>
@@ -37,7 +38,8 @@ class RegistryChecker final : public Checker {
   }
 
  private:
-  using Write = std::pair<NodeId, std::uint64_t>;  // The master and its ticket.
+  // Identifies a write by the master that made it and by its ticket.
+  using Write = std::pair<NodeId, std::uint64_t>;
   struct Written {
     Digest digest;
     Write write;
@@ -45,21 +47,25 @@ class RegistryChecker final : public Checker {
   };
 
   void elected(const Elected& elected, NodeId master, Time now);
-  // The next leader did not get this record.
+  // Handles a written record that the next leader did not receive. This is a violation if the
+  // record was durable and no backup was restored.
   void miss(const Written& written, bool is_restored, NodeId master, Time now);
   void stored(std::uint64_t ticket, NodeId master, Time now);
   void written(const Record& record, Write write, Time now);
-  // `owner`: the agent's hostname or the framework's name.
+  // Checks the id of an agent or framework that a master has admitted. `owner` is the agent's
+  // hostname or the framework's name.
   template <class Id>
   void admitted(Id id, const Text& owner, std::map<Id, Text>& known, NodeId master, Time now);
 
-  std::map<NodeId, Epoch> masters_;  // All that have been elected.
+  // All masters that have been elected, each with its latest epoch.
+  std::map<NodeId, Epoch> masters_;
   Epoch newest_;
   std::vector<Written> log_;
   std::set<Write> lost_;
   std::map<Epoch, std::vector<Record>> uncompacted_;
-  std::optional<std::size_t> restored_;  // The records of a backup that no leader has got yet.
-  std::map<AgentId, Text> agents_;       // All that were ever admitted, with their owners.
+  // The number of records in a restored backup, until the next leader has loaded them.
+  std::optional<std::size_t> restored_;
+  std::map<AgentId, Text> agents_;  // All agents that were ever admitted, with their hostnames.
   std::map<FrameworkId, Text> frameworks_;
 };
 

@@ -8,7 +8,9 @@ namespace meseta {
 
 namespace {
 
-// A leader can be paused at any time. So it is late only if it has gone on to handle other events.
+// A leader can be paused at any time, so elapsed time alone does not show that an offer is late.
+// The offer is late only after the leader has handled more than this number of events, each at
+// least kReminderInterval after the previous.
 constexpr std::uint32_t kRemindersMax = 3;
 constexpr Duration kReminderInterval = seconds(1);
 
@@ -47,7 +49,8 @@ void RoomChecker::make_rooms(Time clock, Time now) {
   }
 }
 
-// What no offer has, and no task that stays.
+// Returns the agent's resources that are neither offered nor used by a task. Tasks that are being
+// killed do not count as using resources.
 Quantities RoomChecker::unclaimed(AgentId agent) const {
   Quantities free = books().leader().agents().at(agent).total.ordinary();
   for (const auto& [id, task] : books().leader().tasks()) {
@@ -60,7 +63,10 @@ Quantities RoomChecker::unclaimed(AgentId agent) const {
   return free;
 }
 
-// A kill can be lost with its master, and an agent can forget. Several demands can share one room.
+// Takes over the rooms of earlier leaders on an agent that reregisters. A room is kept only if the
+// agent reports its victim, because a kill can be lost with its master and an agent can forget a
+// victim. A room is also dropped if the agent reports victims of other demands, because several
+// demands can share the freed capacity.
 void RoomChecker::inherit(const RegisterAgent& message, Time clock) {
   Quantities free = unclaimed(message.agent);
   for (const Room& room : earlier_) {
@@ -108,7 +114,7 @@ bool RoomChecker::excused(Room& room, Time clock) const {
   std::erase_if(room.awaited, [&](const TaskId& task) { return books().live(task) == nullptr; });
   const auto wanted = books().shapes().find(key);
   if (wanted == books().shapes().end()) {
-    // A first demand without the shape has withdrawn it.
+    // The shape counts as withdrawn if the framework has sent this leader a demand without it.
     return room.asked || std::ranges::any_of(books().shapes(), [&](const auto& other) {
              return other.first.framework == key.framework;
            });
@@ -116,7 +122,8 @@ bool RoomChecker::excused(Room& room, Time clock) const {
   if (!books().listens(key.framework, key.role) || !(*wanted->second.shape == *room.shape))
     return true;
   room.asked = true;
-  // A new leader can find other room first, and gives nothing beyond a limit.
+  // An inherited room is excused if the new leader has already found capacity elsewhere, or if an
+  // offer would exceed a quota limit.
   return room.inherited &&
          (books().waiting(key) < rooms_for(key) || !books().within_limits(key, true));
 }

@@ -1,12 +1,14 @@
-// RoomChecker is the check that no task is ended in vain.
+// RoomChecker checks that no task is preempted without benefit. A "room" is the capacity that
+// preemption frees on one agent for at least one copy of a shape.
 //
-//  1. No more rooms are made for a shape than it has copies that wait. The rooms of an earlier
-//     leader count if their agent reports them in time, so a failover ends no further task.
+//  1. A shape gets no more rooms than it has waiting copies. The rooms made by an earlier leader
+//     count if their agent reports them in time, so a failover must not preempt additional tasks.
 //  2. When the victims have ended, the shape is offered on their agent.
-//  3. A new leader offers such a reported room to nobody else.
+//  3. A new leader offers a room that an agent has reported only to the shape it was made for.
 //
-// A room is excused if the demand is lowered or suppressed, if framework or agent disconnect, if
-// the operator takes the agent or lowers a limit, and if the victims outlast the hold.
+// The rules stop applying to a room if the demand is lowered or suppressed, if the framework or the
+// agent disconnects, if the operator takes the agent out of service or lowers a limit, or if the
+// victims still run when the master's hold on the room expires.
 #pragma once
 
 #include <set>
@@ -21,19 +23,22 @@ class RoomChecker final : public PreemptionRule {
   using PreemptionRule::PreemptionRule;
 
  private:
-  // What one event has made for a shape on an agent: room for at least one copy.
+  // The capacity that the preemptions of one event free on an agent, enough for at least one copy
+  // of a shape.
   struct Room {
     ShapeKey key;
     Ref<DemandShape> shape;
     AgentId agent;
-    SessionId session;  // Of the agent.
-    TaskId victim;      // One of them.
+    SessionId session;  // The agent's session at the time when the room was recorded.
+    TaskId victim;      // One of the tasks that were preempted to make the room.
     std::set<TaskId> awaited;
-    Time until;  // By the leader's clock, like the next.
+    // The time at which the master's hold on the room expires. Like `next_reminder`, it is on the
+    // leader's clock.
+    Time until;
     Time next_reminder;
     std::uint32_t reminders = 0;
-    bool inherited = false;  // An earlier leader has made it.
-    bool asked = true;       // This leader has got the demand.
+    bool inherited = false;  // True if an earlier leader made the room.
+    bool asked = true;       // True if the current leader has received the demand for the shape.
   };
 
   void judge(const Handled& what, Time now) override;
@@ -47,7 +52,8 @@ class RoomChecker final : public PreemptionRule {
   [[nodiscard]] bool overdue(Room& room, Time clock) const;
 
   std::vector<Room> rooms_;
-  std::vector<Room> earlier_;  // Those of earlier leaders whose agents are not back.
+  // The rooms of earlier leaders whose agents have not reregistered yet.
+  std::vector<Room> earlier_;
 };
 
 }  // namespace meseta

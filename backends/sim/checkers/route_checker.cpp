@@ -12,9 +12,12 @@ namespace {
 
 constexpr Duration kRouteLook = seconds(2);
 constexpr Duration kDeadPathUseMax = seconds(10);
-constexpr Duration kRouteDelay = seconds(10);  // Of an update, a step and a round without faults.
+// The time allowed, without faults, for a status update, one step of the services policy and one
+// round of table updates.
+constexpr Duration kRouteDelay = seconds(10);
 
-// The time in which the master notices a dead agent, and the other processes reconnect.
+// Returns the time that the master needs to notice a dead agent, plus the time that the other
+// processes need to reconnect.
 Duration settling_time(const PolicySpec& policy) {
   constexpr Duration kReconnection = minutes(3);
   return std::max(policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1),
@@ -158,7 +161,8 @@ void RouteChecker::check_tables(Time now) {
   }
 }
 
-// The checker looks in the rounds in which the routers probe, so it sees the same outages.
+// Checks that no agent keeps routing connections to an unreachable computer (rule 4). The check
+// runs in the same rounds in which the routers probe, so it sees the same outages as they do.
 void RouteChecker::check_paths(Time now) {
   if (now < next_path_look_) return;
   next_path_look_ = now + services::PeerLiveness::kRound;

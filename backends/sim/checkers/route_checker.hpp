@@ -1,12 +1,12 @@
-// RouteChecker is the check that the private network leads to the right instances.
+// RouteChecker checks that the private network routes connections to the right instances:
 //
-//   1. When the faults have healed, the table of each connected agent leads a service only to
-//      instances that run and are healthy, unless the service has no such instance;
-//   2. no address is given to an instance while a service or an instance that runs has it;
-//   3. a healthy instance is not killed while a connected agent leads new connections to it;
-//   4. an agent that has run for 10 seconds leads no connection to a computer that it has not
-//      reached for that long, if its table has an instance that serves on a computer that it
-//      reaches. This holds during faults, and without a leader.
+//   1. Once the faults have healed, each connected agent routes a service only to instances that
+//      run and are healthy, unless the service has no such instance.
+//   2. An instance never gets an address that a service or a running instance has.
+//   3. A healthy instance is not killed while a connected agent routes new connections to it.
+//   4. An agent that has run for 10 seconds routes no connection to a computer that has been
+//      unreachable from it for 10 seconds, if its table has a serving instance on a reachable
+//      computer. This rule also holds during faults, and while there is no leader.
 //
 // Rule 3 ignores an agent that connected after the instance began to drain, and an agent that has
 // not confirmed its table within NetworkTables::kPatience.
@@ -23,7 +23,7 @@ namespace meseta {
 
 class RouteChecker final : public Checker {
  public:
-  // Both must outlive this.
+  // The world and `routers` must outlive this checker.
   RouteChecker(const World& world, SimRouters& routers);
 
   [[nodiscard]] EventFilter watched() const override;
@@ -48,16 +48,18 @@ class RouteChecker final : public Checker {
   const World& world_;
   const SimRouters& routers_;
   Duration settles_within_;
-  Time troubled_;  // The latest time at which a fault had not healed.
+  Time troubled_;  // The last time at which a fault was seen to be active.
   std::uint32_t faults_begun_ = 0;
   Time next_look_;
-  NodeId node_;  // The framework's latest process.
+  NodeId node_;  // The most recent scheduler process of the framework that runs the services.
   Time next_path_look_;
-  // Each router has a map from AgentId::word() to the time since which that agent is unreachable.
+  // For each router, the agents that it cannot reach. Each map is keyed by AgentId::word(), and
+  // holds the time at which the outage began.
   std::vector<std::map<std::uint64_t, Time>> outages_;
   std::map<Text, Member> members_;
   std::map<services::Ip, Text> holders_;
-  std::map<services::Ip, Time> served_;  // When each was last that of a healthy instance that ran.
+  // For each address, the last time at which it belonged to a running, healthy instance.
+  std::map<services::Ip, Time> served_;
 };
 
 }  // namespace meseta

@@ -12,7 +12,9 @@ namespace meseta {
 
 namespace {
 
-// With slots an instance stops before its successor starts.
+// Returns the lowest number of healthy instances that may remain when `task` is killed. If
+// instances belong to volumes or agents, an instance stops before its successor starts, so up to
+// `at_once` instances may be missing.
 std::int64_t fewest_healthy(const services::Service& service, const Text& task) {
   const services::Terms& terms = service.terms;
   const bool stops_first = service.has_slots() || service.stops_first();
@@ -21,7 +23,7 @@ std::int64_t fewest_healthy(const services::Service& service, const Text& task) 
   const std::int64_t at_least = std::min(terms.at_least, terms.instances);
   for (const services::Instance& one : service.instances) {
     if (one.task != task) continue;
-    // A drain does not wait for a replacement for ever.
+    // An overdue drain stops waiting for a replacement, so only `at_least` still applies.
     if (one.departure.reason == services::StopReason::Drain && one.departure.overdue) fewest = 0;
     if (one.departure.forced) return fewest;
   }
@@ -29,7 +31,8 @@ std::int64_t fewest_healthy(const services::Service& service, const Text& task) 
   return std::max(fewest, at_least);
 }
 
-// Its slot is no longer wanted, so it goes whatever the others do.
+// Returns true if the volume, binding or agent that the task belongs to is not wanted any more.
+// Such a task is stopped regardless of how many other instances are healthy.
 bool is_surplus(const services::Service& service, const Text& task) {
   for (const services::Instance& one : service.instances) {
     if (one.task != task) continue;
@@ -98,16 +101,19 @@ void ServiceChecker::check_held(const Want& call, Time now) const {
     tasks.push_back(call.body.as<Kill>().task);
   } else {
     for_each_task(call.body.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {
-      if (!task->role.empty()) tasks.push_back(task->name);  // Else it is a fault's.
+      // A task without a role was launched by a fault, not by the services policy.
+      if (!task->role.empty()) tasks.push_back(task->name);
     });
   }
   for (const Text& task : tasks) {
-    if (services::service_of(task).empty()) continue;  // Of a fault.
+    // A task that belongs to no service was launched by a fault.
+    if (services::service_of(task).empty()) continue;
     violated(now, node_, "services: " + task.str() + " is started or stopped while they are held");
   }
 }
 
-// Two writers of one folder are a matter of what runs, whatever the framework has heard.
+// Checks that two instances never write to the same folder. This is judged from the tasks that
+// really run, not from what the framework has been told.
 void ServiceChecker::launched(const Run& run, Time now) {
   const std::string name = services::service_of(run.task.name);
   const auto found = tasks_[name].find(run.task.name);
@@ -126,7 +132,8 @@ void ServiceChecker::gone(const Run& run, Time) {
   std::erase_if(writers_, [&](const auto& one) { return one.second == run.task.name; });
 }
 
-// The state of a namespace goes back with the registry.
+// Restoring the registry also rolls back the state of a namespace, so the state of every known task
+// becomes uncertain.
 void ServiceChecker::restored(std::size_t, Time) {
   const SimulatedTeam* const team = SimulatedTeam::of(cast_);
   if (team == nullptr || !team->has_namespace()) return;
@@ -141,7 +148,9 @@ void ServiceChecker::heard(const StatusUpdate& status) {
   const auto found = tasks.find(services::instance_of(status.task));
   if (found == tasks.end()) return;
   Task& task = found->second;
-  if (found->first != status.task) {  // The end of a sidecar or a failed step ends the instance.
+  // The update is about a sidecar or a step. If that task ends without finishing successfully, its
+  // whole instance ends.
+  if (found->first != status.task) {
     if (is_terminal(status.state) && status.state != TaskState::Finished) task.written_off = true;
     return;
   }
@@ -156,10 +165,11 @@ void ServiceChecker::heard(const StatusUpdate& status) {
 
 void ServiceChecker::launches(const TaskInfo& info, Time now) {
   const std::string name = services::service_of(info.name);
-  if (name.empty()) return;  // Of a fault.
+  if (name.empty()) return;  // A task that belongs to no service was launched by a fault.
   auto& tasks = tasks_[name];
   if (const Text instance = services::instance_of(info.name); instance != info.name) {
-    // A fault has reused the name of a sidecar. The end of its task will end the instance.
+    // A task without a role means that a fault has reused the name of a sidecar. When that task
+    // ends, the framework will end the whole instance.
     if (info.role.empty() && tasks.contains(instance)) tasks[instance].doubled = true;
     return;
   }
@@ -174,7 +184,7 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
                     "services: task " + info.name.str() + " is launched, but not wanted");
   }
   const services::Terms& terms = service->terms;
-  if (service->has_data()) return;  // See DataChecker.
+  if (service->has_data()) return;  // DataChecker checks the services that have data.
   for (const services::Instance& one : service->instances) {
     if (one.task == info.name && service->has_bindings()) task->second.folder = one.index;
   }
@@ -182,7 +192,7 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
                           ? services::run_width(*service)
                           : terms.instances + (service->stops_first() ? 0 : terms.update.at_once) +
                                 service->canaries();
-  if (service->has_bindings()) return;  // See launched().
+  if (service->has_bindings()) return;  // launched() checks the services that have bindings.
   if (terms.everywhere) most = 1;
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [&](const auto& one) {
     return one.second.present && !one.second.doubled &&
@@ -202,7 +212,8 @@ void ServiceChecker::kills(const Text& name, Time now) {
   if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.doubled) return;
   const services::Service* const service = cast_.services()->find(services::service_of(name));
   if (service == nullptr || service->terms.job || is_surplus(*service, name)) return;
-  if (services::paused_owner(*cast_.services(), *service) != nullptr) return;  // All of them stop.
+  // All instances stop while the volume that the service shares is being copied.
+  if (services::paused_owner(*cast_.services(), *service) != nullptr) return;
   const std::int64_t least = fewest_healthy(*service, name);
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
     const Task& other = one.second;
@@ -219,7 +230,7 @@ std::string unconverged(const services::State& state, const std::set<Text>& runn
   std::map<std::string, std::uint32_t> counts;
   for (const Text& task : running) {
     const std::string name = services::service_of(task);
-    if (name.empty()) continue;  // Of a fault.
+    if (name.empty()) continue;  // A task that belongs to no service was launched by a fault.
     if (state.find(name) == nullptr) return "task " + task.str() + " runs, but is not wanted";
     if (services::instance_of(task) == task)
       ++counts[name];

@@ -1,21 +1,25 @@
-// ServiceChecker is the check that the framework of services keeps the bounds of its updates.
+// ServiceChecker checks that the framework that runs the services stays within the limits of their
+// updates:
 //
-//   1. It launches a task only for a service or a job that is wanted;
-//   2. after a launch a service has at most `instances + at_once` tasks, and a job has one;
-//   3. after the kill of a healthy task, `instances - unavailable` others are healthy, and at
-//      least `at_least`;
-//   4. with `order: stop_first` rule 2 has no `at_once`, and an instance with a folder starts only
-//   when
-//      the one before it has truly ended;
-//   5. it launches and kills nothing while it is held.
+//   1. The framework launches a task only for a service or a job that is wanted.
+//   2. After a launch, a service has at most `instances + at_once` tasks, and a job has no more
+//      tasks than may run at the same time (see run_width()).
+//   3. After the kill of a healthy task, the number of other healthy tasks is at least
+//      `instances - unavailable`, and also at least `at_least`.
+//   4. With `order: stop_first`, the limit of rule 2 is only `instances`. An instance that is bound
+//      to a folder starts only when its predecessor has really ended.
+//   5. The framework launches and kills nothing while it is on hold after a restore.
 //
-// A canary comes on top. `instances: all` has one task on an agent, and with slots `at_once` may be
-// unavailable, too.
+// Canaries are allowed in addition to these limits. A service with `instances: all` has at most one
+// task on each agent. If the instances belong to volumes or agents (Service::has_slots()), up to
+// `at_once` of them may also be unavailable.
 //
-// It takes only these numbers from the policy. Tasks are counted from the framework's messages: a
-// task may run from its ACCEPT until an update says that it has ended or cannot be reached, or a
-// new subscription has been silent about it for as long as a master waits for an agent. A task
-// behind a partition is beyond any scheduler. Health counts if the present master has reported it.
+// The checker takes only these limits from the policy, and counts the tasks from the framework's
+// messages. A task counts as running from its ACCEPT call until an update says that it has ended or
+// is unreachable. It also stops counting if, after a new subscription, no update mentions it for as
+// long as a master waits for an agent. No scheduler can control a task behind a network partition,
+// so such a task does not count. A task counts as healthy only if the current master has reported
+// on it.
 #pragma once
 
 #include <map>
@@ -32,7 +36,7 @@ namespace meseta {
 
 class ServiceChecker final : public Checker {
  public:
-  // The cast must have services, and outlive this.
+  // `cast` must have services and must outlive this checker.
   explicit ServiceChecker(const ScenarioComponents& cast) : cast_(cast) {}
 
   [[nodiscard]] EventFilter watched() const override;
@@ -48,11 +52,18 @@ class ServiceChecker final : public Checker {
     bool present = true;
     bool healthy = false;
     bool confirmed = false;
-    bool silent = false;  // It is from before the subscription, and not confirmed since.
+    // True if the task was launched before the current subscription, and no update has confirmed it
+    // since.
+    bool silent = false;
     bool killed = false;
-    bool written_off = false;  // Once it was not present. The framework may have forgotten it.
-    bool doubled = false;      // A fault has reused its name, or restored the state.
-    std::optional<std::uint32_t> folder = {};  // The index of its binding.
+    // True if the task has at some time been reported as ended or unreachable, or has stayed
+    // unconfirmed for too long. The framework may then have forgotten the task.
+    bool written_off = false;
+    // True if the checker cannot be sure of the task's state, because a fault has reused its name
+    // or has restored the framework's state.
+    bool doubled = false;
+    // The index of the folder binding that the task uses, if it has one.
+    std::optional<std::uint32_t> folder = {};
   };
 
   void write_off_silent();
@@ -62,15 +73,21 @@ class ServiceChecker final : public Checker {
   void kills(const Text& name, Time now);
 
   const ScenarioComponents& cast_;
-  NodeId node_;  // The framework's latest process.
+  NodeId node_;  // The most recent scheduler process of the framework that runs the services.
   SessionId session_;
-  Time silence_ends_ = kTimeMax;                                   // By the clock of the framework.
-  std::map<std::string, std::map<Text, Task>> tasks_;              // By service.
-  std::map<std::pair<std::string, std::uint32_t>, Text> writers_;  // By service and binding.
+  // The time, on the framework's clock, at which tasks that are still unconfirmed after a
+  // subscription stop counting as running.
+  Time silence_ends_ = kTimeMax;
+  // The known tasks, by service name and then by task name.
+  std::map<std::string, std::map<Text, Task>> tasks_;
+  // The task that runs on each bound folder, keyed by service name and binding index.
+  std::map<std::pair<std::string, std::uint32_t>, Text> writers_;
 };
 
-// Empty if each service has as many tasks as it wants, of one version unless its update has
-// stopped, and nothing else runs. `running` are the names of the tasks on all agents.
+// Returns a description of the first way in which the running tasks differ from the wanted state.
+// Returns an empty string if each service has the wanted number of tasks, all of the target version
+// once its update is done, and nothing else runs. `running` has the names of the tasks on all
+// agents.
 [[nodiscard]] std::string unconverged(const services::State& state, const std::set<Text>& running);
 
 }  // namespace meseta

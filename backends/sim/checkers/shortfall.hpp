@@ -1,4 +1,4 @@
-// A Shortfall is the time in which a service ran fewer instances than it wanted.
+// A Shortfall is the time during which a service ran fewer instances than it wanted.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@ namespace meseta {
 struct Shortfall {
   std::string service;
   Duration total;
-  Duration longest;  // Without a break.
+  Duration longest;  // The longest uninterrupted period with too few instances.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

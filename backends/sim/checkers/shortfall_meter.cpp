@@ -36,7 +36,8 @@ void ShortfallMeter::count(const Run& run, int change, Time now) {
 
 EventFilter ShortfallMeter::watched() const { return EventFilter::heard<Boot, Alarm>(); }
 
-// The wanted number changes without a launch or an end, when the framework is woken.
+// Compares the counts again at each alarm of the framework, because the wanted number of instances
+// can change then without any task starting or ending.
 void ShortfallMeter::handled(const Handled& what, std::span<const Want>, Time now) {
   start_ = std::min(start_, now);
   const Event& event = what.event;
@@ -60,7 +61,8 @@ std::vector<Shortfall> ShortfallMeter::shortfalls(Time now) const {
   std::vector<Shortfall> all;
   for (auto [name, course] : courses_) {
     const services::Service* const service = cast_.services()->find(name);
-    // The number can fall to what runs, without a launch or an end.
+    // An open period counts only if the service is still short. The wanted number may have dropped
+    // to the running number without any task starting or ending.
     if (service != nullptr && course.running < service->terms.instances) course.close(now);
     all.push_back({name, course.total, course.longest});
   }

@@ -1,7 +1,8 @@
 // ShortfallMeter measures how long each service runs fewer instances than it wants.
 //
-// It counts what truly runs. A service has the first minute of a run to reach its number. It is no
-// rule: a fault may take instances away.
+// The meter counts the tasks that really run. The first minute of a run is allowed for the services
+// to start. A shortfall is only a measurement and not a violation, because a fault may take
+// instances away.
 #pragma once
 
 #include <map>
@@ -16,7 +17,7 @@ namespace meseta {
 
 class ShortfallMeter final : public Checker {
  public:
-  // The cast must outlive this.
+  // `cast` must outlive this object.
   explicit ShortfallMeter(const ScenarioComponents& cast) : cast_(cast) {}
 
   void launched(const Run& run, Time now) override { count(run, 1, now); }
@@ -24,7 +25,7 @@ class ShortfallMeter final : public Checker {
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
-  // Ordered by name.
+  // Returns the shortfall of each service up to `now`, ordered by service name.
   [[nodiscard]] std::vector<Shortfall> shortfalls(Time now) const;
 
  private:
@@ -40,7 +41,7 @@ class ShortfallMeter final : public Checker {
   void count(const Run& run, int change, Time now);
 
   const ScenarioComponents& cast_;
-  NodeId node_;  // The latest process of the framework.
+  NodeId node_;  // The most recent scheduler process of the framework that runs the services.
   Time start_ = kTimeMax;
   std::map<std::string, Course> courses_;
 };

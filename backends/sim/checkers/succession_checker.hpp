@@ -1,8 +1,8 @@
-// SuccessionChecker is the check that a master disconnects the older of two processes of a
-// framework.
+// SuccessionChecker checks that, when two processes of a framework subscribe, the master
+// disconnects the older process and not the newer.
 //
-// A framework in a scenario has one process at a time. So the running process is the newest, and
-// must never be told that another one has replaced it.
+// A framework in a scenario has only one process at a time. So the running process is always the
+// newest, and must never be told that another process has replaced it.
 #pragma once
 
 #include <map>
@@ -17,7 +17,8 @@ class SuccessionChecker final : public Checker {
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  std::map<NodeId, SessionId> subscribed_;  // The session of its last Subscribe.
+  // For each scheduler process, the session on which it last sent Subscribe.
+  std::map<NodeId, SessionId> subscribed_;
 };
 
 }  // namespace meseta

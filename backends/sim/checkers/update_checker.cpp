@@ -53,7 +53,7 @@ void UpdateChecker::said(const StatusUpdate& status, NodeId process, Time now) {
   if (known == nullptr) {
     if (another && !stream.checkpointed) {
       PROBE("checker: an agent's next process reports a task");
-      // Updates of the last process may still arrive, but need not.
+      // The updates of the agent's previous process may still arrive, but are not required to.
       for (Said& one : stream.updates) one.heard = true;
     }
     stream.latest = stream.updates.size();
@@ -112,7 +112,8 @@ void UpdateChecker::forgets(const AckForward& ack, NodeId process, Time now) {
   if (agent == nullptr || task == nullptr) return;
   Said* const said = find(find(*task, agent->agent), ack.uuid);
   if (said == nullptr || said->acknowledged) return;
-  // The framework has launched another task of that name, and needs no update of this one.
+  // The framework has launched another task with the same name, so it does not need the updates of
+  // this task.
   if (task->doubled || task->streams.size() > 1) {
     PROBE("checker: an update of another task with the same id is acknowledged");
     said->heard = true;
@@ -128,7 +129,7 @@ void UpdateChecker::launches(FrameworkId framework, const Accept& call) {
     if (!info) return;
     Task& task = tasks_[{framework, info->name}];
     if (!std::exchange(task.known, true)) return;
-    // Updates of the earlier task of this name may still arrive.
+    // The name is being reused, and updates of the earlier task with this name may still arrive.
     task.end = TaskState::Staging;
     task.doubled = true;
   });
@@ -159,7 +160,9 @@ void UpdateChecker::handled(const Handled& what, std::span<const Want> wants, Ti
         const StatusUpdate& status = updated->status;
         Stream& stream = stream_of(tasks_[{status.framework, status.task}], status.agent);
         if (!std::exchange(stream.checkpointed, true) && stream.process != what.target) {
-          for (Said& one : stream.updates) one.heard = true;  // Of a namesake that was not stored.
+          // These updates belong to an earlier task with the same name that was not checkpointed,
+          // so they need not arrive.
+          for (Said& one : stream.updates) one.heard = true;
         }
       }
     }

@@ -1,24 +1,27 @@
-// UpdateChecker is the check that status updates of a task reach its framework, in order.
+// UpdateChecker checks that the status updates of a task reach its framework, and in the right
+// order.
 //
-//     agent       sends RUNNING ... sends it again ...          sends FINISHED
-//     framework                       gets it, acknowledges                     gets it,
-//     acknowledges
+//     agent       sends RUNNING ... sends it again ...     sends FINISHED
+//     framework                     gets it, acknowledges              gets it, acknowledges
 //
-//   1. A framework gets an update only after all updates that the agent sent of the task before;
-//   2. an agent gets an acknowledgement only if the framework has sent it;
-//   3. an agent that has sent the next update never sends an earlier one again;
-//   4. after a terminal state a task has no other state.
+//   1. A framework receives an update only after all earlier updates that the agent sent about
+//      the same task.
+//   2. An agent receives an acknowledgement only if the framework has sent it.
+//   3. An agent that has sent the next update never sends an earlier update again.
+//   4. After a terminal state, a task has no other state.
 //
-// LOST does not count as terminal: a framework that is not partition-aware gets it for tasks that
-// may reappear. Nor does the answer to a late reconciliation that a task is unknown. If the agent's
-// disk has lost an acknowledgement, the agent sends the update again under the same uuid, and the
-// master answers reconciliations with it meanwhile.
+// LOST does not count as terminal, because a framework that is not partition-aware receives it for
+// tasks that may reappear. A late reconciliation answer that an ended task is unknown does not
+// count as another state. If an agent's disk has lost an acknowledgement, the agent sends the
+// update again with the same uuid, and in the meantime the master answers reconciliations with that
+// update's state.
 //
-// With its registry a master loses which agents it has shut down. One that has missed the message
-// returns with its tasks. So an end that only a master has reported is not final after that.
+// A master that loses its registry also forgets which agents it has shut down. An agent that missed
+// the shutdown message can then reregister with its tasks. So after the registry is replaced, an
+// end that only a master has reported is not final.
 //
-// Updates of a task that is not checkpointed are lost with the agent's process. Two tasks with the
-// same name on two agents are two tasks.
+// The updates of a task that is not checkpointed are lost when the agent's process ends. Tasks with
+// the same name on different agents are treated as different tasks.
 #pragma once
 
 #include <cstdint>
@@ -44,23 +47,26 @@ class UpdateChecker final : public Checker {
     bool heard = false;
     bool acknowledged = false;
   };
-  // The updates one agent sent of a task, in the order in which it sent them first.
+  // The updates that one agent has sent about a task, in the order in which each was first sent.
   struct Stream {
     AgentId agent;
     std::vector<Said> updates;
-    std::size_t latest = 0;  // What `process` sent last.
-    NodeId process;          // The agent's.
+    std::size_t latest = 0;  // The index in `updates` of the update that `process` sent last.
+    NodeId process;          // The agent process that last sent an update of this stream.
     bool checkpointed = false;
   };
   struct Task {
-    std::vector<Stream> streams;  // One for each agent that has a task of this name.
-    TaskState end =
-        TaskState::Staging;  // The terminal state that its framework got last; Staging if none.
-    std::optional<std::uint32_t> presumed;  // backups_ when a master reported `end`, not the agent.
-    bool known = false;                     // The framework has got an update or launched it.
-    bool doubled = false;                   // The framework has launched two of this name.
+    std::vector<Stream> streams;  // One stream for each agent that has a task with this name.
+    // The terminal state that the framework received last, or Staging if it has received none.
+    TaskState end = TaskState::Staging;
+    // Set if only a master, not the agent, has reported `end`. It holds the value of backups_ at
+    // that time.
+    std::optional<std::uint32_t> presumed;
+    // True if the framework has launched the task or received an update about it.
+    bool known = false;
+    bool doubled = false;  // True if the framework has launched two tasks with this name.
   };
-  // The agent or framework of a node, as soon as a message shows it.
+  // The agent id or framework id of a node. It is filled in as soon as a message reveals it.
   struct Process {
     AgentId agent;
     FrameworkId framework;
@@ -71,17 +77,19 @@ class UpdateChecker final : public Checker {
   void heard(const StatusUpdate& status, NodeId process, Time now);
   void forgets(const AckForward& ack, NodeId process, Time now);
   void launches(FrameworkId framework, const Accept& call);
-  // Null if the agent has sent no such update.
+  // The first function returns the task's stream from this agent, and the second returns the
+  // stream's update with this uuid. Each returns null if there is none.
   [[nodiscard]] static Stream* find(Task& task, AgentId agent);
   [[nodiscard]] static Said* find(Stream* stream, const Uuid& uuid);
-  // Whether the agent repeats such an update, as it has lost the acknowledgement.
+  // Returns true if the agent's latest update has this state and was already acknowledged. The
+  // agent repeats such an update when it has lost the acknowledgement.
   [[nodiscard]] static bool says_again(const Stream* stream, TaskState state);
-  // Creates the stream if there is none.
+  // Returns the task's stream from this agent, and creates the stream if there is none.
   [[nodiscard]] static Stream& stream_of(Task& task, AgentId agent);
 
   Lookup<TaskId, Task> tasks_;
   Lookup<NodeId, Process> processes_;
-  std::uint32_t backups_ = 0;  // How often the registry was replaced.
+  std::uint32_t backups_ = 0;  // The number of times that the registry was replaced by a backup.
 };
 
 }  // namespace meseta

@@ -19,7 +19,8 @@ void VictimChecker::check_priority(const Victim& victim, Time now) const {
       books().priority(task.framework, books().role_of(task), books().live(task)->info->priority);
   const Priority other = books().priority(key.framework, key.role, wanted->second.shape->priority);
   if (own < other) return;
-  // If holds fill the guarantee of the nearest lender, one above it can still call its loans back.
+  // If resources that the master holds for preemptions fill the guarantee of the nearest lender, an
+  // ancestor role can still take back its own loans. So all lenders above the nearest are tried.
   if (const QuotaConfig* const nearest = books().lender(key, false)) {
     for (const QuotaConfig* const lender : books().over(nearest->role)) {
       if (lender->lend && books().borrows(task, *lender)) return;
@@ -32,7 +33,8 @@ void VictimChecker::check_priority(const Victim& victim, Time now) const {
 void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {
   const Quantities guarantee = guarantee_in(quota);
   Quantities taken;
-  Quantities kept;  // It goes to demands of the same role.
+  // The victims' resources that stay within the role, because they go to its own demands.
+  Quantities kept;
   bool loans = true;
   std::string name;
   for (const auto& [task, key] : books().news().victims) {
@@ -46,7 +48,8 @@ void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {
   if (taken.min(guarantee).empty()) return;
   const Quantities after = books().use(quota.role).staying + kept;
   const Quantities before = after + taken;
-  // A borrower is not protected by a guarantee of something else that it was below already.
+  // A role that borrows one resource is not protected by its guarantee of another resource, if it
+  // was already below that guarantee.
   const bool owes = loans && !(before - guarantee).min(guarantee).empty();
   for (const auto& [resource, amount] : quota.guarantees) {
     if (taken.get(resource) == Quantity{} || after.get(resource) >= amount) continue;

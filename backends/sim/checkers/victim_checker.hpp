@@ -1,9 +1,11 @@
-// VictimChecker is the check that the master has the right to end each victim.
+// VictimChecker checks that the master is allowed to preempt each task that it preempts for a
+// shape:
 //
-//  1. Its priority is lower than that of the shape, or it uses a loan that the shape can call back.
-//  2. The shape is then within the limits of its role.
+//  1. The victim has a lower priority than the shape, or uses a loan that the shape may take back.
+//  2. One more copy of the shape stays within the quota limits of the shape's role.
 //  3. No other role falls below its guarantee, or further below it.
-//  4. No more tasks of its group are away than its limit allows. Each leader begins a new count.
+//  4. The victim's group has no more tasks away (preempted and not yet replaced) than its AwayLimit
+//     allows. Each leader starts a new count.
 #pragma once
 
 #include <map>
@@ -20,7 +22,8 @@ class VictimChecker final : public PreemptionRule {
 
  private:
   using Victim = PreemptionBooks::TaskFor;
-  // A group of an AwayLimit, while some of its tasks are away.
+  // The state of the task group of an AwayLimit. It is kept only while some of the group's tasks
+  // are preempted and not yet replaced.
   struct Group {
     std::uint32_t away = 0;
     std::set<Text> started;
@@ -30,7 +33,8 @@ class VictimChecker final : public PreemptionRule {
   void check_priority(const Victim& victim, Time now) const;
   void check_guarantee(const QuotaConfig& quota, Time now) const;
   void check_away_limit(const TaskId& victim, Time now);
-  // Counts the tasks that have started since the last call. False if the group has no tasks.
+  // Lowers `group.away` for each task of the group that has started since the last call. Returns
+  // true if the group still has live tasks.
   bool follow(FrameworkId framework, const Text& name, Group& group) const;
 
   std::map<std::pair<FrameworkId, Text>, Group> groups_;

@@ -1,12 +1,14 @@
-// VolumeChecker is the check that persistent volumes keep their data.
+// VolumeChecker checks that persistent volumes keep their data:
 //
-//   1. A volume is acknowledged when its agent reports it as the result of an operation, or
-//      launches a task on it. From then on it has its data, and is in each registration of its
-//      agent, until a master passes on a framework's DESTROY or a fault erases its disk.
-//   2. A task gets the data that were made for its volume, and they stay while it runs.
-//   3. No two tasks have a volume at the same time, unless it is shared.
+//   1. A volume counts as acknowledged when its agent reports it as the result of an operation, or
+//      launches a task on it. From then on the volume keeps its data and is listed in each
+//      registration of its agent, until a master forwards a framework's DESTROY operation or a
+//      fault erases the disk.
+//   2. A task gets the data that were created for its volume, and they stay while the task runs.
+//   3. No two tasks use a volume at the same time, unless the volume is shared.
 //
-// It tells volumes with one id apart by their container paths. It also writes for the tasks.
+// Volumes with the same id are distinguished by their container paths. The checker also simulates
+// the tasks' writes, by marking a volume's folder as written when a task is launched on it.
 #pragma once
 
 #include <map>
@@ -29,10 +31,11 @@ class VolumeChecker final : public Checker {
   [[nodiscard]] EventFilter watched() const override;
 
  private:
-  using Name = std::pair<std::string, Text>;  // Its folder and its container path.
+  // Identifies a volume by its folder and its container path.
+  using Name = std::pair<std::string, Text>;
 
   [[nodiscard]] static std::set<Name> names_in(const Resources& resources);
-  // Those of the agent's disk that must still be there.
+  // Returns the acknowledged volumes on the agent's disk, which must all still exist.
   [[nodiscard]] const std::set<Name>& acknowledged(NodeId agent);
   [[nodiscard]] bool has_data(NodeId agent, const Name& volume) const;
   void acknowledge(NodeId agent, const OperationStatus& status, Time now);
@@ -41,9 +44,12 @@ class VolumeChecker final : public Checker {
 
   SimVolumes& volumes_;
   std::map<SimVolumes::DiskId, std::set<Name>> acknowledged_;
-  std::set<Name> unwanted_;  // A framework has asked to destroy them. That can be refused or lost.
-  std::set<Name> given_up_;  // A master has passed it on.
-  std::map<std::pair<Place, std::string>, std::uint32_t> users_;  // By folder.
+  // The volumes that a framework has asked to destroy. Such a request can still be refused or lost.
+  std::set<Name> unwanted_;
+  // The volumes whose DESTROY operation a master has forwarded to the agent.
+  std::set<Name> given_up_;
+  // The number of tasks that use each volume, keyed by place and folder.
+  std::map<std::pair<Place, std::string>, std::uint32_t> users_;
 };
 
 }  // namespace meseta
