@@ -78,10 +78,13 @@ Time DirectAgents::launch(const Launch& launch, std::span<const Ref<TaskInfo>> t
 void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& info, Time now) {
   using End = TaskScript::Outcome;
   const std::optional<TaskScript> script = decode_task_script(info.payload);
-  CHECK(script && script->outcome != End::LaunchFail);  // No load of a scenario has another.
+  // Every task of a scenario's workload has a script, and no such script makes the launch fail.
+  CHECK(script && script->outcome != End::LaunchFail);
   const bool ends = script->outcome == End::Finish || script->outcome == End::Fail;
   if (free_ == kNoTask) {
-    CHECK(tasks_.size() < kNoTask);  // There are no more groups than tasks.
+    // This also ensures that group numbers fit into kGroupBits, because there are never more groups
+    // than tasks.
+    CHECK(tasks_.size() < kNoTask);
     free_slot(tasks_.add());
   }
   const std::uint32_t slot = free_;
@@ -102,7 +105,8 @@ void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& in
   if (ends) ends_.add(its.started + script->runs, slot);
 }
 
-// If the task ends by itself before it is dead, that comes first.
+// If the task ends by itself before the kill takes effect, its own end is reported and the kill has
+// no effect.
 void DirectAgents::kill(DirectTaskId id, std::optional<Duration> grace, Time now) {
   Task& task = tasks_[id.slot];
   if (task.killed || task.over) return;

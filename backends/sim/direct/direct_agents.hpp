@@ -1,11 +1,13 @@
-// DirectAgents is what all agents and their launchers do with tasks in the direct simulation.
+// DirectAgents simulates what all agents and their launchers do with tasks in the direct simulation
+// (`detail: placement`).
 //
 //     launch        started                    end          remove
 //       |--start------|-------- duration -------|--update-----|
 //
-// Tasks behave as in SimLauncher, and the checkers and Usage see the same. The tasks of one call
-// start together, and share all that they have in common. So a task takes 16 bytes, and 8 in
-// TaskEnds. A task that is removed early keeps its slot until that entry is due.
+// Tasks behave as in SimLauncher, and the checkers and Usage receive the same calls. The tasks of
+// one launch call start together, and their common data are stored once, in a Group. So each task
+// takes only 16 bytes here and 8 bytes in TaskEnds. A task that is removed early keeps its slot
+// until its entry in TaskEnds is due.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +27,7 @@
 
 namespace meseta {
 
-// Whether two tasks differ in nothing but name, agent and script.
+// Returns true if two tasks differ at most in their name, their agent and their script.
 [[nodiscard]] inline bool are_alike(const TaskInfo& a, const TaskInfo& b) {
   return a.resources.same(b.resources) && a.kill_grace == b.kill_grace &&
          a.priority == b.priority && a.away.same(b.away) && a.role == b.role && a.user == b.user &&
@@ -34,27 +36,28 @@ namespace meseta {
 
 class DirectAgents {
  public:
-  // Tasks that are alike, and were launched together.
+  // The common data of tasks that were launched together and are alike (see are_alike()).
   struct Group {
-    Ref<TaskInfo> like;  // Of one task that is alike.
+    // The TaskInfo of some task that is alike, which stands for all tasks of the group.
+    Ref<TaskInfo> like;
     Time started;
     AgentId agent;
     NodeId node;
     Place place;
-    std::uint32_t framework = 0;  // Its index in the scenario.
+    std::uint32_t framework = 0;  // The index of the tasks' framework in the scenario.
     std::uint32_t tasks = 0;
   };
   static constexpr unsigned kGroupBits = 26;
   struct Task {
-    Text name;                     // Empty if it was removed.
-    std::uint32_t generation = 0;  // Changes when it is removed.
+    Text name;                     // Empty once the task is removed.
+    std::uint32_t generation = 0;  // Incremented when the task is removed.
     std::uint32_t group : kGroupBits = 0;
-    bool recorded : 1 = false;  // The master has a record of it.
-    bool awaited : 1 = false;   // TaskEnds has its slot.
-    bool fails : 1 = false;     // If it ends by itself.
-    bool obeys : 1 = false;     // When it is killed, it does not take its grace period.
+    bool recorded : 1 = false;  // True if the master has a record of the task.
+    bool awaited : 1 = false;   // True while TaskEnds has an entry for this slot.
+    bool fails : 1 = false;     // True if the task fails when it ends by itself.
+    bool obeys : 1 = false;     // True if a kill ends the task without using up its grace period.
     bool killed : 1 = false;
-    bool over : 1 = false;  // It has ended, but the master does not know that.
+    bool over : 1 = false;  // True if the task has ended, but the master does not know that yet.
   };
   static_assert(sizeof(Task) == 16);
 
@@ -62,32 +65,36 @@ class DirectAgents {
     NodeId agent;
     std::uint32_t framework = 0;
     FrameworkId id;
-    Duration delay;  // In addition to the latencies and the time to start.
+    // A delay of the start, in addition to the network latencies and the normal start time.
+    Duration delay;
     bool recorded = false;
   };
 
-  // `steps`, `usage` and `checkers` must outlive this.
+  // `steps`, `usage` and `checkers` must outlive this object.
   DirectAgents(DirectSteps& steps, Usage& usage, Checkers& checkers, const Choices& choices,
                const Distribution& latency, std::uint32_t frameworks);
 
-  // An agent's process starts at a place; its computer ends. `lost` gets each of its tasks.
+  // join() is called when an agent process starts at a place. vanish() is called when the agent's
+  // computer ends. It calls `lost` for each task of the agent and removes the task.
   void join(NodeId agent, Place place);
   void vanish(NodeId agent, Time now, const std::function<void(const Task&)>& lost);
   [[nodiscard]] bool up(NodeId agent) const {
     return agent.value < agents_.size() && agents_[agent.value].up;
   }
 
-  // The master sends these tasks now. Returns when they start.
+  // Launches tasks that the master sends to an agent now. Returns the time at which they start.
   Time launch(const Launch& launch, std::span<const Ref<TaskInfo>> tasks, Time now);
-  // Adds a step for its death. Without `grace` the task has its own.
+  // Schedules the step in which the killed task ends. If `grace` is empty, the task's own grace
+  // period applies.
   void kill(DirectTaskId id, std::optional<Duration> grace, Time now);
-  // When the next task ends by itself, and that task. It may have been removed.
+  // next_end() returns the earliest time at which a task ends by itself. take_end() removes that
+  // entry and returns its task, or nothing if the task has been removed in the meantime.
   [[nodiscard]] Time next_end() const { return ends_.next(); }
   [[nodiscard]] std::optional<DirectTaskId> take_end();
   void end(Task& task, TaskState state, Time now);
   void remove(DirectTaskId id);
 
-  // Null if the task was removed.
+  // Returns the task with this id, or null if the task was removed.
   [[nodiscard]] Task* find(DirectTaskId id) {
     Task& task = tasks_[id.slot];
     return task.generation == id.generation ? &task : nullptr;
@@ -95,12 +102,13 @@ class DirectAgents {
   [[nodiscard]] std::optional<DirectTaskId> find(NodeId agent, FrameworkId framework,
                                                  const Text& name);
   [[nodiscard]] const Group& group_of(const Task& task) const { return groups_[task.group]; }
-  // The number of tasks that were launched, and not removed.
+  // Returns the number of the framework's tasks that were launched and are not removed yet.
   [[nodiscard]] std::uint32_t tasks_of(std::uint32_t framework) const {
     return frameworks_[framework].tasks;
   }
 
-  // The task that will probably end after so many others, or null. For prefetching only.
+  // Returns the task that will probably end after `others` other tasks have ended, or null. The
+  // result is only a guess, for prefetching.
   [[nodiscard]] const Task* ahead(std::size_t others) const {
     const std::optional<std::uint32_t> slot = ends_.ahead(others);
     return slot ? &tasks_[*slot] : nullptr;
@@ -118,12 +126,16 @@ class DirectAgents {
   struct Agent {
     Place place;
     bool up = false;
-    std::uint32_t messages = 0;  // From the master. They name its choices.
+    // The number of messages from the master so far. It identifies the random draws for each
+    // message.
+    std::uint32_t messages = 0;
   };
   struct Framework {
     FrameworkId id;
     std::uint32_t tasks = 0;
-    Ref<TaskInfo> like;  // Of its latest group. The next shares it, if it can.
+    // The TaskInfo of the framework's latest group. The next group shares it if its tasks are
+    // alike.
+    Ref<TaskInfo> like;
   };
 
   [[nodiscard]] Duration round_trip(const Agent& agent) const;
@@ -144,14 +156,18 @@ class DirectAgents {
   Latency start_;
   Latency kill_latency_;
   Pages<Task> tasks_;
-  std::uint32_t free_ = kNoTask;  // The first free slot. The `group` of each names the next.
+  // The head of the list of free slots. In a free slot, the field `group` holds the next free slot.
+  std::uint32_t free_ = kNoTask;
   Slots<Group> groups_;
   TaskEnds ends_;
-  std::vector<Agent> agents_;  // By node.
-  // The tasks of each agent. Most runs never ask, so it is empty until the first kill or loss.
+  std::vector<Agent> agents_;  // Indexed by node id.
+  // The tasks of each agent, indexed by node id. Most runs never need these lists, so they are
+  // built only at the first kill or the first loss of an agent.
   std::vector<Roster> rosters_;
   std::vector<Framework> frameworks_;
-  TaskInfo shown_;  // What checkers get of a task that ends: its name, agent and resources.
+  // A reusable TaskInfo that is passed to the checkers when a task ends. Only its name, agent and
+  // resources are set.
+  TaskInfo shown_;
 };
 
 }  // namespace meseta

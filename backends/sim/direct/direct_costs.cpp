@@ -8,7 +8,8 @@ void DirectCosts::begin(const ScenarioComponents& cast, Time start) {
   for (std::uint32_t i = 0; costs_.used() && i < cast.count(Boot::Role::Scheduler); ++i) {
     const Duration interval = cast.spec(i).reconciliation_interval;
     if (interval == Duration{}) continue;
-    // The frameworks of one entry of the scenario follow each other.
+    // The frameworks of one scenario entry have consecutive indices, so comparing with the last
+    // round is enough to group them.
     if (rounds_.empty() || rounds_.back().interval != interval) {
       rounds_.push_back({interval, start + interval, {}});
     }
@@ -31,7 +32,7 @@ void DirectCosts::reconcile(NodeId master, Time now) {
       const Duration all = costs_.spend_on(kind_of<Reconcile>, calls * times) +
                            costs_.spend_on(kind_of<UpdateForward>, tasks * times);
       round.next = round.next + round.interval * times;
-      // Only the last one can still keep the master busy.
+      // Only the most recent of these reconciliations can still be keeping the master busy.
       costs_.occupy(master, all / times, round.next - round.interval);
     }
     due_ = std::min(due_, round.next);

@@ -18,7 +18,9 @@ constexpr Site kFromFramework{"direct.from_framework"};
 constexpr auto kRunAlarm = static_cast<std::uint32_t>(master::AlarmKind::Run);
 constexpr auto kWakeAlarm = static_cast<std::uint32_t>(Driver::AlarmKind::Policy);
 
-// With the times of all events, the updates say which task ran where and how it ended.
+// Returns the value that an event adds to the run's digest. Only status updates add their content,
+// because together with the times of all events they determine which task ran where and how it
+// ended.
 std::uint64_t content_of(const Event& event) {
   if (!event.body.is<UpdateForward>()) return event.kind();
   const StatusUpdate& status = event.as<UpdateForward>().status;
@@ -26,7 +28,7 @@ std::uint64_t content_of(const Event& event) {
          static_cast<std::uint64_t>(status.state);
 }
 
-// Whether a rule of one framework can count the tasks of another.
+// Returns true if a placement rule of one framework can count the tasks of another framework.
 bool frameworks_share_rules(const Scenario& scenario) {
   if (scenario.rules.empty()) return false;
   std::uint64_t with_rules = 0;
@@ -76,7 +78,8 @@ master::State& DirectSimulation::leader() const {
   return static_cast<Master*>(nodes_[master_.value].component)->state();
 }
 
-// At one instant a task starts before it ends, and a run comes last.
+// Within one instant, queued steps run first, so that a task starts before it ends. Task ends come
+// next, and the allocator's run comes last.
 void DirectSimulation::step() {
   catch_up();
   if (steps_.next() == clock_.now()) return take_step();
@@ -85,7 +88,8 @@ void DirectSimulation::step() {
   ring(master_, kRunAlarm);
 }
 
-// With many frameworks, the processor's cache does not hold the next framework to wake.
+// Prefetches the memory of a framework that will be woken soon. This matters only with many
+// frameworks, which do not all fit into the processor's cache.
 void DirectSimulation::prefetch_wakes() const {
   constexpr std::size_t kAhead = 2;
   constexpr std::size_t kCachedMax = 100;
@@ -132,8 +136,10 @@ void DirectSimulation::take_step() {
 
 bool DirectSimulation::take(NodeId from, const Want& want) {
   Node& node = nodes_[from.value];
-  // Runs and timeouts of offers often fall on one instant. Only in one queue do they have the order
-  // of the full detail, on which it can depend whether a framework ever holds all offers at once.
+  // If offers time out, the allocator's alarm stays in the loop's queue. Allocator runs and offer
+  // timeouts often fall on the same instant, and they keep the order of the full-detail simulation
+  // only if they are in the same queue. That order can decide whether a framework ever holds all
+  // offers at once.
   const bool runs =
       node.role == Boot::Role::Master && want.kind == kRunAlarm && !cast_.master().offer_timeout;
   const bool wakes = node.role == Boot::Role::Scheduler && want.kind == kWakeAlarm;
@@ -186,7 +192,9 @@ void DirectSimulation::carry(NodeId from, Framework& framework, SessionId sessio
              session);
 }
 
-// The calls that answer one event share the latency with which that would have come.
+// Queues a framework's call with two latencies: its own, and the latency that was skipped when the
+// event that it answers was delivered at once. All calls that answer the same event share that
+// skipped latency.
 void DirectSimulation::send_call(Framework& framework, SessionId session, Body message) {
   const std::uint32_t index = nodes_[framework.node.value].index;
   const std::uint32_t unrecorded = records_all_ ? 0 : agents_.tasks_of(index);
@@ -216,8 +224,9 @@ void DirectSimulation::serve(Framework& framework, const Event& event) {
   call(master_, event);
 }
 
-// What a master sends can reach a framework at once, but not the other way round. So two outboxes
-// are enough.
+// Lets a component handle an event at once. A message from the master can call a framework while
+// the master's outbox is still in use, but a framework never calls the master directly. So two
+// outboxes are enough.
 void DirectSimulation::call(NodeId node, const Event& event) {
   const Node& called = nodes_[node.value];
   Outbox& out = called.role == Boot::Role::Master ? master_out_ : framework_out_;
@@ -237,7 +246,8 @@ void DirectSimulation::conclude(NodeId node, const Event& event, Time now, Outbo
   out.clear();
 }
 
-// An observer may keep what it sees.
+// Returns a copy of the event that does not refer to a reused body, because an observer may keep
+// the events that it sees.
 Event DirectSimulation::kept(const Event& event) const {
   Bodies& bodies = loop_.dispatcher().bodies();
   Event copy = event;

@@ -1,22 +1,26 @@
-// DirectSimulation is how offers and tasks are simulated with `detail: placement`: the real master
-// and the real frameworks call each other, without the loop and the network.
+// DirectSimulation simulates offers and tasks for `detail: placement`. The real master and the real
+// frameworks call each other directly, without the loop and the network.
 //
 //     framework --call, two latencies--> master --launch, two latencies--> DirectAgents
 //               <--offers, updates: at once--   <--start, end: at once--
 //
-// A message that comes at once leaves its latency to the answer. So each round trip takes as long
-// as in full detail, with half of the steps. But until a framework launches its first task, its
-// messages take as long as in full detail, so that a seed decides the race for the empty cluster in
-// the same way. They always do if frameworks share placement rules, as it then matters whether one
-// hears of a task's end before another is offered its room. Updates have no uuid, so none is
-// acknowledged or repeated. The master keeps no record of most tasks (unrecorded_tasks.hpp).
+// A message that is delivered at once adds its latency to the answer instead. So each round trip
+// takes as long as in full detail, but needs half as many steps. There are two exceptions, in which
+// each message keeps its own latency. The first is a framework that has not launched a task yet, so
+// that a seed decides the race for the empty cluster in the same way as in full detail. The second
+// is a scenario whose frameworks share placement rules, because it then matters whether one
+// framework learns of a task's end before another is offered the freed resources.
 //
-// All else stays with the loop: elections, the registration of agents and their loss. So these
-// happen as in full detail. Each call of a component counts as an event, and an observer sees it.
-// But a history lacks the ends of unrecorded tasks at the master, so it is replayed by simulating
-// its scenario again.
+// Updates have no uuid, so they are never acknowledged or repeated. The master keeps no record of
+// most tasks (see unrecorded_tasks.hpp).
 //
-// It relies on sessions that end only with an agent's computer, see needs_full_detail().
+// The loop still handles everything else, namely elections and the registration and loss of agents,
+// so these happen as in full detail. Each direct call of a component counts as an event, and an
+// observer sees it. But a recorded history lacks the ends of unrecorded tasks at the master, so
+// such a history is replayed by simulating its scenario again.
+//
+// This class assumes that a session ends only when an agent's computer ends. See
+// needs_full_detail().
 #pragma once
 
 #include <algorithm>
@@ -34,7 +38,7 @@ namespace meseta {
 
 class DirectSimulation final : public Transport, private AlarmTaker {
  public:
-  // All of these must outlive the simulation.
+  // The parts of the world that the simulation uses. All of them must outlive it.
   struct Parts {
     const Scenario& scenario;
     const ScenarioComponents& cast;
@@ -48,17 +52,18 @@ class DirectSimulation final : public Transport, private AlarmTaker {
 
   DirectSimulation(const Parts& parts, const Choices& choices);
 
-  // A process starts; the computer of an agent ends; the run begins.
+  // join() is called when a process starts, vanish() when the computer of an agent ends, and
+  // begin() when the run begins.
   void join(NodeId node, Place place, Boot::Role role, std::uint32_t index, Component& component);
   void vanish(NodeId agent);
   void begin() { costs_.begin(cast_, clock_.now()); }
-  // Charges the master for the time since the last step.
+  // Charges the master for the reconciliations that were due since the last step.
   void catch_up() {
     if (master_.valid()) costs_.catch_up(master_, clock_.now());
   }
 
   [[nodiscard]] Time next() const { return std::min({steps_.next(), agents_.next_end(), run_}); }
-  // Takes the earliest step. The clock must show its time.
+  // Runs the earliest step. The clock must already be at the time that next() returns.
   void step();
 
   void send(NodeId from, SessionId session, Body message) override;
@@ -74,23 +79,25 @@ class DirectSimulation final : public Transport, private AlarmTaker {
 
   struct Node {
     Component* component = nullptr;
-    Time wake = kTimeMax;  // When the policy of a framework wants that.
+    // For a framework, the time at which its policy wants to be woken, or kTimeMax.
+    Time wake = kTimeMax;
     std::uint32_t index = 0;
     Boot::Role role = Boot::Role::Agent;
   };
   struct Framework {
-    FrameworkId id;  // Invalid before its first launch.
+    FrameworkId id;  // Invalid until the framework's first launch.
     Text role;
     const SchedulerPolicy* policy = nullptr;
     NodeId node;
     SessionId session;
-    std::uint32_t news = 0;  // The number of messages on their way to it.
-    Time told;               // When the last of them arrives.
-    Time called;             // When its last call arrives.
-    Time carried;            // When the last one arrives that took a single latency.
+    std::uint32_t news = 0;  // The number of messages in flight to the framework.
+    Time told;               // The arrival time of the last message sent to the framework.
+    Time called;             // The arrival time of the framework's last call at the master.
+    // The arrival time of the last call that was sent by carry(), with only its own latency.
+    Time carried;
     std::uint64_t calls = 0;
   };
-  // A body that is used again for each event of its type, which saves an allocation.
+  // A message body that is reused for every event of its type, which saves an allocation.
   template <class T>
   struct Reused {
     Reused() {
@@ -104,7 +111,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
     BodyNode<T> node{T{}};
   };
 
-  // direct_simulation.cpp: messages and alarms.
+  // These functions handle messages and alarms, and are defined in direct_simulation.cpp.
   bool take(NodeId from, const Want& want) override;
   void prefetch_wakes() const;
   void take_step();
@@ -121,7 +128,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
     return frameworks_[nodes_[node.value].index];
   }
 
-  // direct_tasks.cpp: from the launch of a task to its end.
+  // These functions follow a task from its launch to its end, and are defined in direct_tasks.cpp.
   [[nodiscard]] bool accept(Framework& framework, const Event& event);
   [[nodiscard]] Duration owed_by(const Framework& framework) const;
   void run_task(NodeId agent, const Body& message);
@@ -146,19 +153,21 @@ class DirectSimulation final : public Transport, private AlarmTaker {
   const SimClock& clock_;
   SimNetwork& network_;
   Latency latency_;
-  bool records_all_;  // Preemption needs the record of each task.
-  bool carries_all_;  // Each message of a framework or to one has its own latency.
+  bool records_all_;  // True if the master keeps a record of every task, which preemption needs.
+  // True if every message to or from a framework keeps its own latency, instead of being delivered
+  // at once.
+  bool carries_all_;
   Duration mean_latency_;
   DirectSteps steps_;
   DirectAgents agents_;
   DirectCosts costs_;
   std::vector<Node> nodes_;
-  std::vector<Framework> frameworks_;  // By index.
-  NodeId master_;                      // The leader. It never changes.
-  Time run_ = kTimeMax;                // Of its allocator.
+  std::vector<Framework> frameworks_;  // Indexed by the framework's index in the scenario.
+  NodeId master_;        // The leader, which never changes during a direct simulation.
+  Time run_ = kTimeMax;  // The time of the next run of the leader's allocator.
   Outbox master_out_;
   Outbox framework_out_;
-  std::vector<Ref<TaskInfo>> launched_;  // Reused by each ACCEPT.
+  std::vector<Ref<TaskInfo>> launched_;  // A buffer that each ACCEPT call reuses.
   Reused<Alarm> alarm_;
   Reused<Update> update_;
   Reused<UpdateForward> forward_;

@@ -1,8 +1,8 @@
-// DirectSteps is the queue of what the direct simulation does next.
+// DirectSteps is the time-ordered queue of the future steps of the direct simulation.
 //
-// A step is no event: it has no number, and most have no body. Steps of one instant are done in the
-// order in which they were added. A step cannot be removed, so the caller of pop() must check
-// whether it is still valid.
+// A step is not an event: it has no event number, and most steps have no message body. Steps of the
+// same instant run in the order in which they were added. A step cannot be cancelled, so the caller
+// of pop() must check whether the step is still valid.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@
 
 namespace meseta {
 
-// A task of DirectAgents. It names no task once that one is removed.
+// Identifies a task of DirectAgents. After the task is removed, the id matches no task.
 struct DirectTaskId {
   std::uint32_t slot = 0;
   std::uint32_t generation = 0;
@@ -24,16 +24,17 @@ struct DirectTaskId {
 class DirectStep {
  public:
   enum class Kind : std::uint8_t {
-    // These have a body. If that is a message of a framework or to one, they have its session.
-    Call,     // It reaches the master. node() is the framework.
-    News,     // It reaches the framework node().
+    // The first four kinds have a message body. If that message is to or from a framework, the step
+    // also has the framework's session.
+    Call,     // A call of the framework node() reaches the master.
+    News,     // A message from the master reaches the framework node().
     Start,    // The tasks of an Accept or a RunTask start on the agent node().
-    Started,  // The master has read the updates about that.
-    // These have a task and its last state.
-    Death,   // It was killed, and ends.
-    Report,  // Its agent sends the update about its end.
-    Ended,   // The master has read the update about its end.
-    // The framework node() may have asked to be woken now.
+    Started,  // The master has read the updates that say that these tasks have started.
+    // The next three kinds have a task and its final state.
+    Death,   // A killed task ends.
+    Report,  // The agent sends the update about the task's end.
+    Ended,   // The master has read the update about the task's end.
+    // The framework node() is woken, unless it has changed its wake-up time since.
     Wake,
   };
 
@@ -43,7 +44,8 @@ class DirectStep {
   [[nodiscard]] Kind kind() const { return static_cast<Kind>(entry_.target >> kNodeBits); }
   [[nodiscard]] NodeId node() const { return {entry_.target & ((1U << kNodeBits) - 1)}; }
   [[nodiscard]] bool has_body() const { return kind() <= Kind::Started; }
-  // Call it exactly once for a step that was popped.
+  // Takes ownership of the step's body. Call this exactly once for each popped step that has a
+  // body.
   [[nodiscard]] Body take_body() const {
     return Body::adopt(reinterpret_cast<BodyHeader*>(static_cast<std::uintptr_t>(entry_.handle)));
   }
@@ -74,7 +76,7 @@ class DirectSteps {
     }
   }
 
-  // `at` must not be before the time of the last popped step.
+  // Adds a step. `at` must not be before the time of the last popped step.
   void add(Time at, Kind kind, NodeId node, Body body, SessionId session) {
     push(at, kind, node, reinterpret_cast<std::uintptr_t>(body.release()), session.value);
   }
@@ -86,7 +88,7 @@ class DirectSteps {
 
   [[nodiscard]] Time next() const { return queue_.next(); }
   [[nodiscard]] DirectStep pop() { return DirectStep(queue_.pop()); }
-  // For prefetching only.
+  // Returns the steps that will probably be popped next. Use the result only for prefetching.
   [[nodiscard]] std::span<const QueueEntry> upcoming() const { return queue_.upcoming(); }
 
  private:

@@ -1,4 +1,4 @@
-// The part of DirectSimulation that follows a task from its launch to its end.
+// This file has the functions of DirectSimulation that follow a task from its launch to its end.
 #include <utility>
 
 #include "backends/sim/direct/direct_simulation.hpp"
@@ -10,14 +10,16 @@ namespace meseta {
 
 namespace {
 
-// An Accept comes here only from launch_unrecorded().
+// Returns the tasks of an Accept call that launch_unrecorded() has handled. Such a call always
+// consists of a single Launch operation.
 const std::vector<Ref<TaskInfo>>& tasks_of_launch(const Body& accept) {
   return std::get<Operation::Launch>(accept.as<Accept>().operations.front().content).tasks;
 }
 
 }  // namespace
 
-// False: the master must handle the call, and make records.
+// Tries to launch the tasks of an ACCEPT call without records in the master, and returns true on
+// success. If it returns false, the master must handle the call in the normal way.
 bool DirectSimulation::accept(Framework& framework, const Event& event) {
   master::State& m = leader();
   const master::Peer* const peer = m.sessions.find(event.session);
@@ -43,7 +45,9 @@ bool DirectSimulation::accept(Framework& framework, const Event& event) {
   return true;
 }
 
-// The first calls of a framework have not paid for the latency of the update that answers them.
+// Returns an extra delay for a launch that was caused by one of the framework's first calls. Those
+// calls took only their own latency, so the latency of the update that answers them must still be
+// added.
 Duration DirectSimulation::owed_by(const Framework& framework) const {
   return !carries_all_ && clock_.now() <= framework.carried ? mean_latency_ : Duration{};
 }
@@ -64,7 +68,8 @@ void DirectSimulation::run_task(NodeId agent, const Body& message) {
   steps_.add(started, Step::Start, agent, message, SessionId{});
 }
 
-// The master turns the end of a victim into TASK_GONE, as for agents of earlier releases.
+// A preempted task is reported as killed. The master converts that state to TASK_GONE, as it does
+// for agents of earlier releases.
 void DirectSimulation::kill_task(NodeId agent, const KillTask& kill) {
   const auto id = agents_.find(agent, kill.framework, kill.task);
   if (id) agents_.kill(*id, kill.preemption ? kill.preemption->grace : kill.grace, clock_.now());
@@ -72,7 +77,7 @@ void DirectSimulation::kill_task(NodeId agent, const KillTask& kill) {
 
 void DirectSimulation::record_victim(const Framework& framework, const Kill& kill) {
   const master::State& m = leader();
-  CHECK(kill.agent.valid());  // The policies of scenarios name it.
+  CHECK(kill.agent.valid());  // The policies of scenarios always name the agent in a Kill call.
   const Slot agent = m.agents.find(kill.agent);
   if (agent == kNoSlot) return;
   const auto id = agents_.find(m.agents[agent].node, framework.id, kill.task);
@@ -91,7 +96,8 @@ void DirectSimulation::record(const DirectAgents::Task& task) {
   record_task(leader(), frameworks_[group.framework].id, std::move(info));
 }
 
-// The master learns of the loss as in full detail, and then tells the frameworks.
+// Gives the master a record of each task of the lost agent. The master then notices the loss as in
+// full detail, and notifies the frameworks.
 void DirectSimulation::vanish(NodeId agent) {
   catch_up();
   agents_.vanish(agent, clock_.now(), [this](const DirectAgents::Task& task) { record(task); });
@@ -121,8 +127,9 @@ void DirectSimulation::report_start(NodeId agent, SessionId session, const Body&
   }
 }
 
-// Tasks end in random order, so nothing of them is in a cache. Each step needs what the one before
-// has loaded.
+// Prefetches the data of the tasks that will end next. Tasks end in random order, so their data are
+// not in the cache. The prefetching works in stages, and each stage follows the pointers that an
+// earlier call has loaded.
 void DirectSimulation::prefetch_ends() {
   constexpr std::size_t kStride = 3;
   const DirectAgents::Task* const last = agents_.ahead(4 * kStride);
@@ -157,8 +164,8 @@ void DirectSimulation::end(DirectTaskId id, TaskState state) {
   DirectAgents::Task* const task = agents_.find(id);
   if (task == nullptr || task->over) return;
   agents_.end(*task, state, clock_.now());
-  // An agent sends no update of a task before the one about its start is acknowledged, which takes
-  // four latencies.
+  // An agent sends no further update about a task until the update about the task's start is
+  // acknowledged, which takes four network latencies.
   const Time free = agents_.group_of(*task).started + mean_latency_ * 4;
   if (free > clock_.now()) return steps_.add(free, Step::Report, id, state);
   send_end(id, state);

@@ -16,14 +16,16 @@ namespace meseta {
 
 namespace {
 
-// The master neither chooses cards nor looks for volumes.
+// Returns true if the master would use these resources unchanged: it has no GPU cards to choose and
+// no shared volumes to look up.
 bool is_taken_as_it_is(const Ref<Resources>& resources) {
   if (!master::validate_taken(resources)) return false;
   const bool names_cards = resources->gpus() == Quantity{} || !resources->cards().empty();
   return names_cards && (resources->simple() || resources->shared().empty());
 }
 
-// Such a task is valid if one that is alike is.
+// Returns true if the task's name is a short number. Such a name is always valid, so the task is
+// valid if another task that is alike (see are_alike()) is valid.
 bool has_plain_name(const TaskInfo& task) {
   constexpr std::size_t kDigitsMax = 10;
   const std::string_view name = task.name.view();
@@ -78,7 +80,7 @@ bool launch_unrecorded(master::State& m, const Accept& call, Slot framework,
   return true;
 }
 
-// A framework of a scenario has one role.
+// The record's role index keeps its default, because a framework of a scenario has only one role.
 void record_task(master::State& m, FrameworkId framework, TaskInfo task) {
   TaskRecord record{.name = task.name,
                     .agent = m.agents.find(task.agent),
