@@ -12,7 +12,8 @@ Skew skew_with(const Troubles& troubles, Place place, Skew skew, Time now) {
   const auto size = [&](Trouble kind) { return troubles.size(place, kind); };
   skew.drift_ppb += 1'000 * (size(Trouble::FastClock) - size(Trouble::SlowClock));
   skew.offset = skew.offset + Duration{size(Trouble::ClockAhead) - size(Trouble::ClockBehind)};
-  skew.offset = std::max(skew.offset, Time{} - now);  // No process is there before the epoch.
+  // The local time of a process must never be negative.
+  skew.offset = std::max(skew.offset, Time{} - now);
   return skew;
 }
 
@@ -20,8 +21,9 @@ void ClockFaults::begin(const Fault& fault, Time) {
   change(fault, fault.kind == Trouble::ClockLeap ? Duration{fault.size} : Duration{});
 }
 
-// The skew of a place is as its troubles are now. A process takes the wall clock once, when it
-// begins.
+// Updates the clocks of the fault's victims to match the faults that are active now. A process
+// reads the wall clock only once, at its start, so a victim is restarted if its clock is set to
+// another time.
 void ClockFaults::change(const Fault& fault, Duration leap) {
   const bool set = fault.kind == Trouble::ClockAhead || fault.kind == Trouble::ClockBehind;
   for (const std::uint32_t victim : fault.victims) {

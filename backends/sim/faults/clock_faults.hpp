@@ -1,4 +1,5 @@
-// ClockFaults is the faults of clocks: they drift, leap, or are set wrong.
+// ClockFaults simulates the faults of clocks: a clock drifts, jumps ahead, or is set to a wrong
+// time.
 #pragma once
 
 #include "backends/sim/faults/group.hpp"
@@ -8,7 +9,8 @@ namespace meseta {
 
 class Loop;
 
-// The clock of a process that starts at a place now, where it would be `skew` without faults.
+// Returns the clock skew of a process that starts at `place` now. `skew` is the skew that the
+// process would have without faults.
 Skew skew_with(const Troubles& troubles, Place place, Skew skew, Time now);
 
 class ClockFaults final : public FaultGroup {

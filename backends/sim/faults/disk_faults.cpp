@@ -12,7 +12,8 @@ void DiskFaults::begin(const Fault& fault, Time) {
   }
 }
 
-// A victim that has written nothing by then does not crash.
+// Cancels the planned crashes. A victim that has not written anything before the fault heals does
+// not crash.
 void DiskFaults::heal(const Fault& fault, Time) {
   if (fault.kind != Trouble::CrashInWrite) return;
   for (const std::uint32_t victim : fault.victims) {

@@ -1,6 +1,6 @@
-// DiskFaults is the fault of a process that ends while it writes.
+// DiskFaults simulates the fault in which a process crashes in the middle of a write.
 //
-// All other faults of disks are Troubles, which the store looks up.
+// All other disk faults need no code here. They are entries in Troubles, which the store looks up.
 #pragma once
 
 #include "backends/sim/faults/group.hpp"

@@ -27,7 +27,8 @@ constexpr Site kBegin{"faults.begin"};
 constexpr Site kLasts{"faults.lasts"};
 constexpr Site kSize{"faults.size"};
 
-constexpr std::size_t kMany = 16;  // Kinds: then often fewer than half of them are on.
+// With at least this many possible kinds, a run often uses fewer than half of them.
+constexpr std::size_t kMany = 16;
 constexpr std::uint64_t kTimesMax = 3;
 constexpr Duration kShortest = milliseconds(1);
 
@@ -47,7 +48,8 @@ class Drawer {
     return found;
   }
 
-  // The kinds in use: at least one, if any is allowed.
+  // Chooses the kinds of faults that this run uses. The result has at least one kind if any allowed
+  // kind can affect the scenario.
   [[nodiscard]] std::vector<const FaultKind*> kinds(
       std::span<const FaultSpec::Kind> allowed) const {
     std::vector<const FaultKind*> able;
@@ -69,7 +71,8 @@ class Drawer {
     for (std::uint64_t i = 0; i < times; ++i) {
       fault_ = entity(kind, i);
       FaultSpec fault{.kind = kind.kind, .at = from};
-      // What a cluster begins with happens once: one of eight faults is there from the first.
+      // One fault in eight begins at the earliest possible time. A cluster starts only once, so a
+      // uniformly drawn time would rarely test its start.
       if (below(8, kEarly) != 0) {
         fault.at = choices_.between(from, until - kShortest, kBegin, fault_, 0);
       }
@@ -93,7 +96,8 @@ class Drawer {
     return choices_.below(bound, site, fault_, 0);
   }
 
-  // Each power of two between the bounds as likely as the next, so that the small is not rare.
+  // Draws a number between `low` and `high`. Each doubling of the range is equally likely, so small
+  // values are not rare.
   [[nodiscard]] std::int64_t between_evenly(std::int64_t low, std::int64_t high, Site site) const {
     const auto doublings =
         static_cast<std::uint64_t>(std::bit_width(static_cast<std::uint64_t>(high / low)));
@@ -130,7 +134,8 @@ class Drawer {
     return std::to_string(below(scenario_.policy.masters, kMember));
   }
 
-  // Finds the owner of this member, and its index within the owner.
+  // Returns the entry of `all` that contains the member with the overall index `member`, and
+  // changes `member` to the index within that entry.
   template <class Spec>
   static const Spec& owner(const std::vector<Spec>& all, std::uint32_t& member) {
     auto one = all.begin();
@@ -142,7 +147,8 @@ class Drawer {
   Choices choices_;
   std::uint64_t agents_ = 0;
   std::uint64_t frameworks_ = 0;
-  std::uint64_t fault_ = 0;  // The entity of its choices.
+  // Identifies the fault that is being drawn. It is the entity of that fault's random choices.
+  std::uint64_t fault_ = 0;
 };
 
 }  // namespace

@@ -1,13 +1,13 @@
-// draw_faults is the random choice of the faults of a run.
+// draw_faults() chooses random faults for a run.
 //
-// Each run uses only some of the allowed kinds, each once or a few times: a random half, quarter,
-// eighth or sixteenth of them, and always half if fewer than 16 are allowed. So some runs have many
-// faults of few kinds, which shows defects that another kind would have hidden ("swarm testing",
-// Groce et al. 2012). The result is data like the faults of any scenario, and can be shrunk by
-// removing some.
+// Each run uses only some of the allowed kinds of faults, each of them one to three times. It uses
+// a random half, quarter, eighth or sixteenth of the kinds, and always half if fewer than 16 kinds
+// are allowed. So some runs have many faults of only a few kinds, which reveals defects that
+// another kind of fault would have hidden ("swarm testing", Groce et al. 2012). The result is plain
+// data, like the faults of any scenario, so a failing run can be shrunk by removing faults.
 //
-// Each choice has its own name: allowing or removing one kind changes no other fault, except for
-// the sixteenth kind.
+// Each random choice is independent of the others (see Choices). So allowing or removing one kind
+// changes no fault of another kind, unless the number of allowed kinds crosses the threshold of 16.
 #pragma once
 
 #include <cstdint>
@@ -18,11 +18,13 @@
 
 namespace meseta {
 
-// Some kinds are drawn only for services, so that other scenarios keep the faults of each seed.
+// Returns true if faults of this kind can be drawn for the scenario. Some kinds are drawn only for
+// scenarios with services, so that they do not change which faults a seed gives in other scenarios.
 [[nodiscard]] bool concerns(const Scenario& scenario, FaultSpec::Kind kind);
 
-// The faults, sorted by begin. All begin at `from` or later and have healed by `until`, which must
-// be at least 1 ms later. Empty if the scenario has nothing that these kinds can hit.
+// Returns random faults of the allowed kinds, sorted by their start time. All faults begin at
+// `from` or later and have healed by `until`, which must be at least 1 ms after `from`. The result
+// is empty if the scenario has nothing that these kinds can affect.
 std::vector<FaultSpec> draw_faults(const Scenario& scenario,
                                    std::span<const FaultSpec::Kind> allowed, Duration from,
                                    Duration until, std::uint64_t seed);

@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-// These cannot heal early: new messages and writes would still queue behind the delayed ones.
+// Returns true for the faults that cannot heal early, because new messages and writes would still
+// queue behind those that the fault has already delayed.
 bool holds_work_back(Trouble kind) { return kind == Trouble::Clog || kind == Trouble::HungDisk; }
 
 }  // namespace
@@ -84,7 +85,7 @@ void FaultPlan::begin(Planned& planned, Time now) {
 
 void FaultPlan::due(std::uint64_t what, std::uint32_t mark, Time now) {
   const auto found = faults_.find(static_cast<std::uint32_t>(what));
-  if (found == faults_.end()) return;  // See heal_all().
+  if (found == faults_.end()) return;  // heal_all() has already removed the fault.
   --pending_;
   Planned& planned = found->second;
   if (mark == Begin) begin(planned, now);

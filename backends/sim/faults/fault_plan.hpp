@@ -1,4 +1,5 @@
-// FaultPlan is the schedule of a scenario's faults: when each begins and heals, and what it hits.
+// FaultPlan is the schedule of a scenario's faults: when each fault begins and heals, and which
+// processes it affects.
 #pragma once
 
 #include <array>
@@ -17,29 +18,32 @@ namespace meseta {
 
 class FaultPlan final : private Agenda::Doer {
  public:
-  // By FaultKind::Of. Null if the kinds have no effect except as Troubles.
+  // The object that applies each group of fault kinds, indexed by FaultKind::Of. An entry is null
+  // if the group's faults only need to be listed in Troubles.
   using Groups = std::array<FaultGroup*, FaultKind::kGroups>;
 
-  // All but the topology and the scenario must outlive the plan.
+  // All arguments except the topology and the scenario must outlive the plan.
   FaultPlan(Agenda& agenda, ProcessControl& control, Troubles& troubles, const Groups& groups,
             const Topology& topology, const Scenario& scenario, Time start);
 
-  // Adds a valid fault, whose `at` counts from `start`.
+  // Adds a fault, which must be valid. The fault begins `spec.at` after `start`.
   void add(const FaultSpec& spec, const Topology& topology, const Scenario& scenario, Time start);
-  // Drops the faults that have not begun, and heals the others. Those that hold work back run out,
-  // as that work has its time already.
+  // Drops the faults that have not begun, and heals the active faults. The exceptions are Clog and
+  // HungDisk, which last until their planned end, because the work that they delay is already
+  // scheduled for that time.
   void heal_all(Time now);
   // The listener is called before a fault begins or heals.
   using Listener = std::function<void(const Fault& fault, bool begins)>;
   void tell(Listener listener) { listener_ = std::move(listener); }
 
-  // Faults that have begun and not healed.
+  // Returns the number of faults that have begun and not healed yet.
   [[nodiscard]] std::uint32_t active() const { return active_; }
   [[nodiscard]] std::uint32_t begun() const { return begun_; }
-  // Returns the time at which all faults that have begun are healed, which can be in the future.
-  // Faults that never heal do not count.
+  // Returns the time by which all faults that have begun will have healed, which can be in the
+  // future. Faults that never heal do not count.
   [[nodiscard]] Time calm_since() const { return healed_; }
-  // Faults that have not begun, or will still heal.
+  // Returns the number of scheduled changes that have not happened yet. The begin and the healing
+  // of a fault count separately.
   [[nodiscard]] std::uint32_t pending() const { return pending_; }
 
  private:
@@ -47,8 +51,8 @@ class FaultPlan final : private Agenda::Doer {
 
   struct Planned {
     Fault fault;
-    bool of_leader;  // It hits the master that leads when it begins.
-    Time until;      // kTimeMax if it does not heal.
+    bool of_leader;  // True if the fault affects the master that leads when the fault begins.
+    Time until;      // The time at which the fault heals, or kTimeMax if it never does.
     bool active = false;
   };
 
@@ -62,7 +66,8 @@ class FaultPlan final : private Agenda::Doer {
   ProcessControl& control_;
   Troubles& troubles_;
   Groups groups_;
-  std::map<std::uint32_t, Planned> faults_;  // By number, until they are over.
+  // The faults that have not ended yet, keyed by their number.
+  std::map<std::uint32_t, Planned> faults_;
   Listener listener_;
   Time healed_;
   std::uint32_t added_ = 0;

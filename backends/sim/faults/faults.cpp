@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// A task that belongs to no instance fetches the image of the next version.
+// Returns true if the task belongs to a service and its version has a container image. A task that
+// belongs to no instance fetches the image of the target version, so that version counts for it.
 bool has_image(const services::State* state, const Text& task) {
   const auto* const service = state == nullptr ? nullptr : state->find(services::service_of(task));
   if (service == nullptr) return false;

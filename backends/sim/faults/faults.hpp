@@ -1,4 +1,4 @@
-// Faults is all faults of one World.
+// Faults owns the fault plan of one World and the objects that apply each group of faults.
 #pragma once
 
 #include "backends/sim/faults/clock_faults.hpp"
@@ -20,7 +20,7 @@ class SimStore;
 
 class Faults {
  public:
-  // The parts that faults act on.
+  // The parts of the world that faults act on.
   struct World {
     ProcessControl& hands;
     const SimCast& cast;
@@ -34,7 +34,7 @@ class Faults {
     Checkers& checkers;
   };
 
-  // The scenario must outlive this.
+  // The scenario must outlive this object.
   Faults(const World& world, const Scenario& scenario, Time start);
 
   [[nodiscard]] const FaultPlan& plan() const { return plan_; }

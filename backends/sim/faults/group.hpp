@@ -1,5 +1,5 @@
-// FaultGroup is the effect of some kinds of faults. FaultPlan decides when they begin and what they
-// hit.
+// FaultGroup is the interface of the classes that apply the effects of a group of fault kinds.
+// FaultPlan decides when each fault begins and which processes it affects.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +13,10 @@ namespace meseta {
 // A fault that has begun.
 struct Fault {
   Trouble kind;
-  std::uint32_t number = 0;  // In the scenario's list.
+  std::uint32_t number = 0;  // The index of the fault in the scenario's list.
   std::int64_t size = 0;
   Boot::Role role = Boot::Role::Agent;
-  std::vector<std::uint32_t> victims;  // By index.
+  std::vector<std::uint32_t> victims;  // The indices of the affected processes within `role`.
 };
 
 class FaultGroup {
@@ -26,7 +26,7 @@ class FaultGroup {
   FaultGroup& operator=(const FaultGroup&) = delete;
 
   virtual void begin(const Fault& fault, Time now) = 0;
-  // Only called for faults that last.
+  // Undoes the effect of the fault. This is called only for faults that last for some time.
   virtual void heal(const Fault& fault, Time now) = 0;
 
  protected:

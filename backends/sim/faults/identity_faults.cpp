@@ -46,14 +46,17 @@ void IdentityFaults::restore_registry(const Fault& fault, Time now) {
       fault.kind == Trouble::LoseRegistry ? Time{} : std::max(Time{}, now - Duration{fault.size});
   processes_.restart_all(Boot::Role::Master, cast_.count(Boot::Role::Master),
                          [&] { checkers_.restored(store_.restore_registry(backup), now); });
-  operators_.look_soon(now);  // The backup has their policies of then.
+  // The backup has the policies from the time when it was taken, so the operator must compare them
+  // again.
+  operators_.look_soon(now);
   SimulatedTeam* const team = SimulatedTeam::of(cast_);
   if (team == nullptr || !team->has_namespace()) return;
   team->restore(backup == Time{} ? std::nullopt : std::optional(now - backup));
   processes_.restart(Boot::Role::Scheduler, *cast_.services_index());
 }
 
-// The disk is like that of the next agent, so ids and names of tasks are in use in both clusters.
+// Gives the agent a disk from another cluster. The disk is a copy of the next agent's disk with a
+// different cluster id, so the same agent ids and task names are in use in both clusters.
 void IdentityFaults::enter_other_cluster(std::uint32_t agent) {
   OwnDisk& own = own_disks_[agent];
   if (own.faults++ > 0) return;

@@ -1,5 +1,6 @@
-// IdentityFaults is the faults after which masters must recognize agents and frameworks: their
-// registry was lost, or the agent is one of another cluster or of the previous release.
+// IdentityFaults simulates the faults that make it hard for masters to recognize agents and
+// frameworks: the registry is lost or restored from a backup, or an agent belongs to another
+// cluster or runs the previous release.
 #pragma once
 
 #include <map>
@@ -17,8 +18,8 @@ class SimStore;
 
 inline constexpr ClusterId kSimulatedCluster{0xc0ffee01};
 
-// The id of the scenario's cluster. Without such faults it has none, so that the runs of older
-// scenarios stay the same.
+// Returns the id of the scenario's cluster. The id is unset if the scenario has no identity fault,
+// so that the runs of such scenarios are not affected by cluster ids.
 [[nodiscard]] ClusterId cluster_of(const Scenario& scenario);
 
 class IdentityFaults final : public FaultGroup {
@@ -36,9 +37,10 @@ class IdentityFaults final : public FaultGroup {
   void heal(const Fault& fault, Time now) override;
 
  private:
-  // The own disk of an agent that has one of another cluster.
+  // The original disk of an agent, saved while a fault has given the agent a disk from another
+  // cluster.
   struct OwnDisk {
-    std::uint32_t faults = 0;  // The active ones.
+    std::uint32_t faults = 0;  // The number of active OtherCluster faults on this agent.
     std::vector<Ref<Record>> records;
   };
 
@@ -52,7 +54,7 @@ class IdentityFaults final : public FaultGroup {
   Checkers& checkers_;
   ProcessFaults& processes_;
   OperatorFaults& operators_;
-  std::map<std::uint32_t, OwnDisk> own_disks_;  // By agent.
+  std::map<std::uint32_t, OwnDisk> own_disks_;  // Keyed by the agent's index.
 };
 
 }  // namespace meseta

@@ -40,7 +40,8 @@ void LeadershipFaults::change_links(const Fault& fault, void (Links::*change)(Pl
 
 std::vector<Record> LeadershipFaults::load_registry(Epoch epoch) {
   std::vector<Record> written = store_.registry();
-  compacted_ = std::min(compacted_, written.size());  // A backup may have been restored.
+  // The registry can have shrunk, if a backup was restored.
+  compacted_ = std::min(compacted_, written.size());
   if (compacted_ == 0) return written;
   PROBE("store: a leader loads a compacted registry");
   checkers_.compacted(epoch, written);

@@ -1,4 +1,5 @@
-// LeadershipFaults is the faults that make a master useless, and those of the masters' store.
+// LeadershipFaults simulates the faults that make a master unable to do its job, and the faults of
+// the masters' shared store.
 #pragma once
 
 #include <cstddef>
@@ -27,7 +28,8 @@ class LeadershipFaults final : public FaultGroup {
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
 
-  // What the leader of this epoch reads. The store keeps all records, as backups need them.
+  // Returns the registry records that the leader of this epoch reads, compacted if a fault has
+  // asked for that. The store itself keeps all records, because restoring a backup needs them.
   [[nodiscard]] std::vector<Record> load_registry(Epoch epoch);
 
  private:
@@ -39,7 +41,8 @@ class LeadershipFaults final : public FaultGroup {
   NetworkFaults& network_;
   const SimStore& store_;
   Checkers& checkers_;
-  std::size_t compacted_ = 0;  // So many of the first records.
+  // The number of records at the start of the registry that new leaders read in compacted form.
+  std::size_t compacted_ = 0;
 };
 
 }  // namespace meseta

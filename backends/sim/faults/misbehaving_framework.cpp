@@ -15,11 +15,13 @@ namespace meseta {
 
 namespace {
 
-// Misuse of an offer leads to new offers at once. Without a pause it would never stop.
+// The pause after each misuse. Misusing an offer causes new offers at once, so without a pause the
+// misuse would never stop.
 constexpr Duration kRest = seconds(5);
 constexpr Duration kShortTask = seconds(2);
 constexpr Duration kLongTask = minutes(5);
-// Of its own tasks. If a framework reconciles more than its inbox can hold, it loses each session.
+// The maximum number of live tasks that a burst may bring this policy to. A framework that
+// reconciles more tasks than its inbox can hold would lose every session.
 constexpr std::size_t kTasksMax = 100;
 
 Resources little() {
@@ -118,7 +120,8 @@ bool MisbehavingFramework::ask(Time now, Calls& calls) const {
 }
 
 bool MisbehavingFramework::misuse(const Offer& offer, Time now, Calls& calls) {
-  // A task that runs would use up a copy of the real policy's demand, which cannot know of it.
+  // Tasks that really run are launched only on ordinary offers. On an offer for a shape, such a
+  // task would use up a copy of the real policy's demand without that policy knowing.
   const bool ordinary = offer.shape.empty();
   const bool reuses = ordinary && spell(Trouble::ReuseNames, now) != nullptr;
   if (reuses && !lost_.empty()) {
@@ -168,7 +171,9 @@ bool MisbehavingFramework::take_room(const Offer& offer, Time now, Calls& calls)
   return true;
 }
 
-// If the first task's agent is away the new task runs, and the real policy takes it for the first.
+// Launches a task with the name of a task that the real policy already has. If the agent of the
+// original task is unreachable, the new task really runs, and the real policy mistakes it for the
+// original.
 void MisbehavingFramework::launch_what_it_has(const Offer& offer, Calls& calls) {
   PROBE("framework: reuses the id of a task");
   const Text name = policy_->claims().front().task;
@@ -181,7 +186,8 @@ void MisbehavingFramework::launch_what_it_has(const Offer& offer, Calls& calls) 
                          Duration{}));
 }
 
-// When the lost task's agent reregisters there are two tasks of that name.
+// Launches a task with the name of an unreachable task. When that task's agent reregisters, two
+// tasks have the same name.
 void MisbehavingFramework::launch_what_it_lost(const Offer& offer, Calls& calls) {
   PROBE("framework: reuses the id of a lost task");
   const Text name = *lost_.begin();

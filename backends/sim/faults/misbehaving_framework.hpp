@@ -1,11 +1,13 @@
-// MisbehavingFramework is a policy that misuses its calls and offers while a fault of the scenario
-// lasts.
+// MisbehavingFramework is a scheduler policy that misuses its calls and offers while a fault of the
+// scenario lasts.
 //
-// It stands between a driver and the real policy of the framework, and only forwards callbacks
-// while no such fault is active. The faults come from the scenario, not from a FaultPlan, so a
-// replay misbehaves in the same way. Like the real policy it outlives the framework's processes.
+// It sits between the scheduler driver and the framework's real policy. While no such fault is
+// active, it only forwards the callbacks. It takes the faults directly from the scenario and not
+// from a FaultPlan, so a replay misbehaves in the same way. Like the real policy, it survives
+// restarts of the framework's process.
 //
-// The real policy gets no updates of tasks that this one launches by itself.
+// The real policy receives no updates about the tasks that MisbehavingFramework launches on its
+// own.
 #pragma once
 
 #include <map>
@@ -22,13 +24,16 @@ namespace meseta {
 
 class MisbehavingFramework final : public SchedulerPolicy {
  public:
-  // A time of misbehaviour.
+  // A period during which the framework misbehaves in one way.
   struct Spell {
     Trouble kind;
     std::int64_t size = 0;
-    Duration from;  // Since the start of its first process.
+    // The start of the period. Like `until`, it is measured from the start of the framework's first
+    // process.
+    Duration from;
     Duration until;
-    std::set<Text> hostnames = {};  // The agents whose room it takes.
+    // For the fault TakeRoom, the agents whose free resources the framework takes.
+    std::set<Text> hostnames = {};
   };
 
   MisbehavingFramework(std::shared_ptr<SchedulerPolicy> policy, std::vector<Spell> spells);
@@ -51,12 +56,16 @@ class MisbehavingFramework final : public SchedulerPolicy {
   [[nodiscard]] std::string unsettled() const override { return policy_->unsettled(); }
 
  private:
-  // The active spell of this kind; null if there is none.
+  // Returns the period of misbehaviour of this kind that is active now, or null if there is none.
   [[nodiscard]] const Spell* spell(Trouble kind, Time now) const;
-  // True if they did anything. Then misuse() has used the offer.
+  // ask() sends excessive reconciliation calls, and misuse() misuses an offer, if the matching
+  // faults are active. Each returns true if it did anything. In that case misuse() has used up the
+  // offer.
   [[nodiscard]] bool ask(Time now, Calls& calls) const;
   [[nodiscard]] bool misuse(const Offer& offer, Time now, Calls& calls);
-  // Only other work takes room. Its own policy is idle, so it wants no offers and sets no alarm.
+  // Implements the fault TakeRoom: revives offers while that fault is active, and suppresses them
+  // otherwise. Only the framework kOtherWork has this fault. Its real policy is idle, so that
+  // policy wants no offers and sets no alarm.
   void ask_for_room(Time now, Calls& calls) const;
   [[nodiscard]] bool take_room(const Offer& offer, Time now, Calls& calls);
   void launch_what_it_has(const Offer& offer, Calls& calls);
@@ -65,7 +74,8 @@ class MisbehavingFramework final : public SchedulerPolicy {
   void launch_large(const Offer& offer, std::int64_t kilobytes, Calls& calls);
   void launch_many(const Offer& offer, std::int64_t tasks, Calls& calls);
   [[nodiscard]] Ref<TaskInfo> own_task(const Offer& offer, Resources resources, Text user = {});
-  // While it keeps offers it uses the alarm itself, and the real policy is not woken.
+  // While offers are being kept unanswered, sets the framework's alarm to the end of that period.
+  // This overrides any alarm of the real policy, which is not woken until then.
   void doze(Time now, Calls& calls);
 
   std::shared_ptr<SchedulerPolicy> policy_;
@@ -73,15 +83,18 @@ class MisbehavingFramework final : public SchedulerPolicy {
   bool begun_ = false;
   Time start_;
   Time rests_until_;
-  std::vector<OfferId> kept_;  // Offers that it does not answer before kept_until_.
+  std::vector<OfferId> kept_;  // The offers that are left unanswered until kept_until_.
   Time kept_until_;
-  std::set<Text> twice_;  // Tasks that it launched again. An ERROR will come for each.
-  std::set<Text> lost_;   // Lost tasks, which may reappear.
+  // The tasks that were launched a second time under the same name. A TASK_ERROR is expected for
+  // each of them.
+  std::set<Text> twice_;
+  std::set<Text> lost_;  // The tasks that were reported as unreachable, and may reappear.
   std::map<Text, AgentId> own_;
-  std::uint64_t launched_ = 0;  // Number of its own tasks.
+  std::uint64_t launched_ = 0;  // The number of tasks that own_task() has created.
 };
 
-// `policy`, inside a MisbehavingFramework if the scenario has such a fault for this framework.
+// Returns `policy` wrapped in a MisbehavingFramework if the scenario has a fault that makes this
+// framework misbehave. Otherwise returns `policy` itself.
 std::shared_ptr<SchedulerPolicy> ruled_by_faults(const Scenario& scenario, const Topology& topology,
                                                  std::uint32_t framework,
                                                  std::shared_ptr<SchedulerPolicy> policy);

@@ -1,4 +1,4 @@
-// NetworkFaults is the faults that cut links and break sessions.
+// NetworkFaults simulates the faults that cut links and break sessions.
 #pragma once
 
 #include "backends/sim/faults/group.hpp"
@@ -17,7 +17,8 @@ class NetworkFaults final : public FaultGroup {
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
 
-  // Must follow each change of which node reaches or answers which.
+  // Makes the network and the election re-evaluate their connections. Call this after each change
+  // in which nodes can reach or answer each other.
   void review();
 
  private:

@@ -12,11 +12,13 @@ namespace meseta {
 
 namespace {
 
-// The pause grows while there is no difference: an earlier call may not be durable yet, and must be
-// reverted when it is.
+// The initial pause between comparisons. Comparisons continue, with a growing pause, even while
+// there is no difference. An earlier call may not be durable yet, and must be reverted once it is.
 constexpr Duration kLookAgain = seconds(5);
 constexpr Duration kPauseMax = minutes(2);
-constexpr Duration kPatience = hours(1);  // A call that is refused is not repeated forever.
+// The time after which the operator stops comparing, so that a call that is refused is not repeated
+// forever.
+constexpr Duration kPatience = hours(1);
 
 Machine machine(const Text& host) {
   std::string name = host.str();
@@ -32,8 +34,9 @@ std::vector<Machine> machines(const std::set<Text>& hosts) {
   return named;
 }
 
-// With preemption an even limit keeps the role's guarantees, lending and priorities, so that runs
-// have both a role that loses them and one that uses them at its limit.
+// Returns a quota that limits the role to `cpus` CPUs. If preemption is enabled and `cpus` is even,
+// the quota keeps the role's guarantees, lending and priorities. So some runs test a role that
+// loses these settings, and others a role that uses them at its limit.
 QuotaConfig limited_quota(const PolicySpec& policy, const Text& role, std::int64_t cpus) {
   const auto given = std::ranges::find(policy.quotas, role, &QuotaConfig::role);
   const bool keeps = policy.preemption.enabled && cpus % 2 == 0 && given != policy.quotas.end();
@@ -107,14 +110,15 @@ void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
     hits_.clear();
     note_hits();
   }
-  // A fault can hold back a call for any time, which must not use up the patience. That includes an
-  // earlier call that the registry does not show yet.
+  // The deadline is extended while any fault is active, because a fault can delay a call for any
+  // length of time. This includes an earlier call that the registry does not show yet.
   if (troubles_.any()) until_ = now + kPatience;
   pause_ = satisfied ? std::min(pause_ * 2, kPauseMax) : kLookAgain;
   agenda_.add(doer_, now + pause_, 0, mark_);
 }
 
-// The operator needs no session, as it does not read the answers.
+// Delivers a call to the leader, if there is one, and always returns true. The operator needs no
+// session, because it does not read the answers.
 template <class Call>
 bool OperatorFaults::say(Call call) {
   const auto leader = control_.leading_master();
@@ -280,7 +284,8 @@ std::vector<MaintenanceWindow> OperatorFaults::schedule() const {
   return windows;
 }
 
-// A machine must be up before it leaves the schedule, and in the schedule before it goes down.
+// Sends at most one maintenance call. The order matters: a machine must be up before it is removed
+// from the schedule, and must be in the schedule before it is taken down.
 bool OperatorFaults::set_maintenance(const Registry& known) {
   const std::vector<Machine> down = machines(hosts(Trouble::TakeDown));
   StopMaintenance back;

@@ -1,9 +1,10 @@
-// OperatorFaults is an operator that changes policies, maintenance and agents at random moments.
+// OperatorFaults simulates an operator who changes policies, maintenance schedules and the state of
+// agents at random moments.
 //
-// The active faults define a target state. The operator compares it with the registry of the
-// leading master and sends calls for the differences, one of each kind at a time, until there are
-// none: a call may be lost with its master. After the last fault the target state is that of the
-// scenario.
+// The active faults define a target state. The operator compares that state with the registry of
+// the leading master, and sends calls to remove the differences. A call can be lost with its
+// master, so the operator repeats the comparison until no difference is left. After the last fault
+// has healed, the target state is the state that the scenario specifies.
 #pragma once
 
 #include <cstdint>
@@ -37,9 +38,11 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
-  // Compares at once, and again for some time.
+  // Compares the target state with the leader's registry now, and keeps repeating that comparison
+  // for some time.
   void look_soon(Time now);
-  // There are other operators. This one reverts only what its faults have hit lately.
+  // Declares that other operators also change the cluster. This operator then reverts only the
+  // settings that its own faults have changed recently.
   void leave_others_changes() { alone_ = false; }
 
  private:
@@ -50,7 +53,8 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
 
-  // Each sends at most one call. True if it did.
+  // Each of these functions compares one kind of setting with the target state, and sends the calls
+  // that correct it. Each returns true if it found a difference.
   [[nodiscard]] bool set_weights(const Registry& known);
   [[nodiscard]] bool set_quotas(const Registry& known);
   [[nodiscard]] bool set_rate_limits(const Registry& known);
@@ -60,7 +64,8 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
 
   template <class Call>
   bool say(Call call);
-  // What the active faults of this kind hit: hosts of agents; roles or principals, with the size.
+  // These functions return the targets of the active faults of one kind: the hostnames of agents,
+  // or the roles or principals, each with the size of its fault.
   [[nodiscard]] std::set<Text> hosts(Trouble kind) const;
   [[nodiscard]] std::map<Text, std::int64_t> roles(Trouble kind) const;
   [[nodiscard]] std::map<Text, std::int64_t> principals(Trouble kind) const;
@@ -77,19 +82,23 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   const PolicySpec& policy_;
   const Troubles& troubles_;
 
-  Time now_;  // Of the current comparison.
+  Time now_;  // The time of the current comparison.
   std::vector<Wish> wishes_;
   std::set<Text> roles_;  // All roles changed so far.
   using Whitelist = std::optional<std::vector<Text>>;
-  // The last whitelist sent, and to the master of which epoch: it is not in the registry.
+  // The last whitelist that was sent, and the epoch of the master that it was sent to. They are
+  // remembered here because the registry does not store the whitelist.
   Epoch told_;
   Whitelist whitelist_;
   std::uint64_t calls_ = 0;
-  Time until_;              // When it stops comparing.
-  Duration pause_;          // Until the next comparison.
-  std::uint32_t mark_ = 0;  // Of the valid agenda entry.
+  Time until_;      // The time at which the operator stops comparing.
+  Duration pause_;  // The delay until the next comparison.
+  // The mark of the current agenda entry. Entries with another mark are ignored.
+  std::uint32_t mark_ = 0;
   bool alone_ = true;
-  std::set<std::pair<Trouble, Text>> hits_;  // Roles, principals and hosts, unless it is alone.
+  // The roles, principals and hosts that faults have changed recently. Used only if there are other
+  // operators.
+  std::set<std::pair<Trouble, Text>> hits_;
 };
 
 }  // namespace meseta

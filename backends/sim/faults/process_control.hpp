@@ -1,4 +1,5 @@
-// ProcessControl is what faults can do to the processes of a World.
+// ProcessControl is the interface through which faults end, start and pause the processes of a
+// World.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +16,7 @@ class Master;
 
 class ProcessControl {
  public:
-  // A computer and its process, which is invalid while it is down.
+  // A computer and the process that runs on it. `node` is invalid while the process is down.
   struct Seat {
     Place place;
     NodeId node;
@@ -25,13 +26,14 @@ class ProcessControl {
   ProcessControl(const ProcessControl&) = delete;
   ProcessControl& operator=(const ProcessControl&) = delete;
 
-  // The computer ends, with its process, its tasks, unsynced writes, and all links. Its peers are
-  // not told. Does nothing if it has ended before.
+  // Ends the computer, together with its process, its tasks, its unsynced writes and all its
+  // connections. Its peers are not notified. Does nothing if the computer has already ended.
   virtual void vanish(Boot::Role role, std::uint32_t index) = 0;
-  // The process ends, and its peers are told. The computer and its other processes run on.
+  // Ends the process and closes its sessions, so its peers are notified. The computer and its other
+  // processes keep running.
   virtual void end(Boot::Role role, std::uint32_t index) = 0;
-  // The process starts with what is on the disk. Its computer boots if it had ended. Does nothing
-  // if the process is up.
+  // Starts the process with the records on its disk, and boots its computer first if that has
+  // ended. Does nothing if the process is already up.
   virtual void boot(Boot::Role role, std::uint32_t index) = 0;
   // Paused processes handle no events and answer no pings.
   virtual void pause(Boot::Role role, std::span<const std::uint32_t> indices) = 0;
@@ -40,9 +42,10 @@ class ProcessControl {
   virtual void reformat(Boot::Role role, std::uint32_t index) = 0;
 
   [[nodiscard]] virtual Seat seat(Boot::Role role, std::uint32_t index) const = 0;
-  // The clock of a process that starts there now.
+  // Returns the clock skew that this process would have if it started now.
   [[nodiscard]] virtual Skew skew(Boot::Role role, std::uint32_t index) const = 0;
-  // The leading master and its index, if there is one.
+  // leader() returns the leading master, or null if there is none. leading_master() returns the
+  // index of that master.
   [[nodiscard]] virtual const Master* leader() const = 0;
   [[nodiscard]] virtual std::optional<std::uint32_t> leading_master() const = 0;
 

@@ -1,7 +1,7 @@
-// ProcessFaults is the faults that end, restart or pause processes, or erase their disks.
+// ProcessFaults simulates the faults that end, restart or pause processes, or erase their disks.
 //
-// Faults may overlap: a process that several faults have ended or paused starts or resumes after
-// the last of them has healed.
+// Faults may overlap. A process that several faults have ended or paused starts or resumes only
+// after the last of those faults has healed.
 #pragma once
 
 #include <array>
@@ -20,17 +20,18 @@ class ProcessFaults final : public FaultGroup {
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
 
-  // The process ends and starts again at once. Does nothing if it is down.
+  // Ends the process and starts it again at once. Does nothing if the process is down.
   void restart(Boot::Role role, std::uint32_t victim);
-  // The machine goes down, and boots after `meanwhile`. Then it stays down if another fault holds
-  // it.
+  // Takes the machine down, calls `meanwhile`, and boots the machine again. The process stays down
+  // if another active fault has ended it.
   void reboot(Boot::Role role, std::uint32_t victim, const std::function<void()>& meanwhile);
-  // The first `count` processes of the role end, and start again after `meanwhile`. Those that are
-  // down stay down.
+  // Ends the first `count` processes of the role, calls `meanwhile`, and starts those processes
+  // again. Processes that were already down stay down.
   void restart_all(Boot::Role role, std::uint32_t count, const std::function<void()>& meanwhile);
 
  private:
-  // The number of active faults that ended a computer, ended its process, and paused it.
+  // The numbers of active faults that have ended a process's computer (`lost`), ended only the
+  // process (`crashed`), or paused the process.
   struct Taken {
     std::uint32_t lost = 0;
     std::uint32_t crashed = 0;
@@ -47,7 +48,7 @@ class ProcessFaults final : public FaultGroup {
   void boot(Boot::Role role, std::uint32_t victim);
 
   ProcessControl& control_;
-  std::array<std::vector<Taken>, 3> taken_;  // By role and index.
+  std::array<std::vector<Taken>, 3> taken_;  // Indexed by role, and then by the process's index.
 };
 
 }  // namespace meseta

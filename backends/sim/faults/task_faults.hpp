@@ -1,5 +1,5 @@
-// TaskFaults is the fault that many tasks fail at once. All other faults of tasks are Troubles of
-// the launcher.
+// TaskFaults simulates the fault in which many tasks of an agent fail at once. All other faults of
+// tasks are entries in Troubles, which the launcher looks up.
 #pragma once
 
 #include "backends/sim/faults/group.hpp"

@@ -1,8 +1,9 @@
-// Troubles is the list of active faults, which network, store and launcher look up.
+// Troubles is the list of active faults, which the simulated network, store and launcher look up.
 //
-// Most faults that last are conditions, such as a slow disk. They are in this list while they last,
-// and the ports look them up for each message, write or task. That is one comparison if no fault of
-// the kind is active. A place is a computer, so a process that restarts there has the same faults.
+// Most lasting faults are conditions, such as a slow disk. Such a fault is in this list while it
+// lasts, and the ports look it up for each message, write or task. A lookup costs one comparison if
+// no fault of that kind is active. Faults apply to places, which are computers, so a process that
+// restarts at a place has the same faults as before.
 #pragma once
 
 #include <bitset>
@@ -19,21 +20,24 @@ using Trouble = FaultSpec::Kind;
 
 class Troubles {
  public:
-  // An empty list, which ports use by default.
+  // Returns an empty list, which the ports use by default.
   static const Troubles& none();
 
-  // `fault` identifies it for end(). `until` is when it will heal; kTimeMax: never.
+  // Adds a fault that is active at `places`. `fault` is the number by which end() removes it.
+  // `until` is the time at which it will heal, or kTimeMax if it never heals.
   void begin(std::uint32_t fault, Trouble kind, std::vector<Place> places, std::int64_t size,
              Time until);
   void end(std::uint32_t fault);
 
   [[nodiscard]] bool any() const { return !now_.empty(); }
   [[nodiscard]] bool at(Place place, Trouble kind) const { return until(place, kind) != Time{}; }
-  // The greatest size of the active faults of that kind; 0 if there are none.
+  // Returns the greatest size among the active faults of this kind at the place, or 0 if there are
+  // none.
   [[nodiscard]] std::int64_t size(Place place, Trouble kind) const {
     return any(kind) ? greatest(place, kind) : 0;
   }
-  // When the last active fault of that kind heals; Time{} if there are none.
+  // Returns the time at which the last active fault of this kind at the place heals, or Time{} if
+  // there are none.
   [[nodiscard]] Time until(Place place, Trouble kind) const {
     return any(kind) ? last(place, kind) : Time{};
   }
@@ -53,7 +57,8 @@ class Troubles {
   [[nodiscard]] bool any(Trouble kind) const { return kinds_[static_cast<std::uint8_t>(kind)]; }
 
   std::vector<Entry> now_;
-  std::bitset<256> kinds_;  // The kinds in now_.
+  // One bit for each kind of fault, which is set if now_ has such a fault.
+  std::bitset<256> kinds_;
 };
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// Victims is the list of processes that a fault of a scenario hits.
+// Victims is the list of the processes that a fault of a scenario affects.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +11,9 @@ namespace meseta {
 
 struct Victims {
   Boot::Role role = Boot::Role::Agent;
-  std::vector<std::uint32_t>
-      indices;  // Growing. Empty for the leader, which is known when the fault begins.
+  // The indices of the processes, in ascending order. Empty if the fault affects the leader, which
+  // is known only when the fault begins.
+  std::vector<std::uint32_t> indices;
 };
 
 Victims victims_of(const FaultSpec& fault, const Scenario& scenario, const Topology& topology);
