@@ -1,4 +1,5 @@
-// drive is one step of a simulation: the next entry of the agenda, or the next event of the loop.
+// drive() runs one step of a simulation: the next entry of the agenda or the next event of the
+// loop.
 #pragma once
 
 #include "backends/sim/agenda.hpp"
@@ -7,8 +8,9 @@
 
 namespace meseta {
 
-// Jumps to the next instant at which anything happens and lets one thing happen there. False, and
-// nothing changes, if that would be after `until`.
+// Advances the clock to the earliest agenda entry or event, runs that single entry or event, and
+// returns true. Returns false and changes nothing if there is nothing to run up to and including
+// `until`.
 inline bool drive(SimClock& clock, Agenda& agenda, Loop& loop, Time until) {
   const Time world = agenda.next();
   const Time event = loop.next();

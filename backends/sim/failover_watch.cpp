@@ -7,7 +7,8 @@ namespace meseta {
 
 namespace {
 
-// It has subscribed with this master, and has no question left.
+// Returns true if the framework has subscribed with this leader and has finished reconciliation. A
+// framework that is down or has ended also counts as settled.
 bool is_settled(const Master& leader, const Driver* driver) {
   if (driver == nullptr || driver->ended()) return true;
   const Slot slot = leader.frameworks().find(driver->id());

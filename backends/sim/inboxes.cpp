@@ -67,8 +67,9 @@ Inboxes::Message Inboxes::pop(Server& server) {
   return message;
 }
 
-// To read takes a nanosecond at least: so what came before is handled when a gate is asked, and the
-// gate knows of it.
+// Begins to read the next message of the node, if there is one. If a gate is set, reading takes at
+// least one nanosecond. This ensures that the master has handled all earlier messages when the gate
+// is asked, so the gate's answer takes them into account.
 void Inboxes::begin(NodeId node, Time now) {
   Server& server = servers_[node.value];
   server.free = std::max(server.free, now) + std::exchange(server.owed, {});

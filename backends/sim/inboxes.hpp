@@ -1,20 +1,24 @@
-// Inboxes is the model of the time that processes need to read and handle messages.
+// Inboxes models the time that simulated processes need to read and handle their messages.
 //
-// Each process is a single server: a message waits until all messages that arrived before it are
-// done, is read, which takes `receive`, and then takes the time set for its type.
+// Each process serves one message at a time. A message waits until all messages that arrived before
+// it are done. Then the process reads the message, which takes the time `receive`, and handles it,
+// which takes the time configured for the message's type.
 //
 //     arrivals  A B   C         each costs |---|
 //     handled       A   B   C
 //
-// A call that the master puts into the queue of a rate limit (Gate) only costs the time to read it.
-// The rest is charged when the master serves it.
+// If the master puts a call into the queue of a rate limit (see Gate), the call at first costs only
+// the time to read it. The time to handle the call is charged when the master takes it from that
+// queue.
 //
-// A message is not admitted if `inbox_max` others are waiting or being handled, or
-// `inbox_per_session_max` of its own session. The end of a session is always admitted, and takes no
-// time; nor do messages of a session that the process has closed.
+// A message is rejected if the process already has `inbox_max` messages that are waiting or being
+// handled, or `inbox_per_session_max` such messages from the same session. The notice that a
+// session has ended is always admitted and takes no time. Messages on a session that the process
+// has closed take no time either.
 //
-// To read a message takes a master also what MasterCosts says. If messages have no other costs and
-// sessions no limit of their own, this class is not used.
+// For a master, reading a message also takes the time that MasterCosts computes. This class is not
+// used if messages have no costs other than those of MasterCosts, and sessions have no separate
+// limit.
 #pragma once
 
 #include <array>
@@ -35,12 +39,13 @@ class Inboxes final : private Agenda::Doer {
  public:
   struct Message {
     NodeId target;
-    SessionId session;  // Invalid for the end of a session.
+    SessionId session;  // Invalid if the message is the notice that a session has ended.
     Body body;
     Time arrived = {};
   };
 
-  // Tells which calls a master would serve at once.
+  // A Gate tells whether a master would serve a call at once, instead of holding it back for a rate
+  // limit.
   class Gate {
    public:
     [[nodiscard]] virtual bool lets_through(NodeId node, SessionId session, Time now) const = 0;
@@ -53,15 +58,17 @@ class Inboxes final : private Agenda::Doer {
 
   [[nodiscard]] bool used() const { return used_; }
 
-  // Without a gate all calls are served at once.
+  // Sets the gate that is asked about each call. Without a gate, all calls are served at once.
   void ask(const Gate& gate) { gate_ = &gate; }
 
-  // The message arrives now. False: it is not admitted.
+  // Adds a message that arrives now to the inbox of its target. Returns false if a limit of the
+  // inbox rejects the message.
   [[nodiscard]] bool admit(Message message, Time now);
 
-  // The process has handled a message of this kind that did not come through its inbox.
+  // Charges the process the time to handle a message of this kind. This is for messages that the
+  // process did not take directly from its inbox.
   void charge(NodeId node, Kind kind, Time now);
-  // The process has other work to do.
+  // Keeps the process busy for the duration `work`, which delays the messages in its inbox.
   void occupy(NodeId node, Duration work, Time now);
 
  private:
@@ -71,8 +78,8 @@ class Inboxes final : private Agenda::Doer {
     std::deque<Message> messages;
     Lookup<SessionId, std::uint32_t> by_session;  // The number of messages by session.
     bool working = false;
-    Time free;      // When the server has done all that was charged.
-    Duration owed;  // Other work, which follows the present message.
+    Time free;      // The time at which the server will have finished all work charged so far.
+    Duration owed;  // Work from occupy() that begins after the current message is done.
   };
 
   [[nodiscard]] static Message pop(Server& server);
@@ -83,14 +90,14 @@ class Inboxes final : private Agenda::Doer {
   Loop& loop_;
   Agenda& agenda_;
   Agenda::DoerId doer_;
-  MasterCosts* master_costs_;  // Null: masters have no costs of their own.
+  MasterCosts* master_costs_;  // Null if masters have no additional costs.
   const Gate* gate_ = nullptr;
   bool used_ = false;
   Duration receive_;
   std::uint32_t inbox_max_;
   std::uint32_t inbox_per_session_max_;
   std::array<Duration, kKinds> handle_{};
-  std::vector<Server> servers_;  // By node.
+  std::vector<Server> servers_;  // Indexed by node id.
 };
 
 }  // namespace meseta

@@ -1,5 +1,6 @@
-// Latency is a distribution of delays, drawn by named choices: the delay of a message depends only
-// on its own name. The cheap cases are inline, as every message makes a draw.
+// Latency draws delays from a distribution. Each draw is named by (site, entity, ordinal), as in
+// Choices, so the delay of a message does not depend on any other draw. The cheap distributions are
+// handled inline, because every message needs a draw.
 #pragma once
 
 #include <cstdint>

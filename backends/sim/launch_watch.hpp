@@ -12,15 +12,18 @@ namespace meseta {
 
 class LaunchWatch {
  public:
-  // Valid only during the call.
+  // Describes one task to the observer. A Run is valid only during the call that receives it.
   struct Run {
-    Place place;   // The computer it runs on.
-    NodeId agent;  // The process that launched it.
+    Place place;   // The computer on which the task runs.
+    NodeId agent;  // The agent process that launched the task.
     FrameworkId framework;
     const TaskInfo& task;
-    bool starts = true;        // False: its launch fails.
-    Time started = {};         // When it starts, if it does. Can be later than launched().
-    std::uint32_t copies = 1;  // More only in ended(), with WorldOptions::joins_tasks.
+    bool starts = true;  // True if the task starts, false if its launch fails.
+    // The time at which the task starts, if it does. This can be later than the call of launched().
+    Time started = {};
+    // The number of tasks that this Run represents. It is greater than 1 only in ended(), and only
+    // with WorldOptions::joins_tasks.
+    std::uint32_t copies = 1;
   };
 
   LaunchWatch() = default;
@@ -28,11 +31,12 @@ class LaunchWatch {
   LaunchWatch& operator=(const LaunchWatch&) = delete;
   virtual ~LaunchWatch() = default;
 
-  // The task holds its resources from now on, even if it starts later.
+  // Called when a task is launched. The task holds its resources from this moment, even if it
+  // starts later.
   virtual void launched(const Run& /*run*/, Time /*now*/) {}
-  // The task is reported as Finished, Failed or Killed.
+  // Called when a task ends. `state` is the state that is reported: Finished, Failed or Killed.
   virtual void ended(const Run& /*run*/, TaskState /*state*/, Time /*now*/) {}
-  // The task has released its resources.
+  // Called when a task has released its resources.
   virtual void gone(const Run& /*run*/, Time /*now*/) {}
 };
 

@@ -1,4 +1,5 @@
-// What troubles do to launches, kills and reports, and tasks that die of them.
+// This file has the functions of SimLauncher that apply faults: they delay launches, kills and
+// reports, and make launches and tasks fail.
 #include <algorithm>
 
 #include "backends/sim/guest_launcher.hpp"
@@ -75,7 +76,9 @@ void SimLauncher::strike(NodeId agent, std::uint32_t per_million, std::uint64_t 
   for (const Slot slot : struck) fail(slot, now);
 }
 
-// As if the task to kill had ended, and its process id now belonged to another task.
+// Simulates the fault StrayKills: with the fault's probability, another running task on the same
+// agent fails. This models a kill whose target has already ended, and whose process id was reused
+// by another task.
 void SimLauncher::fail_neighbour(Slot killed, Time now) {
   const Agent& agent = agents_[tasks_[killed].agent.value];
   const auto odds = static_cast<std::uint32_t>(troubles_->size(agent.place, Trouble::StrayKills));

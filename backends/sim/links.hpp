@@ -1,10 +1,10 @@
-// Links is the connectivity of the simulated network: which computer reaches which.
+// Links records which computers of the simulated network can reach each other.
 //
-// Every pair of places is linked, in each direction separately, until a fault cuts the link. Cuts
-// are counted: a link that two faults have cut works again only after both have healed. A split
-// separates some places from all others, including the quorum; the links within each part stay. A
-// place is a computer, and stays the same when a process on it restarts. kQuorum is the place of
-// the election's lease and of the registry.
+// A place is a computer, and stays the same when a process on it restarts. Every pair of places has
+// a link in each direction, which works until a fault cuts it. Cuts are counted, so a link that two
+// faults have cut works again only after both faults have healed. A split separates a group of
+// places from all other places, including the quorum, and the links within each side keep working.
+// kQuorum is the special place that holds the election's lease and the registry.
 #pragma once
 
 #include <cstdint>
@@ -24,17 +24,19 @@ inline constexpr Place kQuorum{UINT32_MAX - 1};
 
 class Links {
  public:
-  // In one direction.
+  // cut() breaks the link from `from` to `to`, in that direction only. mend() undoes one such cut.
   void cut(Place from, Place to);
   void mend(Place from, Place to);
-  // All links of a place, in both directions or in one.
+  // The direction of the links that isolate() cuts and rejoin() restores: all incoming links of a
+  // place, all outgoing links, or both.
   enum Way : std::uint8_t { In = 1, Out = 2, Both = 3 };
   void isolate(Place place, Way way = Both);
   void rejoin(Place place, Way way = Both);
-  // All links except those to the quorum.
+  // set_apart() cuts all links of a place except its links to and from the quorum. take_in() undoes
+  // this.
   void set_apart(Place place);
   void take_in(Place place);
-  // `number` identifies the split for unite().
+  // Separates `places` from all other places. Pass the same `number` to unite() to undo the split.
   void split(std::uint32_t number, std::vector<Place> places);
   void unite(std::uint32_t number);
 
@@ -57,7 +59,7 @@ class Links {
   void count(Counts& counts, Place place);
   void discount(Counts& counts, Place place);
 
-  std::uint64_t cuts_ = 0;  // All cuts in force.
+  std::uint64_t cuts_ = 0;  // The total number of active cuts of all kinds.
   Counts deaf_;
   Counts mute_;
   Counts apart_;

@@ -144,7 +144,8 @@ Time MasterCosts::serve(NodeId master, const Body& message, Time now) {
   const Time start = std::max(server.free, now);
   const Time done = server.free = start + receive(message, now, start);
   if (message.is<Allot>()) {
-    // The answer does not wait for the updates that would say STARTING and RUNNING.
+    // The updates TASK_STARTING and TASK_RUNNING of each task keep the master busy, but do not
+    // delay the answer to the Allot call.
     server.free = server.free + spend(message, updates_of(message.as<Allot>().parts) * 2);
   }
   return done;

@@ -1,4 +1,5 @@
-// add() sums the counters of several masters.
+// add() adds the counters of one master to the sum over several masters. Only the counters that are
+// listed in master_totals.cpp are added.
 #pragma once
 
 #include "engine/master/stats.hpp"

@@ -1,4 +1,4 @@
-// What troubles do to sessions, messages and pings.
+// This file has the functions of SimNetwork that apply faults to sessions, messages and pings.
 #include <algorithm>
 #include <iterator>
 
@@ -14,7 +14,8 @@ constexpr Site kJitter{"network.jitter"};
 
 }  // namespace
 
-// An agent of another cluster has this release.
+// Returns true if an end of the session simulates the previous release of Meseta. An agent that a
+// fault has moved to another cluster always runs the current release.
 bool SimNetwork::has_previous_release(const Session& session) const {
   const bool has =
       std::any_of(std::begin(session.ends), std::end(session.ends), [this](NodeId end) {
@@ -26,7 +27,8 @@ bool SimNetwork::has_previous_release(const Session& session) const {
   return has;
 }
 
-// False: the message is lost. Otherwise it arrives then, at the earliest.
+// Applies the active network faults to one message. Returns false if the message is lost. Otherwise
+// adds the delays of the faults to `arrival` and returns true.
 bool SimNetwork::impede(const Session& session, std::uint64_t ordinal, Time& arrival) const {
   for (const NodeId end : session.ends) {
     const Place place = nodes_[end.value].place;
@@ -52,7 +54,9 @@ bool SimNetwork::impede(const Session& session, std::uint64_t ordinal, Time& arr
   return true;
 }
 
-// A session that is asked for. Otherwise it opens then, at the earliest.
+// Applies the active network faults to a request to open a session. Returns true if the session is
+// refused. Otherwise adds the delays of the faults to `answered`, the time at which the session
+// opens, and returns false.
 bool SimNetwork::refuses(NodeId from, NodeId peer, Time& answered) const {
   for (const NodeId end : {from, peer}) {
     const Place place = nodes_[end.value].place;

@@ -1,4 +1,5 @@
-// SimCast is the components of a scenario, with frameworks that misbehave as its faults say.
+// SimCast creates the components of a scenario for the simulator. It makes frameworks misbehave as
+// the scenario's faults specify.
 #pragma once
 
 #include "backends/sim/topology.hpp"
@@ -8,7 +9,7 @@ namespace meseta {
 
 class SimCast final : public ScenarioComponents {
  public:
-  // The arguments are those of ScenarioComponents.
+  // The arguments are passed on to the constructor of ScenarioComponents.
   SimCast(const Scenario& scenario, std::uint64_t seed, Census& census)
       : ScenarioComponents(scenario, seed, census),
         scenario_(scenario),

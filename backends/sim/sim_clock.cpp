@@ -18,7 +18,8 @@ Number floor_quotient(Number a, Number b) {
   return a % b < 0 ? quotient - 1 : quotient;
 }
 
-// What fits into 64 bits, as a drift nearly always does, is divided much faster there.
+// Divides and rounds down. Uses the much faster 64-bit division if `a` fits into 64 bits, which is
+// nearly always true when a drift is computed.
 Int128 floor_divide(Int128 a, Int128 b) {
   const auto low = static_cast<std::int64_t>(a);
   return low == a ? floor_quotient(low, static_cast<std::int64_t>(b)) : floor_quotient(a, b);
@@ -57,8 +58,8 @@ Time SimClock::skewed_local(const NodeClock& clock, Time global) {
   return clamp(Int128{global.ns} + clock.skew.offset.ns + gained);
 }
 
-// With d = t - start and q = 10^9 + drift, local(t) is start + offset + floor(d * q / 10^9), so
-// local(t) >= l exactly from d = ceil((l - start - offset) * 10^9 / q) on.
+// Inverts skewed_local(). With d = t - start and q = 10^9 + drift, local(t) is start + offset +
+// floor(d * q / 10^9). So local(t) >= l if and only if d >= ceil((l - start - offset) * 10^9 / q).
 Time SimClock::skewed_global(const NodeClock& clock, Time local) {
   const Int128 shown = Int128{local.ns} - clock.start.ns - clock.skew.offset.ns;
   const Int128 elapsed = -floor_divide(-shown * kBillion, kBillion + clock.skew.drift_ppb);

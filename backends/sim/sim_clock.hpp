@@ -1,15 +1,15 @@
-// SimClock is simulated time, which jumps from one event to the next, and the wrong clocks of
-// processes.
+// SimClock keeps the simulated time, which jumps from one event to the next. It also simulates the
+// inaccurate clocks of individual processes.
 //
-// A process's clock is an affine function of the world's, in integers. With an offset and a drift
-// of `drift_ppb` nanoseconds per second:
+// A process's local time is an affine function of the global time, computed in integers. With an
+// offset and a drift of `drift_ppb` nanoseconds per second:
 //
 //     local(t)  = t + offset + floor((t - start) * drift_ppb / 10^9)
 //     global(l) = the least t with local(t) >= l
 //
-// A process reads the wall clock once, at its start. So a step of a computer's wall clock never
-// changes the `now` of a running process: that gets a WallStepped, and processes that start later
-// get a new offset.
+// A process reads the wall clock only once, at its start. So a step of a computer's wall clock
+// never changes the `now` of a running process. The running process receives a WallStepped event
+// instead, and processes that start later get a new offset.
 #pragma once
 
 #include <cstdint>
@@ -21,8 +21,12 @@
 namespace meseta {
 
 struct Skew {
-  Duration offset;             // At the start of the process. At most 10 years either way.
-  std::int64_t drift_ppb = 0;  // Above -10^9; at most 10^9.
+  // The local time minus the global time when the process starts. It must be within 10 years in
+  // either direction.
+  Duration offset;
+  // The nanoseconds that the clock gains per second. The value must be greater than -10^9 and at
+  // most 10^9.
+  std::int64_t drift_ppb = 0;
 
   friend bool operator==(const Skew&, const Skew&) = default;
 };
@@ -32,7 +36,8 @@ class SimClock final : public Clock {
   explicit SimClock(Time start = {}) : now_(start) {}
 
   [[nodiscard]] Time now() const override { return now_; }
-  // Not inline, so that the table of virtual functions is that of an optimised unit.
+  // Records the time at which the loop wants to be woken. This function is not inline, so that the
+  // class's vtable is emitted in a translation unit that is compiled with optimisation.
   void wake(Time at) override;
   [[nodiscard]] Time local(NodeId node, Time global) const override {
     return node.value < clocks_.size() ? skewed_local(clocks_[node.value], global) : global;
@@ -41,17 +46,19 @@ class SimClock final : public Clock {
     return node.value < clocks_.size() ? skewed_global(clocks_[node.value], local) : local;
   }
 
-  // Jumps. Never backwards.
+  // Sets the simulated time to `to`, which must not be in the past.
   void advance(Time to) {
     CHECK(now_ <= to);
     now_ = to;
   }
-  // The instant that the loop asked for last; kTimeMax before the first.
+  // Returns the wake-up time that the loop requested last, or kTimeMax if it has requested none.
   [[nodiscard]] Time wake() const { return wake_; }
 
-  // Sets the clock of a process that starts now. Without this it is right.
+  // Sets the offset and drift of a process that starts now. Without this call, the process has an
+  // exact clock.
   void set_skew(NodeId node, Skew skew);
-  // Changes the clock of a running process: it leaps ahead, and has this drift from now on.
+  // Moves the clock of a running process forward by `leap`, and gives it the drift `drift_ppb` from
+  // now on.
   void change(NodeId node, Duration leap, std::int64_t drift_ppb);
 
  private:
@@ -65,8 +72,9 @@ class SimClock final : public Clock {
 
   Time now_;
   Time wake_ = kTimeMax;
-  std::vector<NodeClock>
-      clocks_;  // By node, up to the last wrong clock: empty while all are right.
+  // The clocks of the processes, indexed by node id. The vector ends at the last node with a skew,
+  // so it is empty while all clocks are exact.
+  std::vector<NodeClock> clocks_;
 };
 
 }  // namespace meseta

@@ -12,7 +12,8 @@ constexpr Site kNews{"election.news"};
 constexpr Site kFetch{"election.fetch"};
 constexpr Site kWinner{"election.winner"};
 
-// An agenda entry about one candidate names its node above this bit.
+// An agenda entry for one candidate stores the candidate's node id in `what`, shifted left by this
+// number of bits.
 constexpr unsigned kNodeShift = 8;
 
 }  // namespace
@@ -47,7 +48,8 @@ SimElection::Candidate* SimElection::find(NodeId node) {
 void SimElection::join(NodeId master, Place place) {
   CHECK(find(master) == nullptr);
   candidates_.push_back({master, place});
-  // All that boot at one instant take part.
+  // The election goes through the agenda, so that all masters that have booted at this instant take
+  // part.
   if (!leader_.valid()) agenda_.add(doer_, clock_.now(), Elect);
 }
 
@@ -103,7 +105,8 @@ void SimElection::elect(Time now) {
   agenda_.add(doer_, fetched, Announce, mark_);
 }
 
-// The leader renews no more: its process is gone, or the way to the quorum is.
+// Schedules the expiry of the lease after the leader has stopped renewing it, because the leader's
+// process has ended or cannot reach the quorum.
 void SimElection::cut_off(Time now) {
   const Duration held = now - granted_;
   renewed_ = held == Duration{} ? granted_ : now - (held % renewal());
@@ -113,7 +116,8 @@ void SimElection::cut_off(Time now) {
   if (leader == nullptr) return;
   const Time local = clock_.local(leader_, renewed_) + options_.lease;
   deposed_at_ = std::max(now, clock_.global(leader_, local));
-  // By its own clock: this happens even if the lease expires before.
+  // The leader is deposed when its own clock says that the lease has expired, even if the lease
+  // really expires earlier.
   agenda_.add(doer_, deposed_at_, (std::uint64_t{leader_.value} << kNodeShift) | Depose,
               leader->mark);
 }
@@ -122,7 +126,8 @@ void SimElection::reconnected(Candidate& leader, Time now) {
   const Duration held = now - granted_;
   const Duration rest = held % renewal();
   const Time next = rest == Duration{} ? now : now + (renewal() - rest);
-  if (next >= renewed_ + options_.lease || next >= deposed_at_) return;  // Too late.
+  // The next renewal would come too late to keep the lease.
+  if (next >= renewed_ + options_.lease || next >= deposed_at_) return;
   renewed_ = kTimeMax;
   ++leader.mark;
   ++mark_;

@@ -1,17 +1,18 @@
-// SimElection is the election of the leading master.
+// SimElection simulates the election of the leading master.
 //
-// A single master leads while its process lives. Of several masters one holds a lease, which it
-// renews at the quorum every `lease / 3`. As in watches.hpp, renewals take no events while nothing
-// fails.
+// If there is only one master, it leads as long as its process lives. If there are several masters,
+// the leader holds a lease, which it renews at the quorum every `lease / 3`. Like the pings in
+// watches.hpp, renewals are computed and cause no events as long as nothing fails.
 //
 //     renewals   |-----|-----|--X  disconnected
 //     the quorum             |=================| lease expired: another is elected, epoch + 1
 //     the leader             |===============|   deposed, by its own clock
 //
-// If its clock is slow, the leader believes that it leads after another was elected. Epochs, and
-// the registry's check of them, make that harmless. An elected master gets Elected with the
-// registry after it was read. Agents and schedulers get LeaderIs after that, each with its own
-// latency, but not while they are disconnected from the quorum.
+// A leader with a slow clock can believe that it still leads after another master was elected. This
+// is harmless, because the registry refuses writes with an old epoch. An elected master receives
+// the event Elected, with the registry's records, once the registry has been read. After that, each
+// agent and scheduler receives LeaderIs with its own latency, but only when it can reach the
+// quorum.
 #pragma once
 
 #include <functional>
@@ -25,29 +26,34 @@ namespace meseta {
 class SimElection final : private Agenda::Doer {
  public:
   struct Options {
-    std::uint32_t masters = 1;  // The number of places with a master.
+    std::uint32_t masters = 1;  // The number of computers that run a master.
     Duration lease = seconds(10);
     Distribution news = Distribution::uniform(microseconds(500), microseconds(1500));
-    ClusterId cluster = {};  // Unknown in most simulations.
+    // The cluster id that is passed to each new leader. Most simulations leave it unset.
+    ClusterId cluster = {};
   };
 
   SimElection(Loop& loop, const SimClock& clock, Agenda& agenda, const Choices& choices,
               SimStore& store, const Links& links, const Options& options);
 
-  // A master's process starts or ends.
+  // join() adds a master process that has started to the candidates. leave() removes a master
+  // process that has ended.
   void join(NodeId master, Place place);
   void leave(NodeId master);
-  // An agent's or a scheduler's process starts or ends. It is told the leader.
+  // follow() registers an agent or scheduler process that has started, so that it is notified of
+  // each new leader. unfollow() removes a process that has ended.
   void follow(NodeId node, Place place);
   void unfollow(NodeId node);
 
   void step_down(NodeId master);
-  // Links were cut or mended, or a master was paused or resumed.
+  // Must be called after links were cut or mended, and after a master was paused or resumed.
   void links_changed();
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
-  // A master that defers is not elected.
+  // Sets a predicate that excludes masters from elections: a master is not elected while `defers`
+  // returns true for its place.
   void defer_if(std::function<bool(Place)> defers) { defers_ = std::move(defers); }
-  // A new leader gets these records instead of those of the store.
+  // Sets the function that supplies the registry records for a new leader. By default, the records
+  // come from the store.
   void load_with(std::function<std::vector<Record>(Epoch)> load) { load_ = std::move(load); }
 
   [[nodiscard]] bool reaches_quorum(Place place) const;
@@ -60,14 +66,17 @@ class SimElection final : private Agenda::Doer {
   struct Candidate {
     NodeId node;
     Place place;
-    bool leads = false;      // As far as it knows.
-    std::uint32_t mark = 0;  // Of the agenda entry that deposes it.
+    bool leads = false;  // True while this master believes that it is the leader.
+    // The mark of the agenda entry that will depose this master. Changing the mark cancels that
+    // entry.
+    std::uint32_t mark = 0;
   };
   struct Follower {
     Place place;
     bool follows = false;
-    std::uint64_t told = 0;  // The number of the last announcement it got.
-    Time last;               // When it got that.
+    // The number of the last leader announcement that was sent to this follower.
+    std::uint64_t told = 0;
+    Time last;  // The time at which that last announcement arrives.
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
@@ -94,15 +103,19 @@ class SimElection final : private Agenda::Doer {
   std::function<bool(Place)> defers_ = [](Place) { return false; };
   std::function<std::vector<Record>(Epoch)> load_ = [this](Epoch) { return store_.registry(); };
 
-  std::vector<Candidate> candidates_;  // Live processes, by their start.
-  std::vector<Follower> followers_;    // By node.
-  NodeId leader_;                      // Invalid while the lease is free.
+  // The live master processes, in the order in which they started.
+  std::vector<Candidate> candidates_;
+  std::vector<Follower> followers_;  // Indexed by node id.
+  NodeId leader_;  // The master that holds the lease. Invalid while the lease is free.
   Epoch epoch_;
-  Time granted_;               // When the lease was granted.
-  Time renewed_ = kTimeMax;    // The last renewal if the leader is disconnected; else kTimeMax.
-  Time deposed_at_;            // When the disconnected leader's own clock deposes it.
-  std::uint32_t mark_ = 0;     // Of the agenda entries about the present lease.
-  std::uint64_t version_ = 0;  // The number of the last announcement.
+  Time granted_;  // When the lease was granted.
+  // The time of the last renewal if the leader can renew no more, and kTimeMax otherwise.
+  Time renewed_ = kTimeMax;
+  // The time at which a disconnected leader sees, by its own clock, that its lease has expired.
+  Time deposed_at_;
+  // The mark of the agenda entries for the current lease. Changing the mark cancels those entries.
+  std::uint32_t mark_ = 0;
+  std::uint64_t version_ = 0;  // The number of the last leader announcement, counted from 1.
   NodeId announced_;           // The leader in the last announcement.
 };
 

@@ -88,7 +88,8 @@ void SimHandover::judge_leader(Time now) {
 void SimHandover::due(std::uint64_t, std::uint32_t, Time now) {
   judge_leader(now);
   if (after_round_) after_round_();
-  // A run without a duration ends when nothing is left to wait for.
+  // The rounds stop once the cluster has had time to settle after the last fault, because a run
+  // without a duration can end only when nothing is left to wait for.
   if (world_.faults().pending() > 0) changed_ = now;
   rests_ = now >= changed_ + settles_within_;
   if (!rests_) agenda_.add(doer_, now + kSimulatedSessionTimeout / 5, 0);

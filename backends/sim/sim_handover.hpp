@@ -1,7 +1,9 @@
-// SimHandover is the reports of simulated masters, and resigns for a leader when Handover says so.
+// SimHandover computes the fitness reports of simulated masters, and makes the leader resign when
+// Handover decides that a standby would do better.
 //
-// Like renewals of the lease, reports take no events. They are read from the world five times in a
-// session timeout. An agent that is not registered asks each master to which it can open a session.
+// Like renewals of the lease, the reports cause no events. They are computed from the state of the
+// world in rounds, five times per session timeout. An agent that is not registered is counted as
+// asking every master to which it can open a session.
 #pragma once
 
 #include <functional>
@@ -17,11 +19,13 @@ class World;
 
 class SimHandover final : private Agenda::Doer {
  public:
-  // `after_round` may be empty. The world's faults must exist.
+  // `after_round` is called after each round of reports, and may be empty. The world must already
+  // have created its Faults object.
   SimHandover(const World& world, Agenda& agenda, SimElection& election, const Links& links,
               const Troubles& troubles, std::function<void()> after_round);
 
-  // Goes on with the rounds after a fault was added.
+  // Restarts the rounds, which stop some time after the last fault has healed. Call this after
+  // adding a fault.
   void resume();
 
  private:
@@ -43,11 +47,12 @@ class SimHandover final : private Agenda::Doer {
   const Links& links_;
   const Troubles& troubles_;
   std::function<void()> after_round_;
-  std::uint32_t masters_;  // They have the first places, and the agents the next.
+  // The number of masters. The masters have the lowest place numbers, and the agents follow them.
+  std::uint32_t masters_;
   std::uint32_t agents_;
-  std::map<NodeId, Term> terms_;  // The latest of each process.
+  std::map<NodeId, Term> terms_;  // The most recent term as leader of each master process.
   Duration settles_within_;
-  Time changed_;  // The latest round after which a fault began or ended.
+  Time changed_;  // The time of the latest round at which a fault had yet to begin or to end.
   bool rests_ = false;
 };
 

@@ -33,7 +33,8 @@ void SimJobs::meet(std::uint32_t agent, AgentId id) {
   Agent& known = agents_[agent];
   known.id = id;
   down_.erase(agent);
-  // The master may have forgotten it while its message travelled.
+  // The master may have forgotten the agent while the message about it was in flight to the
+  // framework.
   const NodeId node = slot == kNoSlot ? NodeId{} : table[slot].node;
   if (node.valid() && std::exchange(known.node, node) != node) numbers_[node] = agent;
   if (node.valid() && world_.dispatcher().alive(node)) return;
@@ -75,7 +76,8 @@ void SimJobs::lose(std::uint32_t agent) {
       drop(job, one);
       continue;
     }
-    // The framework may count an end of this very instant before it hears of the loss.
+    // If the job ends at this very instant, its final state is reported, because the framework may
+    // count that end before it learns that the agent is lost.
     const auto state = job.ends <= world_.now() ? std::optional(job.state) : std::nullopt;
     for (const Piece& piece : job.pieces.take_out(one)) end(job, piece, state);
   }
@@ -89,7 +91,8 @@ void SimJobs::drop(Job& job, const std::set<std::uint32_t>& agents) {
   }
 }
 
-// Through the agenda, so that observers see the framework's event before its launches.
+// The launch is scheduled through the agenda, so that observers see the framework's event before
+// the launches that the event causes.
 void SimJobs::run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,
                   Duration delay) {
   Job& made = jobs_[job];
@@ -176,7 +179,8 @@ void SimJobs::launch(std::uint64_t id, Job& job) {
   plan(id, job, job.ends);
 }
 
-// In the other case the master is charged for the calls that allot the room.
+// Counts the messages that the job's tasks would have caused at the master. This is needed only if
+// the framework is alone. Otherwise the master is charged for the framework's allotment calls.
 void SimJobs::count_messages(const Job& job, TaskState state) {
   if (!options_.alone) return;
   std::int64_t tasks = 0;

@@ -1,8 +1,10 @@
-// SimJobs is the JobHost of a simulated framework: it tells Usage and the checkers of its tasks.
+// SimJobs is the JobHost of a simulated framework. It runs the framework's jobs without agent
+// processes, and reports their tasks to Usage and to the checkers.
 //
-// A task that stands for a whole job has no single agent. The checkers then get its end, and one
-// launch with all its resources on each agent. If the framework is alone, RangeCapacity takes the
-// place of these launches.
+// If tasks are joined, one task represents all tasks of a job, so it has no single agent. The
+// checkers then see the end of that task, and one launch on each agent with all resources that the
+// job uses there. If the framework is alone in the cluster, RangeCapacity checks the capacity
+// instead, and the checkers see no launches.
 #pragma once
 
 #include <map>
@@ -28,11 +30,12 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   struct Options {
     std::uint32_t framework = 0;
     bool joins = false;
-    bool alone =
-        false;  // Only its tasks run, and it meets the agents in the order of their numbers.
+    // True if only this framework's tasks run in the cluster, and meet() is called for the agents
+    // in the order of their numbers.
+    bool alone = false;
   };
 
-  // The other arguments must outlive this.
+  // All arguments except `options` must outlive this object.
   SimJobs(Options options, World& world, const ProcessControl& control, const SimClock& clock,
           SimLauncher& launcher, Checkers& checkers, Census& census, MasterCosts& costs);
 
@@ -44,7 +47,8 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   void kill(std::uint32_t job, Duration delay) override;
   void preempt(std::uint32_t job, const Victims& victims, Duration delay, TaskState state) override;
 
-  // The computer of this agent's process ends.
+  // Called when the computer of the agent process `node` ends. Ends the tasks on that agent and
+  // notifies the framework.
   void vanish(NodeId node);
 
  private:
@@ -57,30 +61,35 @@ class SimJobs final : public JobHost, private Agenda::Doer {
     JobPieces pieces;
     std::vector<Ref<TaskInfo>> tasks;
     Time placed;
-    Duration delay;  // From then until it starts.
+    Duration delay;  // The time from `placed` until the job's tasks start.
     Time started;
     Time ends = kTimeMax;
     TaskState state = TaskState::Finished;
-    std::uint32_t mark = 0;  // Of the valid agenda entry.
+    // The mark of the job's current agenda entry. Entries with another mark are ignored.
+    std::uint32_t mark = 0;
     bool launched = false;
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void plan(std::uint64_t id, Job& job, Time at);
-  // Its tasks on these agents do not start.
+  // Removes from a job that has not been launched the tasks that it has on these agents.
   void drop(Job& job, const std::set<std::uint32_t>& agents);
   void launch(std::uint64_t id, Job& job);
   void count_messages(const Job& job, TaskState state);
   void begin(const Job& job, const Piece& piece);
-  // Without `state` the computer has ended, so nothing is reported.
+  // Ends the tasks of the piece. An empty `state` means that their computer has ended, so no final
+  // state is reported.
   void end(const Job& job, const Piece& piece, std::optional<TaskState> state);
   void tell_framework(std::uint32_t agent);
   [[nodiscard]] NodeId framework_node() const;
-  // The framework times its jobs by its own clock.
+  // Returns the global time at which `span` has passed since `from` on the framework's clock, which
+  // the framework uses to time its jobs.
   [[nodiscard]] Time after(Time from, Duration span) const;
-  // The joined tasks of the piece take their room, or give it back.
+  // Accounts for the resources of the piece's joined tasks: takes them if `takes` is true, and
+  // releases them otherwise.
   void occupy(const Job& job, const Piece& piece, bool takes);
-  // Calls `act` for each task of the piece, or once for all if they are joined.
+  // Calls `act` for each task of the piece, or only once for the whole piece if its tasks are
+  // joined.
   template <class Act>
   void for_runs(const Job& job, const Piece& piece, Act act) const;
 
@@ -93,10 +102,13 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   Census& census_;
   MasterCosts& costs_;
   Agenda::DoerId doer_;
-  std::vector<Agent> agents_;  // By number.
+  std::vector<Agent> agents_;  // Indexed by the number that meet() was given for the agent.
   std::map<NodeId, std::uint32_t> numbers_;
-  std::set<std::uint32_t> down_;       // Agents, until they are met again.
-  std::map<std::uint64_t, Job> jobs_;  // A victim is one, too, with an id above all of jobs.
+  // The numbers of the agents that are lost. meet() removes an agent from this set.
+  std::set<std::uint32_t> down_;
+  // The jobs by id. Each preempted task becomes a separate entry, whose id is greater than the id
+  // of any real job.
+  std::map<std::uint64_t, Job> jobs_;
   std::uint32_t marks_ = 0;
   RangeCapacity capacity_;
 };

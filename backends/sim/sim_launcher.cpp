@@ -17,12 +17,14 @@ constexpr Site kKill{"launcher.kill"};
 
 using ScriptedEnd = TaskScript::Outcome;
 
-// A payload that is not a script is a real command. It runs until it is killed.
+// Returns the script in the task's payload. A payload that is not a script is a real command, which
+// is simulated as running until it is killed.
 TaskScript script_of(const TaskInfo& task) {
   return decode_task_script(task.payload).value_or(TaskScript{{}, ScriptedEnd::Hang});
 }
 
-// An agenda entry about an agent, not a task, names its node beside this bit.
+// This bit is set in `what` if an agenda entry is about an agent instead of a task. The lower bits
+// then hold the agent's node id.
 constexpr std::uint64_t kAgentBit = std::uint64_t{1} << 32U;
 
 SlotIndex::Tag tag_of(Place place, FrameworkId framework, const Text& name) {
@@ -91,7 +93,8 @@ void SimLauncher::leave(NodeId agent) {
   if (left_some) agenda_.add(doer_, clock_.now() + recovery_timeout_, kAgentBit | agent.value);
 }
 
-// No process has recovered the tasks that this process left running.
+// Kills the checkpointed tasks that the ended process `agent` left running, unless a newer agent
+// process has started at its place. Called when the recovery timeout expires.
 void SimLauncher::give_up(NodeId agent, Time now) {
   if (newest_[agents_[agent.value].place.value] != agent) return;
   agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
@@ -276,7 +279,8 @@ void SimLauncher::prefetch(std::uint64_t what, int step) const {
   }
 }
 
-// What due() reports is handled at once, so only this can prefetch for it.
+// Prefetches the memory that the agent needs to handle the task's TaskEnded event. The loop cannot
+// do this itself, because it handles the event immediately after due() posts it.
 void SimLauncher::prefetch_report(const Task& task, int step) const {
   if (!loop_.dispatcher().alive(task.agent)) return;
   scout_.value.framework = task.framework;
@@ -286,7 +290,7 @@ void SimLauncher::prefetch_report(const Task& task, int step) const {
   static_cast<void>(event.body.release());
 }
 
-// From now on it holds nothing.
+// Reports to the observer and to Usage that the task has released its resources.
 void SimLauncher::stop(const Task& task, Time now) {
   if (watch_ != nullptr) watch_->gone(run_of(task), now);
   if (task.launches) usage_.end(task.framework, *task.info->resources, task.started, now);

@@ -1,16 +1,18 @@
-// SimLauncher is a launcher of simulated tasks, which run as long as their script says, fail, or
-// hang.
+// SimLauncher runs simulated tasks. Each task follows a script, which says how long the task runs
+// and whether it finishes, fails or hangs.
 //
 //     launch   TaskStarted                         TaskEnded
 //       |--start--|------------- duration ------------|
 //                           kill  Killed
-//                            |------|     kill_latency, after the whole grace if it hangs or
-//                            lingers
+//                            |------|
 //
-// A launch costs one agenda entry and a record of 48 bytes, so that millions can run. A kill
-// cancels the entry. When an agent's computer ends, its tasks end with it, and nothing is reported.
-// When only the agent's process ends, its tasks end too, except checkpointed ones. These run on,
-// and are killed if no process recovers them within `recovery_timeout`.
+// A kill takes `kill_latency`. If the task hangs or lingers, the whole grace period passes first.
+//
+// A launch costs one agenda entry and a record of 48 bytes, so that millions of tasks can run. A
+// kill cancels the agenda entry. When an agent's computer ends, its tasks end with it, and nothing
+// is reported. When only the agent's process ends, its tasks end too, unless they are checkpointed.
+// Checkpointed tasks keep running, and are killed if no new agent process starts within
+// `recovery_timeout`.
 #pragma once
 
 #include <functional>
@@ -44,44 +46,51 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
     Distribution start = Distribution::uniform(milliseconds(1), milliseconds(5));
     Distribution kill_latency = Distribution::uniform(milliseconds(1), milliseconds(20));
     Duration recovery_timeout = minutes(15);
-    Usage::Amounts total{};  // The cluster's total, for percentages.
+    // The total resources of the cluster, from which usage percentages are computed.
+    Usage::Amounts total{};
   };
 
   SimLauncher(Loop& loop, const SimClock& clock, Agenda& agenda, const Choices& choices,
               const Options& options);
 
   void launch(NodeId agent, const RunTask& run) override;
-  // A running task passes its checks, unless its script says that it is unhealthy.
+  // Runs a check of a task. The check passes unless the task's script says that it is unhealthy, or
+  // the agent has the fault FailChecks.
   void check(NodeId agent, const RunTask& run, CheckPurpose purpose) override;
   void kill(NodeId agent, FrameworkId framework, const Text& task, Duration grace) override;
   void recover(NodeId agent, FrameworkId framework, const Text& task) override;
   void reap(NodeId agent, FrameworkId framework, const Text& task) override;
-  // Only custom executors are resized, and simulated ones have no limits.
+  // Does nothing, because only custom executors are resized, and simulated executors have no
+  // resource limits.
   void resize(NodeId, FrameworkId, const Text&, const Resources&) override {}
 
-  // An agent's process starts at a place, after the one before has left; its process ends; or its
-  // computer ends with all tasks.
+  // join() is called when an agent process starts at a place. The previous process at that place
+  // must have ended. leave() is called when only the process ends, and vanish() when its computer
+  // ends together with all tasks.
   void join(NodeId agent, Place place);
   void leave(NodeId agent);
   void vanish(NodeId agent);
 
   void watch(LaunchWatch* watch) { watch_ = watch; }
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
-  // The script of a task does not say whether it has an image.
+  // Sets the function that tells whether a task has a container image, which the task's script does
+  // not say. The fault FailImages affects only such tasks.
   void find_images_with(std::function<bool(const TaskInfo&)> has_image) {
     has_image_ = std::move(has_image);
   }
-  // The launch of a task fails if this is true of it.
+  // Sets a predicate that is asked at each launch. The launch fails if the predicate returns true.
   void refuse_if(std::function<bool(NodeId, const TaskInfo&)> refuses) {
     refuses_ = std::move(refuses);
   }
-  // Each task of the agent fails with this probability. `strike` names the choices.
+  // Makes each running task of the agent fail with the probability `per_million`. `strike`
+  // identifies the random choices of this call.
   void strike(NodeId agent, std::uint32_t per_million, std::uint64_t strike);
 
   [[nodiscard]] const Usage& usage() const { return usage_; }
   [[nodiscard]] std::size_t tasks(NodeId agent) const;
 
-  // Null: there is no guest any more. The functions below are what a guest shares with this.
+  // Sets the guest launcher, or removes it if `guest` is null. The accessors below expose the state
+  // that a guest shares with this launcher.
   void host(GuestLauncher* guest) { guest_ = guest; }
   [[nodiscard]] Place place_of(NodeId agent) const { return agents_[agent.value].place; }
   [[nodiscard]] const Troubles& troubles() const { return *troubles_; }
@@ -89,8 +98,8 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   [[nodiscard]] Agenda& agenda() { return agenda_; }
   [[nodiscard]] Duration recovery_timeout() const { return recovery_timeout_; }
 
-  // As launch() and kill(), for a message that arrives at `arrival`. Without `grace` a task has its
-  // own.
+  // launch_at() and kill_at() work like launch() and kill(), for a request that reaches the agent
+  // at the time `arrival`. If `grace` is empty, the task's own grace period applies.
   void launch_at(NodeId agent, const RunTask& run, Time arrival);
   void kill_at(NodeId agent, FrameworkId framework, const Text& task, std::optional<Duration> grace,
                Time arrival);
@@ -101,14 +110,20 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
     FrameworkId framework;
     NodeId agent;
     Time started;
-    std::uint32_t mark = 0;        // Of the valid agenda entry. Grows over all uses of the slot.
-    std::uint32_t generation = 0;  // Of this use of the slot. Changes when the task ends.
+    // The mark of the task's current agenda entry. It keeps increasing when the slot is reused, so
+    // that old entries are ignored.
+    std::uint32_t mark = 0;
+    // Distinguishes the tasks that use this slot one after another. It changes when the slot is
+    // released.
+    std::uint32_t generation = 0;
     bool launches = true;
     bool killed = false;
     bool ends_failed = false;
-    bool outlives = false;  // It is checkpointed, and in outliving_ until it is reaped.
-    bool awaited = true;    // A live process has launched or recovered it.
-    bool over = false;      // It has ended, and its end is kept until it is reaped.
+    // True if the task is checkpointed. Such a task stays in outliving_ until it is reaped.
+    bool outlives = false;
+    bool awaited = true;  // True if the agent process that launched or recovered the task is alive.
+    // True if the task has ended, and its record is kept only until it is reaped.
+    bool over = false;
   };
   static_assert(sizeof(Task) == 48);
   struct Agent {
@@ -121,7 +136,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void prefetch(std::uint64_t what, int step) const override;
   void prefetch_report(const Task& task, int step) const;
-  // launcher_troubles.cpp
+  // The following seven functions apply faults, and are defined in launcher_troubles.cpp.
   [[nodiscard]] bool fails(Place place, std::uint64_t launch, const TaskInfo& task) const;
   [[nodiscard]] Time delayed_start(Place place, Time started) const;
   [[nodiscard]] Time delayed_kill(Place place, Time dead) const;
@@ -164,11 +179,12 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   const Troubles* troubles_ = &Troubles::none();
   Pages<Task> tasks_;
   std::vector<Slot> free_;
-  std::vector<Agent> agents_;   // By node.
-  std::vector<NodeId> newest_;  // The latest agent of each place.
-  SlotIndex outliving_;         // By place, framework and name.
+  std::vector<Agent> agents_;   // Indexed by node id.
+  std::vector<NodeId> newest_;  // The most recent agent process at each place.
+  SlotIndex outliving_;  // The slots of the checkpointed tasks, by place, framework and task name.
   mutable BodyNode<TaskEnded> scout_{
-      TaskEnded{}};  // For prefetches, in place of the event to come.
+      // A reusable event body that stands in for the upcoming TaskEnded event during prefetching.
+      TaskEnded{}};
   GuestLauncher* guest_ = nullptr;
   std::function<bool(const TaskInfo&)> has_image_;
   std::function<bool(NodeId, const TaskInfo&)> refuses_;

@@ -106,7 +106,8 @@ void SimNetwork::enlist(NodeId node, SessionId session) {
 
 std::optional<Time> SimNetwork::carry(NodeId from, SessionId id, const Body& message) {
   Session& session = sessions_[id.value];
-  if (!session.open) return std::nullopt;  // The sender will get SessionClosed.
+  // The sender learns of the broken session from SessionClosed.
+  if (!session.open) return std::nullopt;
   const Side to = side_of(session, from) == Opener ? Acceptor : Opener;
   const std::uint64_t ordinal = 2 * ++session.count[to] + to;
   const Duration latency = latency_.draw(kMessage, session.entity, ordinal);
@@ -139,14 +140,16 @@ void SimNetwork::send_at(SessionId id, Body message, Time sent, std::uint64_t na
   const Session& session = sessions_[id.value];
   if (!session.open) return;
   const NodeId to = session.ends[Acceptor];
-  // The master's work is queued at once, as its queue knows no future.
+  // The master is charged now even if the message is sent later, because MasterCosts cannot queue
+  // work for a future time.
   Time done = clock_.now();
   if (master_costs_.used()) CHECK(add_costs(session.ends[Opener], to, message, done));
   const Duration latency = latency_.draw(kReport, session.entity, name);
   loop_.deliver(to, id, std::move(message), std::max(done, sent) + latency);
 }
 
-// False: the queue of the master is full.
+// Adds the time that a sending or receiving master spends on the message to `arrival`. Returns
+// false if the receiving master's queue is full, and true otherwise.
 bool SimNetwork::add_costs(NodeId from, NodeId to, const Body& message, Time& arrival) {
   const Time now = clock_.now();
   if (master_costs_.is_master(from)) {
@@ -167,7 +170,8 @@ bool SimNetwork::add_costs(NodeId from, NodeId to, const Body& message, Time& ar
 }
 
 void SimNetwork::close(NodeId from, SessionId id) {
-  if (!id.valid()) return;  // A call without a session, see OperatorFaults.
+  // OperatorFaults makes calls without a session, so there may be nothing to close.
+  if (!id.valid()) return;
   const Session& session = sessions_[id.value];
   const Side closing = side_of(session, from);
   loop_.mute(id, from);
@@ -201,7 +205,7 @@ void SimNetwork::lose(SessionId id, bool late) {
   for (const Side side : {Opener, Acceptor}) {
     const Duration noticed =
         choices_.between(nanoseconds(1), detected_within_, kLoss, session.entity, side);
-    // The opener must get SessionOpened first.
+    // The opener must receive SessionOpened before it receives SessionClosed.
     const Time opened =
         side == Opener && session.count[Opener] == 0 ? session.last[Opener] : Time{};
     const NodeId peer = session.ends[side == Opener ? Acceptor : Opener];

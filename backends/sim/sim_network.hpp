@@ -1,17 +1,20 @@
 // SimNetwork is a transport with simulated latencies, whose sessions can break.
 //
-// Every message draws its latency by (session, ordinal and direction) and arrives no earlier than
-// the one before it, so a session keeps its order. A session ends in one of two ways:
+// The latency of each message is drawn from its session, its direction and its position in the
+// session. A message never arrives before the previous message in the same direction, so a session
+// keeps its order. A session ends in one of two ways:
 //
 //   close, or the process ends   the other side gets all that was sent before, then SessionClosed
 //   a loss                       a link is cut, a computer ends, an inbox is full, or by chance:
 //                                messages in flight are lost, and both sides get SessionClosed
 //                                within `break_detected_within`
 //
-// Faults delay and lose messages, refuse sessions and suppress answers to pings: see Troubles.
+// Faults can delay and lose messages, refuse sessions, and suppress the answers to pings. Troubles
+// lists the active faults.
 //
-// Opening a session takes a round trip. If the process does not exist, it is refused after a round
-// trip; if the process cannot be reached, within `break_detected_within`.
+// Opening a session takes one round trip. If the peer process does not exist, the session is
+// refused after one round trip. If the peer cannot be reached, the attempt fails within
+// `break_detected_within`.
 #pragma once
 
 #include <optional>
@@ -40,40 +43,46 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   void watch(NodeId from, NodeId peer, Duration interval, std::uint32_t misses_max) override;
   void unwatch(NodeId from, NodeId peer) override;
 
-  // send() without the delivery. Returns the time of arrival, or nothing if the message is lost.
+  // Accounts for a message as send() does, but does not deliver it. Returns the time at which the
+  // message arrives, or nothing if it is lost.
   [[nodiscard]] std::optional<Time> carry(NodeId from, SessionId session, const Body& message);
-  // The opener sends a message now or later, out of the session's order. `name` names its latency.
+  // Sends a message from the session's opener at the time `sent`, which may be in the future. The
+  // message may overtake other messages of the session. `name` identifies the random draw of its
+  // latency.
   [[deprecated("use send")]] void send_at(SessionId session, Body message, Time sent,
                                           std::uint64_t name);
 
-  // A process starts at a place. Must be the first call about the node.
+  // Registers a process that starts at a place. This must be the first call for that node.
   void join(NodeId node, Place place);
-  // The process ends alone, or with its computer. Then its peers are not told.
+  // leave() is called when a process ends, and closes its sessions in an orderly way. vanish() is
+  // called when its computer ends, so its peers must detect the broken sessions themselves.
   void leave(NodeId node);
   void vanish(NodeId node);
 
-  // links_changed() must follow each change of the links, and of faults that suppress answers.
+  // Returns the links for modification. Call links_changed() after each change of the links, and
+  // after each change of the faults that suppress the answers to pings.
   [[nodiscard]] Links& links() { return links_; }
   void links_changed();
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
 
-  // Whether both processes live and the link between them works.
+  // Returns true if both processes are alive and the link between them works in both directions.
   [[nodiscard]] bool reaches(NodeId from, NodeId to) const;
 
-  // Returns true if the computer on which the process has started has not ended since.
+  // Returns true if the computer on which this process started has not ended since then.
   [[nodiscard]] bool has_computer(NodeId node) const { return nodes_[node.value].computer; }
 
-  // Breaks a session if it is open. `late`: messages in flight may still arrive before their
-  // receiver notices the break.
+  // Breaks the session if it is open. If `late` is true, messages in flight can still arrive until
+  // their receiver notices the break. Otherwise they are dropped.
   void lose(SessionId session, bool late = false);
   void lose_all(NodeId node, bool late);
-  // The time that processes need for messages.
+  // These accessors return the models of the time that processes spend on messages.
   [[nodiscard]] Inboxes& inboxes() { return inboxes_; }
   [[nodiscard]] MasterCosts& master_costs() { return master_costs_; }
   [[nodiscard]] const MasterCosts& master_costs() const { return master_costs_; }
 
   [[nodiscard]] bool is_open(SessionId session) const { return sessions_[session.value].open; }
-  // False for the sessions of another transport on the same loop.
+  // Returns true if the session belongs to this network, and false if it belongs to another
+  // transport on the same loop.
   [[nodiscard]] bool carries(SessionId session) const {
     return session.value < sessions_.size() && sessions_[session.value].entity != 0;
   }
@@ -83,16 +92,18 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   enum Mark : std::uint32_t { Break, Arrive, HushOpener, HushAcceptor };
 
   struct Session {
-    NodeId ends[2];          // By Side.
-    Time last[2];            // When the last message to that side arrives.
-    std::uint64_t count[2];  // Messages sent to that side.
-    std::uint64_t entity;    // Names its choices: the opener's place and the ordinal there.
+    NodeId ends[2];          // The two nodes of the session, indexed by Side.
+    Time last[2];            // The arrival time of the last message sent to each side.
+    std::uint64_t count[2];  // The number of messages sent to each side.
+    // Identifies the session in random choices. It combines the opener's place with the number of
+    // sessions opened from that place.
+    std::uint64_t entity;
     bool open = false;
   };
   struct Node {
     Place place;
-    bool up = false;        // The process lives.
-    bool computer = false;  // Its computer does.
+    bool up = false;        // True while the process is alive.
+    bool computer = false;  // True while the process's computer is up.
     std::vector<SessionId> sessions;
     std::uint32_t open_sessions = 0;
   };
@@ -117,7 +128,8 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   Choices choices_;
   Latency latency_;
   Duration detected_within_;
-  Duration life_mean_;  // Mean lifetime of a session; 0: unlimited.
+  // The mean time until a session breaks by chance, or 0 if sessions never do.
+  Duration life_mean_;
 
   Links links_;
   const Troubles* troubles_ = &Troubles::none();
@@ -126,9 +138,11 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   Inboxes inboxes_;
   std::vector<Node> nodes_;
   std::vector<Session> sessions_;
-  std::vector<std::uint32_t> opens_;  // By place of the opener.
+  // The number of attempts to open a session, indexed by the opener's place.
+  std::vector<std::uint32_t> opens_;
 
-  std::vector<Inboxes::Message> arrivals_;  // Messages in flight to an inbox, if inboxes are used.
+  // The messages in flight to an inbox. Empty if inboxes are not used.
+  std::vector<Inboxes::Message> arrivals_;
   std::vector<std::uint32_t> arrivals_free_;
 };
 

@@ -1,4 +1,5 @@
-// SimProcess is one process of a simulated cluster: what it runs at present, and what it ran.
+// SimProcess is the state of one master, agent or scheduler of a simulated cluster across its
+// restarts: its current component, and the ids of its earlier runs.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +11,10 @@ namespace meseta {
 
 struct SimProcess {
   std::uint32_t incarnations = 0;
-  NodeId node;                          // Invalid while the process is down.
-  NodeId last;                          // The latest node, up or down.
-  std::vector<FrameworkId> frameworks;  // The ids of earlier schedulers.
+  NodeId node;  // The node id of the running process. Invalid while the process is down.
+  NodeId last;  // The most recent node id, which stays valid while the process is down.
+  // The framework ids that earlier runs of this scheduler had.
+  std::vector<FrameworkId> frameworks;
   ProcessComponent actor;
 };
 

@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kBusyRound = milliseconds(50);  // While tables are on their way.
+// The interval between rounds while some table entry has not been routed yet.
+constexpr Duration kBusyRound = milliseconds(50);
 constexpr Duration kCalmRound = milliseconds(500);
 constexpr Site kTableJitter{"routers.jitter"};
 

@@ -1,11 +1,13 @@
-// SimRouters is the tables of the private network on their way from the leader to simulated agents.
+// SimRouters simulates how the leader distributes the routing tables of the private network to the
+// agents.
 //
-// The leader's part is the real one, services/network_tables.hpp. Tables and reports take no
-// events, and move in rounds. They suffer what the session of their agent suffers: they wait in a
-// slow or clogged link and for a paused process, and are lost with the session. An agent keeps its
-// table while it is down, as a real one does.
+// The leader's side is the real code in services/network_tables.hpp. Table updates and the agents'
+// reports cause no events, and are delivered in periodic rounds. They are affected by the same
+// faults as the agent's session: a slow or clogged link and a paused process delay them, and they
+// are lost when the session breaks. An agent keeps its table while it is down, as a real agent
+// does.
 //
-// Each agent that runs also probes the other computers, over the links between agents.
+// Each running agent also probes the other computers, using the links between the agents.
 #pragma once
 
 #include <deque>
@@ -32,29 +34,40 @@ class World;
 
 class SimRouters final : private Agenda::Doer {
  public:
-  using Table = std::map<std::string, services::NetworkTables::Entry>;  // By service.
+  // A routing table, with one entry for each service name.
+  using Table = std::map<std::string, services::NetworkTables::Entry>;
   struct Router {
     Table table;
-    Time connected_since = kTimeMax;  // To the present leader.
-    Time behind_since = kTimeMax;     // Since when that has waited for a report without a pause.
+    // The time at which the agent connected to the current leader, or kTimeMax if it is not
+    // connected.
+    Time connected_since = kTimeMax;
+    // The time since which the leader has continuously waited for this agent to confirm an update,
+    // or kTimeMax if no update is outstanding.
+    Time behind_since = kTimeMax;
     services::PeerLiveness liveness;
-    Time probing_since = kTimeMax;  // kTimeMax while its agent is down or paused.
+    // The time since which the agent has been probing other computers, or kTimeMax while it is down
+    // or paused.
+    Time probing_since = kTimeMax;
   };
 
-  // The world's faults must exist.
+  // The world must already have created its Faults object.
   SimRouters(World& world, const ProcessControl& processes, Agenda& agenda, const Choices& choices,
              SimNetwork& network, const Troubles& troubles);
 
-  [[nodiscard]] const std::vector<Router>& routers() const { return routers_; }  // By agent.
+  // Returns the routers, indexed by agent.
+  [[nodiscard]] const std::vector<Router>& routers() const { return routers_; }
   // Returns the agents that would not answer a probe from the computer of this agent now.
   [[nodiscard]] services::PeerLiveness::Agents unreachable_from(std::uint32_t agent) const;
   void after_each_round(std::function<void(Time)> look) { after_round_ = std::move(look); }
 
  private:
   struct Session {
-    const Agent* agent = nullptr;  // Null: there is none.
+    // The agent process that is connected to the leader, or null if there is no session.
+    const Agent* agent = nullptr;
     std::deque<std::pair<Time, std::shared_ptr<const services::NetworkUpdate>>> updates;
-    std::deque<std::pair<Time, std::uint64_t>> reports;  // Both with the times of their arrival.
+    // The agent's reports in flight to the leader, each with its arrival time and the applied
+    // revision. The entries of `updates` also begin with their arrival time.
+    std::deque<std::pair<Time, std::uint64_t>> reports;
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
@@ -77,24 +90,26 @@ class SimRouters final : private Agenda::Doer {
   const SimNetwork& network_;
   const Links& links_;
   const Troubles& troubles_;
-  std::uint32_t masters_;  // They have the first places, and the agents the next.
+  // The number of masters. The masters have the lowest place numbers, and the agents follow them.
+  std::uint32_t masters_;
   std::function<void(Time)> after_round_;
   std::uint64_t messages_ = 0;
   std::vector<Router> routers_;
   std::vector<Session> sessions_;
   Time next_probe_;
-  // The map has the latest process that has run with each AgentId::word().
+  // The latest agent process that has run with each agent id, keyed by AgentId::word().
   std::map<std::uint64_t, ProcessControl::Seat> seats_;
-  services::PeerLiveness::Agents ended_;  // The computers of these agents have ended.
-  // These are of the present leader.
+  services::PeerLiveness::Agents ended_;  // The agents whose computers have ended.
+  // The following fields describe the current leader, and are reset when the leader changes.
   Epoch epoch_;
   Place leader_;
   std::optional<services::NetworkTables> tables_;
-  bool follows_ = false;  // It has the entries of all services.
+  bool follows_ = false;  // True once tables_ has received the entries of all services.
   Table entries_;
   Table routed_;
   NodeId scheduler_;
-  Table told_;  // What that process takes for routed.
+  // The entries that have been reported as routed to the scheduler process `scheduler_`.
+  Table told_;
 };
 
 }  // namespace meseta

@@ -63,12 +63,14 @@ bool SimStore::refused(const Write& write) const {
 
 void SimStore::fail(const Write& write, Time at) {
   Node& node = nodes_[write.from.value];
-  // A process's own disk has no leader: it may write again as soon as it knows of the failure.
+  // Only a master is blocked until its next election. A process that writes to its own disk may
+  // write again as soon as it learns of the failure.
   node.failed = node.disk == kRegistry && (node.failed || write.epoch == node.epoch);
   loop_.post(write.from, StoreFailed{write.ticket}, at);
 }
 
-// What cannot succeed waits in line too, so that reports come in the order of the tickets.
+// A write that cannot succeed is queued like any other, so that the results are reported in the
+// order of the tickets.
 void SimStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> record) {
   Node& node = nodes_[from.value];
   CHECK(node.up);
@@ -83,7 +85,8 @@ void SimStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> record) {
   const bool lost = node.failed || unreachable(node);
   disk.waiting.push_back({from, node.epoch, ticket, std::move(record), lost});
   if (disk.busy) return;
-  // The sync begins once the event that is being handled is done, so all it writes goes along.
+  // The sync begins after the current event has been handled, so all writes of that event share the
+  // sync.
   disk.busy = true;
   agenda_.add(doer_, clock_.now(), node.disk, Begin);
 }
@@ -119,7 +122,8 @@ void SimStore::finish_sync(Disk& disk, Time now) {
     } else if (refused(write)) {
       fail(write, now);
     } else if (write.ticket <= node.void_to || (troubles_->any() && fails(write))) {
-      node.void_to = node.newest;  // Writes before it knows of the failure fail too.
+      // The writes that the process made before it learns of this failure fail too.
+      node.void_to = node.newest;
       fail(write, now);
     } else {
       keep(disk, write);

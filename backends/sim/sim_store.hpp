@@ -1,16 +1,18 @@
-// SimStore is the simulated disks of all computers, and the registry of the masters.
+// SimStore simulates the disks of all computers and the registry of the masters.
 //
 //     persist    1 2 3          4 5                    several tickets share one sync,
 //     sync       |===========|  |============|         which takes `sync`
 //     Stored                 1 2 3           4 5       and is reported in order
 //
-// Every place has its own disk. The masters' registry is one more, at the quorum. If a process ends
-// during a sync, a random prefix of the sync is durable, and records that waited for the next sync
-// are lost. A write to the registry by a master whose epoch is not the newest is refused. A write
-// that does not reach the quorum, or whose answer is lost, fails after `timeout`. After a failure a
-// master writes nothing until it is elected again.
+// Every place has its own disk. The masters' registry is an additional disk, which is located at
+// the quorum. If a process ends during a sync, a random prefix of the records in that sync becomes
+// durable, and the records that waited for the next sync are lost. The registry refuses a write
+// from a master whose epoch is not the newest. A write that does not reach the quorum, or whose
+// answer is lost, fails after `timeout`. After a failure, all writes of that master fail until it
+// is elected again.
 //
-// Records that later ones replace need not be kept: a disk is compacted when it has doubled.
+// A disk is compacted when its number of records has doubled. Compaction drops the records that
+// later records have replaced.
 #pragma once
 
 #include <functional>
@@ -33,7 +35,8 @@ class SimStore final : public Store, private Agenda::Doer {
   struct Options {
     Distribution sync = Distribution::uniform(milliseconds(1), milliseconds(3));
     Duration timeout = seconds(20);
-    std::size_t compacted_min = 64;  // The disk of a process is not compacted below twice as many.
+    // The disk of a process is compacted only when it has more than twice this number of records.
+    std::size_t compacted_min = 64;
   };
 
   SimStore(Loop& loop, const SimClock& clock, Agenda& agenda, const Choices& choices,
@@ -43,34 +46,39 @@ class SimStore final : public Store, private Agenda::Doer {
   void step_down(NodeId from) override { resigned_(from); }
   void on_step_down(std::function<void(NodeId)> resigned) { resigned_ = std::move(resigned); }
 
-  // Returns fewer records with the same meaning.
+  // A function that compacts a disk: it returns a shorter list of records with the same meaning.
   using Compact = std::vector<Record> (*)(const std::vector<Ref<Record>>& records);
 
-  // A process starts. It writes to the disk of its place, and a master to the registry.
+  // Registers a process that starts. After join(), the process writes to the disk of its place.
+  // After join_master(), it writes to the registry.
   void join(NodeId node, Place place, Compact compact = nullptr);
   void join_master(NodeId node, Place place);
-  // The process ends, alone or with its computer.
+  // Called when a process ends, whether or not its computer ends too. Writes that are not durable
+  // yet can be lost.
   void leave(NodeId node);
 
-  // From now on the registry accepts only writes of this master with this epoch. What it writes
-  // before `told`, when it learns of its election, has its earlier epoch.
+  // Makes the registry accept only writes with this epoch, which belongs to `master`. The master
+  // learns of its election at the time `told`. Its writes before that time still carry its earlier
+  // epoch.
   void elect(NodeId master, Epoch epoch, Time told = {});
 
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
-  // Calls `then` once, in the middle of the next sync with a record of this place.
+  // Calls `then` once, halfway through the next sync that contains a record written from this
+  // place.
   void in_next_sync(Place place, std::function<void()> then) { midway_[place] = std::move(then); }
-  // Erases the disk of a place. Its process must have ended.
+  // Erases the disk of a place. The process at that place must have ended.
   void reformat(Place place);
-  // Gives a place other records, and returns those that it had. Its process must have ended.
+  // Replaces the records on the disk of a place, and returns the previous records. The process at
+  // that place must have ended.
   std::vector<Ref<Record>> replace_disk(Place place, std::vector<Ref<Record>> records);
-  // The registry loses all records that were written after `backup`. All masters must have ended.
-  // Returns how many are left.
+  // Restores the registry to its state at the time `backup`, by dropping all records that were
+  // written later. Returns the number of records that remain. All masters must have ended.
   std::size_t restore_registry(Time backup);
-  // Compacts the records that were written until then, if they have doubled. No earlier backup can
-  // be restored afterwards.
+  // Compacts the registry records that were written up to `until`, if their number has doubled
+  // since the last compaction. Afterwards, no backup from before `until` can be restored.
   void compact_registry(Time until);
 
-  // The records that are durable now, in the order in which they were written.
+  // Returns the records that are durable now, in the order in which they were written.
   [[nodiscard]] std::vector<Record> records(Place place) const;
   [[nodiscard]] std::vector<Record> registry() const;
 
@@ -84,26 +92,30 @@ class SimStore final : public Store, private Agenda::Doer {
     Epoch epoch;
     std::uint64_t ticket;
     Ref<Record> record;
-    bool lost;  // It never reached the disk.
+    bool lost;  // True if the write never reaches the disk.
   };
   struct Disk {
     std::vector<Ref<Record>> records;
     std::vector<Write> waiting;
     std::vector<Write> syncing;
     std::uint64_t syncs = 0;
-    Compact compact = nullptr;   // Null: the disk is never compacted.
-    std::size_t compacted = 64;  // About the number of records after the last compaction.
-    bool busy = false;           // An agenda entry for it is pending.
+    // The function that compacts this disk, or null if the disk is never compacted.
+    Compact compact = nullptr;
+    // The number of records after the last compaction, but at least a fixed minimum.
+    std::size_t compacted = 64;
+    bool busy = false;  // True while an agenda entry for this disk is pending.
   };
   struct Node {
     DiskId disk = kRegistry;
     Place place;
     Epoch epoch;
-    std::vector<std::pair<Time, Epoch>> elected;  // When it learns of each election, and its epoch.
+    // The elections of this master that it has not applied yet, each with the time at which the
+    // master learns of it and the new epoch.
+    std::vector<std::pair<Time, Epoch>> elected;
     bool up = false;
     bool failed = false;
-    std::uint64_t newest = 0;   // The newest ticket.
-    std::uint64_t void_to = 0;  // Tickets up to this one fail.
+    std::uint64_t newest = 0;   // The ticket of the process's most recent write.
+    std::uint64_t void_to = 0;  // All writes with a ticket up to and including this number fail.
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
@@ -111,7 +123,8 @@ class SimStore final : public Store, private Agenda::Doer {
   void keep(Disk& disk, Write& write);
   void compact(Disk& disk) const;
   void interrupt(const Disk& disk, Time midway);
-  // When a sync that begins now ends.
+  // Returns the time at which the disk's current sync ends, given the active disk faults. `end` is
+  // the time at which the sync would end without faults.
   [[nodiscard]] Time end_of_sync(const Disk& disk, Time end) const;
   [[nodiscard]] bool refused(const Write& write) const;
   [[nodiscard]] bool fails(const Write& write) const;
@@ -131,8 +144,8 @@ class SimStore final : public Store, private Agenda::Doer {
   Duration timeout_;
   std::function<void(NodeId)> resigned_;
 
-  std::vector<Disk> disks_;       // The registry, then by place.
-  std::vector<Time> registered_;  // When each record of the registry was written.
+  std::vector<Disk> disks_;       // The registry at index 0, followed by the disk of each place.
+  std::vector<Time> registered_;  // The time at which each record of the registry was written.
   std::map<Place, std::function<void()>> midway_;
   std::vector<Node> nodes_;
   Epoch newest_;

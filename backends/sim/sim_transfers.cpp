@@ -19,7 +19,7 @@ constexpr Site kCopyTakes{"transfers.takes"};
 using Guarded = services::VolumeGuard::Phase;
 using CopyWork = services::DataAnswer::Work;
 
-// Empty if it has no volume of a service.
+// Returns the mark of the service volume that the task uses, or an empty string if it uses none.
 std::string mark_of_task(const TaskInfo& task) {
   const Resources& resources = task.executor ? task.executor->resources : *task.resources;
   if (resources.simple()) return "";
@@ -28,7 +28,8 @@ std::string mark_of_task(const TaskInfo& task) {
   return "";
 }
 
-// `shop.db.0` for all its copies.
+// Returns the part of a volume's mark that names the service and the instance index, such as
+// `shop.db.0`. All copies of the volume give the same result.
 std::string slot_of_mark(const std::string& mark) {
   const std::string id = mark.substr(0, mark.find('/'));
   return id.substr(0, id.find('-', id.rfind('.')));
@@ -52,7 +53,8 @@ NodeId SimTransfers::node_of(std::uint32_t agent) const {
   return processes_.seat(Boot::Role::Agent, agent).node;
 }
 
-// One message in twenty is late enough to arrive in a later transfer.
+// Draws the latency of an order or an answer. One message in twenty takes up to a minute, so that
+// it can arrive during a later transfer.
 Duration SimTransfers::delay() {
   const bool is_late = choices_.below(20, kOrderIsLate, 0, ++numbers_) == 0;
   return choices_.between(milliseconds(1), is_late ? seconds(60) : milliseconds(20), kOrderTakes, 0,

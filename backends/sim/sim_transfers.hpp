@@ -1,12 +1,13 @@
-// SimTransfers is what simulated agents do with the orders of DataMover, and the check of that.
+// SimTransfers simulates how agents carry out DataMover's orders to move data between volumes, and
+// checks that the data stay correct.
 //
-// Their guards are the real ones, services/volume_guard.hpp. Orders and answers can be lost, late
-// and out of order. A copy takes seconds, and breaks if the process of either agent ends. Each
-// start of a task writes to its volume.
+// The simulated agents use the real guard code in services/volume_guard.hpp. Orders and answers can
+// be lost, delayed and reordered. A copy takes up to 20 seconds, and fails if the process of either
+// agent ends. Each start of a task counts as a write to its volume. These rules are checked:
 //
 //   1. A task starts only on a volume that has the latest write to any copy of its data.
-//   2. No two copies of the same data have tasks at once.
-//   3. An instance gets other data than the one before it only if those were deleted or lost.
+//   2. Tasks never run on two copies of the same data at the same time.
+//   3. An instance gets the same data as its predecessor, unless those data were deleted or lost.
 #pragma once
 
 #include <map>
@@ -26,33 +27,37 @@ class World;
 
 class SimTransfers final : public Checker, private Agenda::Doer {
  public:
-  // The process of the services must have booted. All arguments must outlive it.
+  // The scheduler process of the services must have booted. All arguments must outlive this object.
   SimTransfers(World& world, const ProcessControl& processes, SimVolumes& volumes, Agenda& agenda,
                const Choices& choices, const Troubles& troubles);
 
-  // Whether a guard lets the launch fail.
+  // Returns true if the guard of the task's volume forbids the launch on this agent.
   [[nodiscard]] bool refuses(NodeId agent, const TaskInfo& task);
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
 
  private:
-  using Where = std::pair<SimVolumes::DiskId, std::string>;  // With the mark.
+  // The location of a volume: its disk, and its mark (see services::volume_mark()).
+  using Where = std::pair<SimVolumes::DiskId, std::string>;
   struct Volume {
     services::VolumeGuard guard;
-    std::string origin;       // The mark of the volume in which its data began.
-    std::uint64_t write = 0;  // The number of the latest write in its data.
+    // The mark of the original volume in which this volume's data were first created.
+    std::string origin;
+    std::uint64_t write = 0;  // The number of the latest write that this volume's data contain.
     std::uint32_t tasks = 0;
-    NodeId filler;  // The process that fills it, or has failed to.
+    // The agent process that is copying data into this volume, or that last tried to.
+    NodeId filler;
     std::uint64_t filling = 0;
     services::DataAnswer::Work work = services::DataAnswer::Work::None;
   };
   struct Data {
     std::uint64_t write = 0;
-    std::string used;  // The mark of the copy that was last started on.
+    std::string used;  // The mark of the copy on which a task was last started.
     std::uint32_t tasks = 0;
     std::set<std::string> marks;
   };
-  // An order on its way, or the end of the work that it has begun.
+  // An order that is in flight to an agent. If `ends_work` is true, the entry instead stands for
+  // the completion of the copy that the order has started.
   struct Pending {
     NodeId agent;
     services::DataOrder order;
@@ -78,9 +83,12 @@ class SimTransfers final : public Checker, private Agenda::Doer {
   std::uint64_t numbers_ = 0;
   std::map<std::uint64_t, Pending> pending_;
   std::map<Where, Volume> volumes_;
-  std::map<std::pair<Place, Text>, Where> users_;  // By the name of the task.
-  std::map<std::string, Data> data_;               // By origin.
-  std::map<std::string, std::string> origins_;     // Of the latest start, by service and index.
+  // The volume of each running task, by the task's place and name.
+  std::map<std::pair<Place, Text>, Where> users_;
+  // The state of each set of data across all its copies, keyed by Volume::origin.
+  std::map<std::string, Data> data_;
+  // The origin of the data on which each instance last started, keyed by service and index.
+  std::map<std::string, std::string> origins_;
 };
 
 }  // namespace meseta

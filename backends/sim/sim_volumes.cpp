@@ -54,7 +54,8 @@ void SimVolumes::due(std::uint64_t what, std::uint32_t, Time) {
 Text SimVolumes::carry_out(const Request& request, std::uint64_t number) {
   const auto [place, disk] = agents_.at(request.agent);
   const auto odds = static_cast<std::uint32_t>(troubles_->size(place, Trouble::FailingDisk));
-  // The users of services are told of files that are left, and remove them.
+  // The folder of a service's volume is erased even if the removal fails below. This simulates the
+  // service's users, who are notified of leftover files and remove them.
   for (const Resource& volume : request.wanted.from.list()) {
     if (!services::volume_mark(volume).empty()) folders_[disk].erase(folder_of(volume));
   }

@@ -1,7 +1,8 @@
-// SimVolumes is the data of persistent volumes on the simulated disks of agents.
+// SimVolumes simulates the data of persistent volumes on the disks of agents.
 //
-// A request takes milliseconds, and some removals take a minute. The faults of disks delay it or
-// make it fail. If its process ends first, it has had all of its effect or none.
+// A request takes a few milliseconds, but some removals take up to a minute. Disk faults can delay
+// a request or make it fail. If the agent process ends before the request is answered, the request
+// has either had its full effect or no effect.
 #pragma once
 
 #include <map>
@@ -19,11 +20,12 @@ namespace meseta {
 class SimVolumes final : public VolumeStore, private Agenda::Doer {
  public:
   struct Folder {
-    Text made_for;  // The container path of the volume.
+    Text made_for;  // The container path of the volume for which the folder was created.
     bool written = false;
   };
-  using Folders = std::map<std::string, Folder>;  // By folder_of().
-  using DiskId = std::uint32_t;                   // An erased disk is a new one.
+  // The folders of one disk, keyed by the result of folder_of().
+  using Folders = std::map<std::string, Folder>;
+  using DiskId = std::uint32_t;  // Identifies a disk. A disk gets a new id when it is erased.
 
   SimVolumes(Loop& loop, const SimClock& clock, Agenda& agenda, const Choices& choices)
       : loop_(loop),
@@ -38,7 +40,8 @@ class SimVolumes final : public VolumeStore, private Agenda::Doer {
   void join(NodeId agent, Place place);
   void reformat(Place place);
 
-  // 0 for the disk of another cluster, of whose volumes nothing is known.
+  // Returns the id of the agent's disk. Returns 0 if the agent has a disk from another cluster,
+  // whose volumes are unknown.
   [[nodiscard]] DiskId disk_of(NodeId agent) const { return agents_.at(agent).disk; }
   [[nodiscard]] Place place_of(NodeId agent) const { return agents_.at(agent).place; }
   [[nodiscard]] Folders& folders(DiskId disk) { return folders_[disk]; }
@@ -56,7 +59,7 @@ class SimVolumes final : public VolumeStore, private Agenda::Doer {
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  // Returns why it has failed, or nothing.
+  // Applies the request to the agent's disk. Returns an error message, or an empty text on success.
   [[nodiscard]] Text carry_out(const Request& request, std::uint64_t number);
 
   Loop& loop_;

@@ -1,8 +1,9 @@
-// StuckWatch is the decision to end a run without a duration whose last tasks wait in vain.
+// StuckWatch decides to end a run that has no fixed duration when its remaining tasks can never be
+// placed.
 //
-// Tasks wait in vain if they are never offered enough, for example because of a quota. No event
-// says so. So the run ends when for some time nothing ran, no more tasks were to come and no fault
-// was left to heal, but tasks waited.
+// A task can never be placed if its framework is never offered enough, for example because of a
+// quota. No event signals this. So the run ends when, for a long enough time, tasks have been
+// waiting while no task ran, no new tasks were due, and no fault was left to heal.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +15,8 @@ namespace meseta {
 
 class StuckWatch {
  public:
-  // In this time everything has been offered again, whatever happened before.
+  // Sets the waiting time `patience_` so long that all resources are offered again within it,
+  // whatever happened before.
   explicit StuckWatch(const Scenario& scenario) : patience_(liveness_bound(scenario)) {
     Duration refused;
     for (const FrameworkSpec& framework : scenario.frameworks) {
@@ -23,13 +25,14 @@ class StuckWatch {
     patience_ = patience_ + std::min(refused, days(1));
   }
 
-  // `waits`: only an offer can change anything.
+  // Updates the decision. `waits` is true if tasks are waiting and only an offer can change that.
   void look(bool waits, Time now) {
     if (!waits) since_ = kTimeMax;
     if (waits && since_ == kTimeMax) since_ = now;
     stuck_ = since_ != kTimeMax && now - since_ >= patience_;
   }
-  // No event will ever come, so there is no need for patience.
+  // Makes the final decision when no event will ever happen again. If tasks are waiting, the run is
+  // stuck at once, without the usual waiting time.
   void look_last(bool waits) { stuck_ = stuck_ || waits; }
   [[nodiscard]] bool stuck() const { return stuck_; }
 

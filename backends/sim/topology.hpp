@@ -16,15 +16,17 @@ namespace meseta {
 class Topology {
  public:
   struct Agent {
-    std::uint32_t agent_class = 0;  // In Scenario::cluster.
-    std::uint32_t member = 0;       // Within its class.
-    std::uint32_t domain = 0;       // In domains().
+    std::uint32_t agent_class = 0;  // The index of the agent's class in Scenario::cluster.
+    std::uint32_t member = 0;       // The index of the agent within its class.
+    std::uint32_t domain = 0;       // The index of the agent's domain in domains().
   };
   struct Domain {
     std::string path;
-    std::uint32_t parent = 0;             // The root, with the empty path, is its own parent.
-    std::vector<std::uint32_t> children;  // In the order in which they were first named.
-    std::vector<std::uint32_t> agents;    // Directly in it.
+    // The index of the parent domain. The root, whose path is empty, is its own parent.
+    std::uint32_t parent = 0;
+    // The indices of the child domains, in the order in which the scenario first names them.
+    std::vector<std::uint32_t> children;
+    std::vector<std::uint32_t> agents;  // The agents directly in this domain, not in its children.
   };
 
   explicit Topology(const std::vector<AgentClass>& cluster);
@@ -32,7 +34,8 @@ class Topology {
   [[nodiscard]] const std::vector<Agent>& agents() const { return agents_; }
   [[nodiscard]] const std::vector<Domain>& domains() const { return domains_; }
 
-  // The agents of a domain and of all domains below it, by growing index; none if it is unknown.
+  // Returns the indices of the agents in the domain `path` and in all domains below it, in
+  // ascending order. The result is empty if there is no such domain.
   [[nodiscard]] std::vector<std::uint32_t> in_domain(std::string_view path) const;
 
  private:

@@ -90,11 +90,13 @@ void Watches::set_answers(std::uint32_t slot, bool answers, Time now) {
     if (watch.silent) {
       plan(slot, watch.answered_from + round_trip_);
     } else if (watch.answered_from < watch.silent_at()) {
-      ++watch.mark;  // In time: nothing to report.
+      // The peer answers again before it counts as silent, so the planned report is cancelled.
+      ++watch.mark;
     }
     return;
   }
-  // It was away, came back and is away again: one streak, if no ping fell in between.
+  // If the peer was unreachable, recovered, and is unreachable again before any ping was answered,
+  // the earlier series of missed pings continues.
   const bool same_streak = watch.missed_from != kTimeMax && now <= watch.answered_from;
   if (!same_streak) watch.missed_from = watch.ping_at_or_after(now);
   watch.answered_from = kTimeMax;

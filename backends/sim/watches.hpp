@@ -1,4 +1,4 @@
-// Watches is the simulated pings between nodes, computed without sending any.
+// Watches simulates the pings between nodes. It computes their results without sending any message.
 //
 //     start      +i        +2i       +3i       +4i       +5i       +6i      misses_max = 2
 //       |---------|---------|---------|---------|---------|---------|-->
@@ -6,11 +6,12 @@
 //       ok        ok   lost missed    missed    missed heal answered
 //                           ^ since             ^ PeerSilent ^ PeerBack (and a round trip)
 //
-// A ping that is sent while the peer cannot answer is missed, which is known one interval later. So
-// all reports follow from the instants at which reachability changed, and no entry is queued while
-// it does not change. A change at the instant of a ping counts as before the ping.
+// A ping is missed if it is sent while the peer cannot answer, and the sender knows this one
+// interval later. So all reports can be computed from the instants at which reachability changed,
+// and no agenda entry is needed while reachability stays the same. A change at the exact instant of
+// a ping counts as happening before the ping.
 //
-// Intervals are measured on the world's clock, not on that of the watching node.
+// Intervals are measured in global time, not on the clock of the watching node.
 #pragma once
 
 #include <cstdint>
@@ -25,16 +26,17 @@ namespace meseta {
 
 class Watches final : private Agenda::Doer {
  public:
-  // `round_trip` is the time until an answer.
+  // `round_trip` is the time from sending a ping until its answer arrives.
   Watches(Loop& loop, Agenda& agenda, Duration round_trip);
 
-  // The first ping is sent now. Replaces a watch of the same nodes. `answers`: whether the peer
-  // can.
+  // Makes `from` ping `peer` every `interval`, beginning now. This replaces any existing watch
+  // between the same two nodes. `answers` says whether the peer can answer at the moment.
   void watch(NodeId from, NodeId peer, Duration interval, std::uint32_t misses_max, Time now,
              bool answers);
   void unwatch(NodeId from, NodeId peer);
 
-  // Updates every watch with whether its peer can answer: `answers(from, peer)`.
+  // Updates every watch after a change of reachability. `answers(from, peer)` must return true if
+  // the peer can answer a ping from `from`.
   template <class F>
   void review(Time now, F answers) {
     for (std::uint32_t slot = 0; slot < watches_.size(); ++slot) {
@@ -42,22 +44,28 @@ class Watches final : private Agenda::Doer {
       if (watch.from.valid()) set_answers(slot, answers(watch.from, watch.peer), now);
     }
   }
-  // A process has ended: it neither answers nor watches.
+  // Called when the process `node` has ended. Removes its watches, and makes it stop answering the
+  // pings of other nodes.
   void lose(NodeId node, Time now);
 
  private:
   struct Watch {
-    NodeId from;  // Invalid if the slot is free.
+    NodeId from;  // The node that sends the pings. Invalid if this slot is free.
     NodeId peer;
     Time start;
     Duration interval;
     std::uint32_t misses_max = 0;
-    std::uint32_t mark = 0;        // Of the valid agenda entry, if any.
-    std::uint32_t generation = 0;  // Of the slot's use.
+    // The mark of the watch's current agenda entry. Entries with another mark are ignored.
+    std::uint32_t mark = 0;
+    // Distinguishes the watches that use this slot one after another.
+    std::uint32_t generation = 0;
     bool answers = true;
-    bool silent = false;            // As last reported.
-    Time missed_from = kTimeMax;    // The first missed ping of the present streak.
-    Time answered_from = kTimeMax;  // The first answered ping after it, if the peer answers again.
+    bool silent = false;  // True if the last report about the peer was PeerSilent.
+    // The time of the first ping in the current series of missed pings.
+    Time missed_from = kTimeMax;
+    // The time of the first ping that is answered after the missed pings, or kTimeMax while the
+    // peer does not answer.
+    Time answered_from = kTimeMax;
 
     [[nodiscard]] Time ping_at_or_after(Time t) const;
     [[nodiscard]] Time silent_at() const { return missed_from + interval * misses_max; }
@@ -72,7 +80,8 @@ class Watches final : private Agenda::Doer {
         [this](Roster::Entry entry) { return watches_[entry.slot].generation == entry.generation; };
   }
 
-  // The watches by a node, and those of it.
+  // The watches that involve one node: in `watches` the node sends the pings, and in `watched` it
+  // receives them.
   struct Node {
     Roster watches;
     Roster watched;
@@ -86,7 +95,8 @@ class Watches final : private Agenda::Doer {
   std::vector<Watch> watches_;
   std::vector<std::uint32_t> free_;
   std::vector<Node> nodes_;
-  Lookup<std::uint64_t, std::uint32_t> slots_;  // By (from, peer).
+  // The slot of each watch, keyed by the pair (from, peer).
+  Lookup<std::uint64_t, std::uint32_t> slots_;
 };
 
 }  // namespace meseta

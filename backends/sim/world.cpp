@@ -28,7 +28,8 @@ namespace meseta {
 
 namespace {
 
-// The direct simulation passes most messages by the inboxes, so it cannot limit a session.
+// Returns the message costs for SimNetwork. With `detail: placement` most messages bypass the
+// inboxes, so the limit per session cannot be enforced and is turned off.
 CostSpec costs_of_network(const Scenario& scenario) {
   CostSpec costs = scenario.costs;
   if (scenario.detail == Scenario::Detail::Placement) costs.inbox_per_session_max = costs.inbox_max;
@@ -41,17 +42,20 @@ constexpr Site kDrift{"clock.drift"};
 constexpr std::uint64_t kTurnsPerProgress = 1U << 10U;
 constexpr Duration kAssemblyMax = minutes(1);
 
-// A look walks all tasks of the leader: so many turns for each pay for the next one.
+// A call of look() walks over all tasks of the leader. To bound its share of the run time, the next
+// call waits for this number of turns per task.
 constexpr std::uint64_t kTurnsPerTaskSeen = 16;
 constexpr std::uint64_t kTurnsPerLookMin = 100;
 
-// No process may find itself before the epoch, however slow its clock.
+// Returns the options with a start time late enough that no process's local time is negative, even
+// with the largest clock offset.
 World::Options bounded(World::Options options, const Scenario& scenario) {
   options.start = std::max(options.start, Time{} + scenario.network.clock_offset_max);
   return options;
 }
 
-// A hosted world has no end, so the disks of all its agents would fill up to the threshold.
+// A hosted world runs without end, so the disk of every agent would grow up to the compaction
+// threshold. Such a world therefore uses a lower threshold.
 SimStore::Options store_options(const World::Options& options) {
   return options.host == nullptr ? SimStore::Options{} : SimStore::Options{.compacted_min = 8};
 }
@@ -169,7 +173,8 @@ void World::begin_now() {
 }
 
 void World::begin() {
-  // The assembly of a cluster is no part of the run, and takes its masters no time.
+  // The masters' costs begin only here, because assembling the cluster is not part of the run and
+  // should cost no time.
   network_.master_costs().begin(scenario_.costs, cast_.count(Boot::Role::Agent));
   if (direct_) direct_->begin();
   if (scenario_.duration) last_ = options_.start + *scenario_.duration;
@@ -311,7 +316,8 @@ void World::reformat(Boot::Role role, std::uint32_t index) {
     team->note_erased(cast().agent(index)->hostname.str());
 }
 
-// What is the same however a process ended. Nothing, if it had ended before.
+// Does the cleanup that is common to all ways in which a process can end. Does nothing if the
+// process has already ended.
 void World::bury(Boot::Role role, Process& gone) {
   if (!gone.node.valid()) return;
   const NodeId node = std::exchange(gone.node, {});
@@ -334,7 +340,7 @@ void World::bury(Boot::Role role, Process& gone) {
 std::optional<std::uint32_t> World::leading_master() const {
   const NodeId leader = election_.leader();
   if (!leader.valid()) return std::nullopt;
-  // They have the first places.
+  // The masters are the first entries of processes_.
   const std::span masters(processes_.data(), cast_.count(Boot::Role::Master));
   const auto leading = std::find_if(masters.begin(), masters.end(),
                                     [leader](const Process& one) { return one.node == leader; });
@@ -342,7 +348,8 @@ std::optional<std::uint32_t> World::leading_master() const {
   return static_cast<std::uint32_t>(leading - masters.begin());
 }
 
-// At one instant the direct steps come last.
+// Runs the next agenda entry, event or step of the direct simulation. Returns false if nothing is
+// due up to `until`. Within one instant, the steps of the direct simulation run last.
 bool World::turn(Time until) {
   const Time step = direct_ ? direct_->next() : kTimeMax;
   if (step > until || step >= agenda_.next() || step >= loop_.next()) {
@@ -387,7 +394,8 @@ bool World::lets_through(NodeId node, SessionId session, Time now) const {
   return true;
 }
 
-// Calls that were served in their turn came through the inbox before that.
+// Charges the leader for handling a call that it has just taken from a rate-limit queue. When that
+// call passed through the inbox, only reading it was charged.
 void World::charge_calls() {
   const Master* const leading = leader();
   if (leading == nullptr) return;
@@ -440,7 +448,9 @@ void World::look() {
   checkers_.look(seen);
   const Master* const leading = leader();
   std::uint64_t walked = seen.frameworks.size() + (leading == nullptr ? 0 : leading->tasks());
-  if (direct_) walked += agents_up_;  // The leader has no record of most tasks, but of each agent.
+  // With the direct simulation, the leader has no record of most tasks, so the cost of a look
+  // depends on the number of agents.
+  if (direct_) walked += agents_up_;
   next_look_ = turns_ + std::max(kTurnsPerLookMin, kTurnsPerTaskSeen * walked);
 }
 

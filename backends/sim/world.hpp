@@ -1,13 +1,15 @@
 // World is a simulated cluster, built from a scenario and a seed.
 //
-// Every process of the scenario is a component on one Loop, whose ports are the simulator's. A
-// process runs at a place (a computer). If it restarts it has the same disk, clock and links, but
-// is a new node.
+// Every process of the scenario is a component on a single Loop, whose ports are implemented by the
+// simulator. A process runs at a place, which is a computer. A process that restarts keeps its
+// disk, clock and links, but gets a new node id.
 //
-// The run ends at the scenario's duration. Without one it ends when no task can change any more, or
-// only by offers that do not come, and goes on for `linger`, so that the last messages arrive.
+// The run ends after the scenario's duration. If the scenario has no duration, the run ends when no
+// task can change any more, or when the remaining tasks wait for offers that never come. It then
+// continues for WorldOptions::linger, so that the last messages arrive.
 //
-// Observation adds no events: the series of a report are sampled between two events.
+// Observing the world adds no events, because the time series for a report are sampled between
+// events.
 #pragma once
 
 #include <memory>
@@ -45,22 +47,24 @@ class World final : private ProcessControl, private Inboxes::Gate {
   World(const Scenario& scenario, Census& census, Options options);
   ~World();
 
-  // With WorldOptions::assembled: runs until all agents have registered, which starts the run.
+  // With WorldOptions::assembled, runs until all agents have registered or a minute has passed, and
+  // then starts the run. Does nothing if the run has already started.
   void assemble();
   void run();
   // Runs up to and including `until`, or to the end of the run if that is earlier.
   void run_until(Time until);
-  // Ends the run. During an event, that event is the last one.
+  // Stops the run. If this is called while an event is handled, that event is the last one.
   void stop() { stopped_ = true; }
   [[nodiscard]] bool over() const { return over_; }
-  // The waiting tasks can never be placed.
+  // Returns true if the run was ended because its waiting tasks can never be placed.
   [[nodiscard]] bool stuck() const { return stuck_.stuck(); }
-  // The checker must outlive this.
+  // Adds a checker, which must outlive the world.
   void add_checker(Checker& checker) { checkers_.add(checker); }
 
   [[nodiscard]] Time start() const { return options_.start; }
   [[nodiscard]] Time now() const { return clock_.now(); }
-  // The end of the run without the linger; now if it has not ended.
+  // Returns the time at which the run ended, not counting WorldOptions::linger. Returns the current
+  // time if the run has not ended.
   [[nodiscard]] Time end() const { return over_ ? end_ : now(); }
 
   [[nodiscard]] const Scenario& scenario() const { return scenario_; }
@@ -73,28 +77,34 @@ class World final : private ProcessControl, private Inboxes::Gate {
   [[nodiscard]] const FaultPlan& faults() const { return faults_->plan(); }
   [[nodiscard]] const Failover& failover() const { return failover_.last(); }
 
-  // The component of a process; null while it is down.
+  // These functions return the component of the process with the given index, or null while that
+  // process is down.
   [[nodiscard]] const Master* master(std::uint32_t index) const;
   [[nodiscard]] const Agent* agent(std::uint32_t index) const;
   [[nodiscard]] const Driver* scheduler(std::uint32_t index) const;
-  // Also while the process is down: the policy and the id stay.
+  // policy() and framework_id() return the framework's policy and id even while its scheduler
+  // process is down.
   [[nodiscard]] const SchedulerPolicy* policy(std::uint32_t index) const {
     return cast_.policy(index);
   }
   [[nodiscard]] FrameworkId framework_id(std::uint32_t index) const;
-  // All ids that it has had, each once.
+  // Returns all ids that the framework with this index has had, without duplicates.
   [[nodiscard]] std::vector<FrameworkId> framework_ids(std::uint32_t index) const;
-  // The master that was elected last; null if it is down.
+  // Returns the master that holds the election's lease, or null if there is none or its process is
+  // down.
   [[nodiscard]] const Master* leader() const override;
-  // The sum over all masters' processes of the run.
+  // Returns the statistics of all master processes in the run, including those that have ended, as
+  // add() in master_totals.hpp sums them.
   [[nodiscard]] MasterStats master_stats() const;
   [[nodiscard]] const MasterLoad& master_load() const { return network_.master_costs().load(); }
   [[nodiscard]] std::uint32_t agents_up() const { return agents_up_; }
 
-  [[nodiscard]] std::vector<std::string> violations() const {  // What the checkers found.
+  // Returns a description of each violation that the checkers have found.
+  [[nodiscard]] std::vector<std::string> violations() const {
     return checkers_.violations().texts();
   }
-  // Only with WorldOptions::thorough.
+  // Returns the shortfalls of services that ShortfallMeter has measured. The result is empty
+  // without WorldOptions::thorough.
   [[nodiscard]] std::vector<Shortfall> shortfalls() const { return checkers_.shortfalls(now()); }
 
  private:
@@ -142,26 +152,36 @@ class World final : private ProcessControl, private Inboxes::Gate {
   SimElection election_;
   FailoverWatch failover_;
   std::unique_ptr<Faults> faults_;
-  std::shared_ptr<SimVolumes> volumes_;    // Null if no framework uses volumes.
-  std::shared_ptr<SimHandover> handover_;  // Null unless hands_over().
-  std::vector<Process> processes_;  // Masters, agents, schedulers. They use bodies of the loop.
+  std::shared_ptr<SimVolumes> volumes_;  // Null if no framework uses volumes.
+  // Null unless the scenario simulates handovers of leadership (see hands_over()).
+  std::shared_ptr<SimHandover> handover_;
+  // The masters, then the agents, then the schedulers. Their components hold message bodies that
+  // belong to loop_, so this field must be declared after loop_.
+  std::vector<Process> processes_;
 
-  Time last_ = kTimeMax;  // When the run ends; known from the start if it has a duration.
+  // The time at which the simulation stops, or kTimeMax while that is unknown. It is known from the
+  // start if the scenario has a duration.
+  Time last_ = kTimeMax;
   Time end_;
   StuckWatch stuck_;
   bool over_ = false;
   bool stopped_ = false;
   std::uint32_t agents_up_ = 0;
-  bool limited_ = false;             // Calls have rate limits and take time.
-  NodeId charged_;                   // The leader whose calls are counted in calls_charged_.
-  std::uint64_t calls_charged_ = 0;  // Calls from queues that it has served.
+  bool limited_ = false;  // True if the scenario has rate limits and messages take time to handle.
+  NodeId charged_;        // The leader whose calls are counted in calls_charged_.
+  // The number of calls that the leader `charged_` has taken from its rate-limit queues.
+  std::uint64_t calls_charged_ = 0;
   std::uint64_t turns_ = 0;
-  std::uint64_t next_look_ = 0;  // In turns.
-  MasterStats past_;             // The sum over masters that have ended.
+  // The value of turns_ from which on the next call of look() is due.
+  std::uint64_t next_look_ = 0;
+  MasterStats past_;  // The summed statistics of the master processes that have ended.
   Series series_;
-  std::shared_ptr<DirectSimulation> direct_;    // Null in full detail.
-  std::vector<std::shared_ptr<SimJobs>> jobs_;  // Of the frameworks whose jobs run as a whole.
-  std::shared_ptr<SimRouters> routers_;         // Null without a private network.
+  // The simulation that replaces messages with `detail: placement`. Null if the scenario is
+  // simulated in full detail.
+  std::shared_ptr<DirectSimulation> direct_;
+  // One job host for each framework whose jobs are simulated as a whole instead of task by task.
+  std::vector<std::shared_ptr<SimJobs>> jobs_;
+  std::shared_ptr<SimRouters> routers_;  // Null without a private network.
 };
 
 }  // namespace meseta

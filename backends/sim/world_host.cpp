@@ -10,7 +10,8 @@ namespace meseta {
 
 void WorldHost::adopt(World& world) {
   world_ = &world;
-  world.last_ = kTimeMax - Duration{1};  // With a known end it does not look for one.
+  // A world whose end time is set does not try to detect the end of the run by itself.
+  world.last_ = kTimeMax - Duration{1};
 }
 
 ProcessComponent WorldHost::create(Boot::Role role, std::uint32_t index) {
@@ -40,7 +41,8 @@ bool WorldHost::step(Time until) {
   while (world.faults_ && world.series_.next() < until && world.series_.next() < next()) {
     world.series_.add(world.point());
   }
-  // Not drive(): the host also moves the clock, so what was posted for the past is due now.
+  // drive() cannot be used here. The host also advances the clock, so an event may be due at a time
+  // in the past, and must then run now.
   const Time instant = std::max(next(), world.now());
   if (instant > until) return false;
   world.clock_.advance(instant);

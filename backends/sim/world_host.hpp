@@ -1,7 +1,8 @@
-// WorldHost is the base of an owner that drives a World step by step, and changes it meanwhile.
+// WorldHost is the base class for an owner of a World that runs the world step by step and changes
+// it between steps.
 //
-// A hosted world starts nothing by itself and has no end. As any fault may come, its cluster has an
-// id and its agents keep volumes.
+// A hosted world starts no process by itself and never ends. Because the host may add any fault
+// later, the cluster always has a cluster id and its agents always simulate volumes.
 #pragma once
 
 #include "backends/sim/world.hpp"
@@ -25,20 +26,22 @@ class WorldHost {
   [[nodiscard]] SimElection& election() const { return world_->election_; }
   [[nodiscard]] ProcessControl& processes() const { return *world_; }
   [[nodiscard]] const Topology& topology() const { return world_->cast_.topology(); }
-  // Null before begin_run().
+  // Returns the world's faults, or null before begin_run() is called.
   [[nodiscard]] Faults* faults() const { return world_->faults_.get(); }
 
   // Starts masters and agents.
   void boot_cluster();
-  // Starts the frameworks, the faults and the time of the scenario.
+  // Starts the frameworks and the faults. The times in the scenario count from this call.
   void begin_run();
-  // Adds a fault that begins `at` from now. After begin_run().
+  // Adds a fault that begins `fault.at` after the current time. begin_run() must have been called.
   void add_fault(const FaultSpec& fault);
-  // Lets the next thing happen. False if that is after `until`.
+  // Runs the next agenda entry or event and returns true. Returns false instead if that would
+  // happen after `until`.
   bool step(Time until);
-  // When the next thing happens; kTimeMax if nothing will.
+  // Returns the time of the next agenda entry or event, or kTimeMax if there is none.
   [[nodiscard]] Time next() const { return std::min(agenda().next(), loop().next()); }
-  // Shows the tables to the checkers, if enough has happened to pay for that.
+  // Lets the checkers inspect the components' tables. This is expensive, so it is skipped unless
+  // enough steps have run since the last inspection.
   void look();
 
  private:

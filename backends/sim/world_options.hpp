@@ -1,4 +1,4 @@
-// WorldOptions is what can be set for a simulated cluster in addition to its scenario.
+// WorldOptions holds the settings of a simulated cluster that are not part of its scenario.
 #pragma once
 
 #include <cstdint>
@@ -13,31 +13,41 @@ class Observer;
 class QueueWatch;
 class WorldHost;
 
-// The feature in the head of a history whose run had WorldOptions::assembled.
+// The feature flag in the header of a history file that marks a run with WorldOptions::assembled.
 inline constexpr std::uint64_t kAssembledFeature = 1;
-// The same for a direct simulation. Its history is replayed by running the scenario again.
+// The feature flag in the header of a history file that marks a direct simulation (`detail:
+// placement`). Such a history is replayed by running the scenario again.
 inline constexpr std::uint64_t kDirectFeature = 2;
 
 struct WorldOptions {
   std::uint64_t seed = 1;
-  Time start;  // The true time at the beginning. At least clock_offset_max.
-  // Start the frameworks, the faults and the time of the run when all agents have registered, or
-  // after a minute. Else they start together with the agents.
+  // The global time at which the simulation begins. It is raised to the scenario's clock_offset_max
+  // if it is lower.
+  Time start;
+  // If true, the run starts when all agents have registered, or after a minute at the latest.
+  // Frameworks, faults and the scenario's times all begin then. If false, they begin together with
+  // the agents.
   bool assembled = false;
-  Duration linger =
-      seconds(1);  // Runs on after the last task. Unused if the scenario has a duration.
+  // How long the simulation continues after the last task has ended. Unused if the scenario has a
+  // duration.
+  Duration linger = seconds(1);
   Observer* observer = nullptr;
   Checker* checker = nullptr;  // A checker in addition to the built-in ones.
-  bool thorough = false;       // Run all checkers, on each event. Slow.
-  // First interval at which the series are sampled and the components' tables are checked.
+  bool thorough = false;       // If true, all checkers run and see each event. This is slow.
+  // The initial interval at which the time series are sampled and the components' tables are
+  // checked. The interval grows during a long run.
   Duration look_interval = milliseconds(100);
-  QueueWatch* queues = nullptr;  // Sees the queues of loop and agenda as one.
-  // Called a few times per second of real time.
+  // An observer of both the loop's queue and the agenda's queue, or null.
+  QueueWatch* queues = nullptr;
+  // Called every 1024 steps of the simulation, with the simulated time and the number of events so
+  // far.
   std::function<void(Time now, std::uint64_t events)> progress;
   // Called when a failover begins and when it ends.
   std::function<void(bool begins)> failover;
-  WorldHost* host = nullptr;  // Internal: it drives the world instead of run().
-  // No checker needs the single tasks of jobs that are placed whole (`detail: placement`).
+  // For internal use: the host that runs the world step by step instead of World::run(), or null.
+  WorldHost* host = nullptr;
+  // Set this if no checker needs to see the individual tasks of jobs that are placed as a whole
+  // (`detail: placement`). One task can then represent all tasks of its job.
   bool joins_tasks = false;
 };
 
