@@ -1,13 +1,16 @@
-// IsolatorModule and ContainerizerModule are the interfaces of modules that shape containers.
+// IsolatorModule and ContainerizerModule are the interfaces of modules that set up the containers
+// of tasks.
 //
 //     prepare --> the plan is stored --> create --> inspect, inspect, ... --> clean_up
 //
-// A module says in a ContainerSetup what it wants. The container's init sets that up, and the agent
-// removes it. What a setup cannot say, the module makes in create() and removes in clean_up().
+// A module describes what it wants in a ContainerSetup. The container's init process applies that
+// setup, and the agent undoes it afterwards. Anything that a ContainerSetup cannot describe, the
+// module itself creates in create() and removes in clean_up().
 //
-// A container can outlive the agent's process, so a module keeps nothing about it in memory.
-// Several background threads call a module at once, but only one for the same container, except
-// that inspect() may still run at its end.
+// A container can outlive the agent's process, so a module must not keep information about a
+// container in memory. Several background threads call a module concurrently, but only one at a
+// time for the same container. The exception is inspect(), which may still be running when the
+// container ends.
 #pragma once
 
 #include <cstdint>
@@ -22,54 +25,64 @@
 namespace meseta {
 
 struct ContainerPlace {
-  std::string id;       // Unique on this computer, and safe as the name of a file.
-  std::string sandbox;  // Its path on the host. The task's user can change what is in it.
+  // The id of the container. It is unique on this computer, and safe to use as a file name.
+  std::string id;
+  // The path of the sandbox on the host. The task's user can change the sandbox's contents.
+  std::string sandbox;
 };
 
 struct ContainerMount {
-  std::string source;  // A path on the host that the task's user can reach. Empty: a new tmpfs.
+  // A path on the host that the task's user can access. If it is empty, a new tmpfs is mounted.
+  std::string source;
   std::string target;  // An absolute path in the container.
   bool read_only = false;
 };
 
-// A container that is about to be made. All but `place` comes from a framework.
+// Describes a container that is about to be created. All fields except `place` come from a
+// framework.
 struct NewContainer {
   ContainerPlace place;
-  std::uint32_t uid = 0;  // Of the task's user.
+  std::uint32_t uid = 0;  // The user id that the task runs as.
   std::int64_t cpus_milli = 0;
   std::int64_t mem_bytes = 0;
   std::int64_t disk_bytes = 0;
   NamedValues labels;
-  std::string image;                    // Empty: none.
-  std::vector<ContainerMount> volumes;  // Those from the host.
+  std::string image;                    // Empty if the container has no image.
+  std::vector<ContainerMount> volumes;  // The volumes that are mounted from the host.
   std::vector<std::string> command;     // The program and its arguments.
-  bool by_image = false;                // `command` has only arguments, for the image's program.
-  NamedValues environment;              // The variables of that command.
+  // If true, `command` contains only arguments, and the image supplies the program.
+  bool by_image = false;
+  NamedValues environment;  // The environment variables of the command.
 };
 
-// Mounts, cgroups and the hostname need an agent that runs as root.
+// The settings that a module wants for a container. `mounts`, `cgroups` and `hostname` need an
+// agent that runs as root.
 struct ContainerSetup {
   struct Limit {
-    int resource = 0;  // RLIMIT_* of setrlimit(2).
+    int resource = 0;  // One of the RLIMIT_* constants of setrlimit(2).
     std::uint64_t soft = 0;
     std::uint64_t hard = 0;
   };
   struct CgroupSetting {
-    std::string controller;  // Such as `pids`.
-    std::string file;        // Such as `pids.max`.
+    std::string controller;  // The cgroup controller, such as `pids`.
+    std::string file;        // The file to write, such as `pids.max`.
     std::string value;
   };
 
-  NamedValues environment;  // Variables of the task's command take precedence.
+  // Additional environment variables. The variables of the task's command take precedence over
+  // them.
+  NamedValues environment;
   std::vector<Limit> limits;
   std::vector<ContainerMount> mounts;
   std::vector<CgroupSetting> cgroups;
-  std::string hostname;  // Empty: unchanged.
+  std::string hostname;  // If empty, the hostname is not changed.
   bool no_new_privileges = false;
-  Duration inspect_interval;  // Between calls of inspect(): 1 ms to 1 day. 0: it needs none.
+  // The time between calls of inspect(), from 1 ms to 1 day. If it is 0, inspect() is not called.
+  Duration inspect_interval;
 };
 
-// What both kinds of modules do for a container that they have prepared.
+// The functions that both isolators and containerizers implement for a container that they have
+// prepared.
 class ContainerModule {
  public:
   ContainerModule() = default;
@@ -77,35 +90,41 @@ class ContainerModule {
   ContainerModule& operator=(const ContainerModule&) = delete;
   virtual ~ContainerModule() = default;
 
-  // Before the container's first process starts. Refused: the task fails with that message.
+  // Called before the container's first process starts. If it returns an error, the task fails with
+  // that message.
   virtual Result<void> create(const ContainerPlace& /*container*/) const { return {}; }
-  // Returns why the container must end, if it must.
+  // Called periodically while the container runs. Returns the reason why the container must be
+  // ended, or nothing if it may keep running.
   virtual Result<std::optional<std::string>> inspect(const ContainerPlace& /*container*/) const {
     return std::nullopt;
   }
-  // When no process is left. After a crash the next agent calls it, so it can come without
-  // create(), and twice.
+  // Called when the container has no process left. After a crash, the next agent process calls it,
+  // so it can be called without an earlier create(), and can be called twice.
   virtual Result<void> clean_up(const ContainerPlace& /*container*/) const { return {}; }
 };
 
-// Adds to the containers of the containerizer `mesos`, after the built-in isolators.
+// A module that adds settings to the containers of the containerizer `mesos`. It is applied after
+// the built-in isolators.
 class IsolatorModule : public ContainerModule {
  public:
-  // Must change nothing. Refused: the task fails with that message.
+  // Returns the setup that the module wants for the container. Must have no side effects. If it
+  // returns an error, the task fails with that message.
   [[nodiscard]] virtual Result<ContainerSetup> prepare(const NewContainer& container) const = 0;
 };
 
-// Runs tasks by a command of its choice, such as a container runtime. That command runs on the
-// host as the task's user, in the sandbox, with the variables of the agent and of the setup. Its
-// output, its exit status and the signals that it gets are those of the task.
+// A module that runs tasks through a command of its choice, such as a container runtime. That
+// command runs on the host, in the sandbox, as the task's user, with the environment variables of
+// the agent and of the setup. The command's output and exit status count as the task's, and it
+// receives the signals for the task.
 class ContainerizerModule : public ContainerModule {
  public:
   struct Launch {
     std::vector<std::string> command;  // The absolute path of a program, and its arguments.
     ContainerSetup setup;
   };
-  // Must change nothing. It has to provide the container's image, volumes and environment. None:
-  // the next containerizer is tried. Refused: the task fails with that message.
+  // Returns the command that runs the container. That command must provide the container's image,
+  // volumes and environment. Must have no side effects. If the result is empty, the agent tries the
+  // next containerizer. If the result is an error, the task fails with that message.
   [[nodiscard]] virtual Result<std::optional<Launch>> prepare(
       const NewContainer& container) const = 0;
 };

@@ -1,8 +1,10 @@
-// Hook is the interface of modules that change tasks and agents on their way, or watch them.
+// Hook is the interface of modules that observe or modify tasks as they are launched and agents as
+// they start.
 //
-// Each decorator changes its last argument. Hooks are called in the order of --hooks, and each sees
-// the changes of those before it. The changes of a call that fails are dropped, and the next hook
-// is called. All calls are made in the daemon's main thread, which waits for them.
+// A function whose last argument is a non-const reference may modify that argument. Hooks are
+// called in the order of --hooks, and each hook sees the changes of the earlier hooks. If a call
+// fails, its changes are discarded and the next hook is called. All calls run in the daemon's main
+// thread and block it.
 #pragma once
 
 #include <string>
@@ -15,18 +17,21 @@
 namespace meseta {
 
 struct HookTask {
-  std::string id;  // For the process of a custom executor, the id of that executor.
+  // The id of the task. If the process to start is a custom executor, this is the executor's id.
+  std::string id;
   std::string framework_id;
   std::string framework_name;
-  std::string principal;  // Of the framework. Empty: it has none.
+  std::string principal;  // The framework's principal, or empty if it has none.
   std::string role;
   std::string user;
   std::string agent_id;
-  NamedValues labels;  // In task_labels() as the framework has set them, later as hooks have.
+  // The task's labels. In task_labels() they are as the framework set them. In later calls they
+  // include the changes of the hooks.
+  NamedValues labels;
 };
 
 struct HookAgent {
-  std::string id;  // Empty while it starts.
+  std::string id;  // Empty while the agent is starting.
   std::string hostname;
 };
 
@@ -37,21 +42,21 @@ class Hook {
   Hook& operator=(const Hook&) = delete;
   virtual ~Hook() = default;
 
-  // In the master, when a framework launches a task. The task is validated afterwards, so its
-  // resources must fit into the offers.
+  // task_labels() and task_resources() are called in the master when a framework launches a task.
+  // The task is validated afterwards, so the changed resources must still fit into the offers.
   virtual Result<void> task_labels(const HookTask& /*task*/, NamedValues& /*labels*/) { return {}; }
   virtual Result<void> task_resources(const HookTask& /*task*/, Resources& /*resources*/) {
     return {};
   }
-  // In the master, when it marks an agent as unreachable or gone.
+  // Called in the master when it marks an agent as unreachable or gone.
   virtual Result<void> agent_lost(const HookAgent& /*agent*/) { return {}; }
 
-  // In the agent, before it starts a command or a custom executor. These are the variables that the
-  // command sets. They take precedence over those of the agent.
+  // Called in the agent before it starts a command or a custom executor. `variables` are the
+  // environment variables that the command sets, which take precedence over the agent's variables.
   virtual Result<void> task_environment(const HookTask& /*task*/, NamedValues& /*variables*/) {
     return {};
   }
-  // In the agent, when it starts.
+  // agent_resources() and agent_attributes() are called in the agent when it starts.
   virtual Result<void> agent_resources(const HookAgent& /*agent*/, Resources& /*resources*/) {
     return {};
   }

@@ -1,7 +1,9 @@
-// HttpAuthenticator is the interface of modules that find out which client has sent a request.
+// HttpAuthenticator is the interface of modules that identify the client that has sent an HTTP
+// request.
 //
-// It is asked about each request that --credentials do not identify, except those of executors.
-// Several background threads call it at once, so it may wait for another server.
+// The module is called for each request whose client is not identified by --credentials, except for
+// the requests of executors. Several background threads call the module concurrently, so a call may
+// block, for example to ask another server.
 #pragma once
 
 #include <optional>
@@ -15,10 +17,12 @@ namespace meseta {
 struct AuthenticationRequest {
   std::string method;
   std::string path;
-  NamedValues headers;   // With names in lower case.
-  std::string bearer;    // The token of the header `Authorization: Bearer`. Empty: none.
-  std::string user;      // Of the header `Authorization: Basic`. Empty: none.
-  std::string password;  // Of the same header.
+  NamedValues headers;  // The request's headers, with their names in lower case.
+  // The token from the header `Authorization: Bearer`, or empty if there is none.
+  std::string bearer;
+  // The user name from the header `Authorization: Basic`, or empty if there is none.
+  std::string user;
+  std::string password;  // The password from the header `Authorization: Basic`.
 };
 
 class HttpAuthenticator {
@@ -28,8 +32,9 @@ class HttpAuthenticator {
   HttpAuthenticator& operator=(const HttpAuthenticator&) = delete;
   virtual ~HttpAuthenticator() = default;
 
-  // The client's principal: 1 to 1024 bytes without control characters. None: the request has no
-  // credential for this module. Refused: it has an invalid one, and the client is told why.
+  // Returns the client's principal, which must have 1 to 1024 bytes and no control characters.
+  // Returns nothing if the request has no credential that this module understands. Returns an error
+  // if the credential is invalid, and the client then sees the error's message.
   [[nodiscard]] virtual Result<std::optional<std::string>> authenticate(
       const AuthenticationRequest& request) const = 0;
 };

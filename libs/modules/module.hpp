@@ -1,7 +1,7 @@
-// Module is the descriptor by which a shared library adds a component to Meseta.
+// Module is the descriptor through which a shared library adds a component to Meseta.
 //
-// It is a constant with C linkage, whose name is the name of the module. docs/modules/cpp.md
-// shows how to write and load one.
+// A descriptor is a constant with C linkage, and the name of that symbol is the name of the module.
+// docs/modules/cpp.md shows how to write and load a module.
 //
 //     meseta::Result<std::unique_ptr<meseta::AllocationPolicy>> create(
 //         const meseta::ModuleParameters& parameters);
@@ -26,7 +26,8 @@
 
 namespace meseta {
 
-// Changes whenever a module that was built before could no longer be called.
+// The version of the module interface. It changes whenever a change to Meseta makes previously
+// built modules unusable.
 inline constexpr const char* kModuleApiVersion = "1";
 
 struct ModuleParameter {
@@ -37,7 +38,8 @@ struct ModuleParameter {
 };
 using ModuleParameters = std::vector<ModuleParameter>;
 
-// A module that is never called. It is created when a daemon starts, and destroyed when it stops.
+// A module that Meseta never calls. It is created when a daemon starts and destroyed when the
+// daemon stops, so it does its work in its constructor, its destructor or its own threads.
 class AnonymousModule {
  public:
   AnonymousModule() = default;
@@ -46,7 +48,7 @@ class AnonymousModule {
   virtual ~AnonymousModule() = default;
 };
 
-// The name of the kind of modules that implement an interface.
+// Maps a module interface to the name of its module kind, such as "allocator".
 template <class Interface>
 inline constexpr const char* module_kind_of = nullptr;
 template <>
@@ -70,17 +72,20 @@ inline constexpr const char* module_kind_of<AnonymousModule> = "anonymous";
 template <>
 inline constexpr const char* module_kind_of<SecretResolver> = "secret_resolver";
 
-// What all descriptors begin with. The first two fields are the same in every version.
+// The fields with which every module descriptor begins. The first two fields keep their layout in
+// every version of Meseta.
 struct ModuleHead {
-  static constexpr std::uint64_t kMagic = 0x4d2d61746573654d;  // `Meseta-M`
+  static constexpr std::uint64_t kMagic = 0x4d2d61746573654d;  // The bytes of `Meseta-M`.
 
   std::uint64_t magic = kMagic;
   const char* api_version = kModuleApiVersion;
-  const char* program_version = MESETA_VERSION;  // Of the Meseta that it was built with.
+  // The version of Meseta that the module was built with.
+  const char* program_version = MESETA_VERSION;
   const char* kind = nullptr;
   const char* author = nullptr;
   const char* description = nullptr;
-  // Whether it can run here. With this function it can also be loaded by later versions of Meseta.
+  // An optional function that returns true if the module can run in this program. A module that
+  // provides it can also be loaded by later versions of Meseta.
   bool (*compatible)() = nullptr;
 };
 
@@ -92,7 +97,8 @@ struct Module {
 
 }  // namespace meseta
 
-// Defines the descriptor. The last arguments are fields of ModuleHead, from `.author` on.
+// Defines the descriptor of a module. The variadic arguments are designated initializers for
+// ModuleHead, from `.author` onwards.
 #define MESETA_MODULE(name, Interface, create, ...)                                          \
   extern "C" __attribute__((visibility("default"))) const ::meseta::Module<Interface> name { \
     {.kind = ::meseta::module_kind_of<Interface>, __VA_ARGS__}, create                       \

@@ -1,4 +1,5 @@
-// NamedValues is a list of labels, environment variables or HTTP headers, as modules see it.
+// NamedValues is the list of name-value pairs in which modules receive labels, environment
+// variables and HTTP headers.
 #pragma once
 
 #include <string>
@@ -15,7 +16,7 @@ struct NamedValue {
 };
 using NamedValues = std::vector<NamedValue>;
 
-// The last value with this name. Null: there is none.
+// Returns the value of the last entry with this name, or null if there is none.
 [[nodiscard]] inline const std::string* find_value(const NamedValues& values,
                                                    std::string_view name) {
   for (auto each = values.rbegin(); each != values.rend(); ++each) {

@@ -1,4 +1,4 @@
-// from_base64url() is the decoder of the bytes in tokens and keys.
+// from_base64url() decodes the base64url text that is used in JSON Web Tokens and Keys.
 #pragma once
 
 #include <openssl/evp.h>
@@ -8,8 +8,8 @@
 
 namespace meseta::jwt {
 
-// Also with padding, or with the letters of base64, as some providers write it. Empty: it is
-// invalid.
+// Returns the decoded bytes, or an empty string if the text is invalid. Padding and the standard
+// base64 alphabet are also accepted, because some identity providers use them.
 [[nodiscard]] inline std::string from_base64url(std::string text) {
   std::replace(text.begin(), text.end(), '-', '+');
   std::replace(text.begin(), text.end(), '_', '/');

@@ -1,8 +1,9 @@
 // A KeyFile is a file with keys that can change while the daemon runs.
 //
-// It is read for each token, so a key that is removed ends at once. That costs less than a
-// signature, and misses no change, as the times of a file can. While it is missing or invalid, such
-// as in the middle of a write, the last keys stay.
+// The file is read again for each token, so a key that is removed from it stops working
+// immediately. Reading the file costs less than verifying a signature, and unlike a check of the
+// modification time it cannot miss a change. While the file is missing or invalid, for example in
+// the middle of a write, the previous keys stay in use.
 #pragma once
 
 #include <functional>
@@ -18,7 +19,8 @@ namespace meseta::jwt {
 class KeyFile {
  public:
   struct Options {
-    std::string parameter;  // Its name, for messages.
+    // The name of the module parameter that gave the path. It is used in messages.
+    std::string parameter;
     std::string path;
     std::size_t bytes_max = 0;
     std::function<Result<Keys>(const std::string&)> parse;
@@ -26,9 +28,10 @@ class KeyFile {
 
   explicit KeyFile(Options options) : options_(std::move(options)) {}
 
-  // The first reading, which must find a key.
+  // Reads the file for the first time. Returns an error if it contains no usable key.
   [[nodiscard]] Result<void> load();
-  // Several threads can call it. It reports each change and each new problem on stderr.
+  // Rereads the file and returns the current keys. Reports each change and each new problem on
+  // stderr. Several threads may call this function concurrently.
   [[nodiscard]] std::shared_ptr<const Keys> present();
 
  private:
@@ -36,9 +39,11 @@ class KeyFile {
   [[nodiscard]] std::string about(const std::string& text) const;
 
   Options options_;
-  bool regular_ = false;  // A pipe can be read only once.
+  // True if the file is a regular file. Other files, such as pipes, are read only once.
+  bool regular_ = false;
   std::mutex mutex_;
-  std::string seen_;  // The latest content, or why there was none.
+  // The content of the file when it was last read, or the error message if that read failed.
+  std::string seen_;
   std::shared_ptr<const Keys> keys_;
 };
 

@@ -46,7 +46,8 @@ Owned<BIGNUM> number_in(const JsonValue& key, std::string_view name) {
           BN_free};
 }
 
-// libjwt takes public keys only in PEM.
+// Builds a public key from its numbers and returns it in PEM, the only format in which libjwt
+// accepts public keys.
 Result<Key> public_key(const char* type, OSSL_PARAM_BLD& parts, std::vector<jwt_alg_t> algorithms) {
   const Owned<OSSL_PARAM> parameters(OSSL_PARAM_BLD_to_param(&parts), OSSL_PARAM_free);
   const Owned<EVP_PKEY_CTX> context(EVP_PKEY_CTX_new_from_name(nullptr, type, nullptr),
@@ -87,7 +88,8 @@ Result<Key> curve_key(const JsonValue& key, OSSL_PARAM_BLD& parts) {
   const std::size_t size = curve->coordinate_bytes;
   std::vector<unsigned char> point(1 + 2 * size);
   point.front() = POINT_CONVERSION_UNCOMPRESSED;
-  // Some libraries leave out leading zeros, and others add one.
+  // The coordinates are padded to the curve's size, because some libraries omit leading zero bytes
+  // and others add one.
   const auto put = [&](const char* name, std::size_t at) {
     const auto number = number_in(key, name);
     return number && BN_bn2binpad(number.get(), &point[at], static_cast<int>(size)) > 0;
@@ -105,7 +107,8 @@ Result<Key> key_of_its_type(const JsonValue& key, bool allows_secrets) {
   if (type == "RSA") return rsa_key(key, *parts);
   if (type == "EC") return curve_key(key, *parts);
   if (type != "oct") return refuse("expected kty RSA, EC or oct");
-  // A set is usually public.
+  // A key set is usually public, so a secret key in it is used only if the operator has named an
+  // algorithm explicitly.
   if (!allows_secrets) return refuse("a secret needs the parameter algorithm, such as HS256");
   std::string secret = from_base64url(member(key, "k"));
   if (secret.size() < kSecretBytesMin) return refuse("expected k with at least 32 bytes");

@@ -1,6 +1,7 @@
-// parse_key_set() is the reader of a JSON Web Key Set (RFC 7517).
+// parse_key_set() parses a JSON Web Key Set (RFC 7517).
 //
-// It skips the keys that cannot verify a signature here, as a provider's set also has others.
+// Keys that this module cannot use to verify signatures are skipped, because a provider's key set
+// also contains keys for other purposes.
 #pragma once
 
 #include <optional>
@@ -10,7 +11,8 @@
 
 namespace meseta::jwt {
 
-// `algorithm`: the only one that is allowed. None: all that have public keys. Errors quote no key.
+// Returns the usable keys of the set. If `algorithm` is set, only that algorithm is allowed.
+// Otherwise all public-key algorithms are allowed. Error messages never contain key material.
 [[nodiscard]] Result<Keys> parse_key_set(std::string_view text, std::optional<jwt_alg_t> algorithm);
 
 }  // namespace meseta::jwt

@@ -8,7 +8,8 @@ namespace meseta::jwt {
 
 namespace {
 
-// A public key must never serve as a secret.
+// Checks that the key has the form that the algorithm needs. In particular, a public key must never
+// be used as an HMAC secret.
 Result<void> check_key(const std::string& key, const std::string& algorithm) {
   if (key.find("\"kty\"") != std::string::npos) {
     return refuse("it has JSON Web Keys; name it in the parameter jwks_file");
@@ -28,7 +29,7 @@ Result<void> check_key(const std::string& key, const std::string& algorithm) {
 }  // namespace
 
 Result<Keys> parse_single_key(std::string text, jwt_alg_t algorithm) {
-  // Editors add a line end.
+  // Remove the final line ending, which editors add and which is not part of the key.
   if (text.ends_with('\n')) text.resize(text.size() - (text.ends_with("\r\n") ? 2 : 1));
   TRY(check_key(text, jwt_alg_str(algorithm)));
   return Keys{.list = {{.algorithms = {algorithm}, .bytes = std::move(text)}}};

@@ -29,7 +29,7 @@ class TokenAuthenticator final : public HttpAuthenticator {
   TokenAuthenticator(TokenCheck check, std::unique_ptr<KeyFile> keys)
       : check_(std::move(check)), keys_(std::move(keys)) {}
 
-  // Most frameworks know only basic authentication, so the password can be a token, too.
+  // Most frameworks support only basic authentication, so a token is also accepted as the password.
   [[nodiscard]] Result<std::optional<std::string>> authenticate(
       const AuthenticationRequest& request) const override {
     const bool basic = request.bearer.empty();

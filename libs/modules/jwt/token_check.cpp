@@ -20,13 +20,15 @@ namespace {
 using OwnedText = std::unique_ptr<char, decltype(&std::free)>;
 using OwnedToken = std::unique_ptr<jwt_t, decltype(&jwt_free)>;
 
-// It is not verified, and only chooses among the keys.
+// Returns a field of the token's header. The header is not verified yet, so the result may be used
+// only to choose among the keys.
 std::optional<std::string> header_field(const Result<JsonValue>& header, std::string_view name) {
   const JsonValue* const field = header ? header->find(name) : nullptr;
   return field == nullptr ? std::nullopt : std::optional(field->text);
 }
 
-// Some versions of libjwt check this, and others do not.
+// Returns true if the token's `typ` is absent or "JWT". This is checked here because only some
+// versions of libjwt check it.
 bool has_plain_type(jwt_t* token) {
   const char* const type = jwt_get_header(token, "typ");
   return type == nullptr || strcasecmp(type, "JWT") == 0;
@@ -40,7 +42,8 @@ Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
   for (const Key& key : keys.list) {
     if (id && key.id && id != key.id) continue;
     expected.insert(key.algorithms.begin(), key.algorithms.end());
-    // Otherwise a public key could serve as the secret of HS256.
+    // A key is tried only with its own algorithms. Otherwise an attacker could use a public key as
+    // the secret of HS256.
     if (std::count(key.algorithms.begin(), key.algorithms.end(), algorithm) == 0) continue;
     jwt_t* read = nullptr;
     const int error =
@@ -55,7 +58,7 @@ Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
   return refuse("the token has no valid signature of " + names + "or a typ other than JWT");
 }
 
-// Of a token with a valid signature.
+// Verifies the token's signature and returns its claims.
 Result<JsonValue> claims_of(const std::string& token, const Keys& keys) {
   const auto owned = verified(token, keys);
   TRY(owned);
@@ -68,7 +71,8 @@ Result<JsonValue> claims_of(const std::string& token, const Keys& keys) {
   return claims ? claims : refuse("the token's claims are not valid JSON");
 }
 
-// A time may have a fraction. None: the claim is no such number.
+// Returns a time claim in whole seconds, dropping any fraction. Returns nothing if the claim is
+// missing or is not a plain non-negative number.
 std::optional<std::int64_t> seconds_of(const JsonValue* claim) {
   if (claim == nullptr || claim->kind != JsonValue::Kind::Number) return std::nullopt;
   if (claim->text.find_first_of("eE") != std::string::npos) return std::nullopt;

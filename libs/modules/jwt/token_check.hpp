@@ -1,4 +1,4 @@
-// TokenCheck is the verification of JSON Web Tokens (RFC 7519) that one issuer has signed.
+// TokenCheck verifies JSON Web Tokens (RFC 7519) that are signed by one issuer.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +11,14 @@ namespace meseta::jwt {
 struct TokenCheck {
   static constexpr std::size_t kTokenBytesMax = 16'384;
 
-  std::string issuer;    // Empty: any.
-  std::string audience;  // Empty: the token must have none.
+  std::string issuer;    // The required issuer. If empty, any issuer is accepted.
+  std::string audience;  // The required audience. If empty, the token must not name an audience.
   std::string principal_claim = "sub";
-  std::int64_t leeway_seconds = 60;  // By how much the clocks may differ.
+  // The tolerated difference between the issuer's clock and this machine's clock.
+  std::int64_t leeway_seconds = 60;
 
-  // The principal of a valid token. `now`: seconds since 1970.
+  // Verifies the token and returns its principal, or an error if the token is not valid. `now` is
+  // the current time in seconds since 1970.
   [[nodiscard]] Result<std::string> principal_of(const std::string& token, const Keys& keys,
                                                  std::int64_t now) const;
 };

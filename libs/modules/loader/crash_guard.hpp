@@ -1,7 +1,9 @@
-// CrashGuard is the scope in which a crash names the module that caused it.
+// CrashGuard catches crashes while it exists, and prints a message that names the module that
+// caused the crash.
 //
-// After a crash nothing in the process can be trusted. So it prints one line and exits with the
-// status of bad input, 2. Guards are for the start of a program, while it has a single thread.
+// After a crash, nothing in the process can be trusted. So the handler only prints one line and
+// exits with status 2, the status for bad input. Use a guard only during the start of a program,
+// while it has a single thread.
 #pragma once
 
 #include <array>
@@ -23,7 +25,8 @@ class CrashGuard {
 
   std::string line_;
   const std::string* outer_line_;
-  std::vector<char> stack_;  // The handler also runs after an endless recursion.
+  // An alternate signal stack, so that the handler can also run after a stack overflow.
+  std::vector<char> stack_;
   stack_t outer_stack_{};
   std::array<struct sigaction, kSignals.size()> outer_actions_{};
 };

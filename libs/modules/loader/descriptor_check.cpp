@@ -20,7 +20,7 @@ using ProgramVersion = std::array<std::uint32_t, 3>;
 
 struct KnownKind {
   std::string_view name;
-  std::string_view since;  // The first version with its present interface.
+  std::string_view since;  // The first version of Meseta that had the kind's current interface.
 };
 constexpr std::array<KnownKind, 10> kKnownKinds{{
     {module_kind_of<AllocationPolicy>, "0.1.0"},
@@ -35,7 +35,8 @@ constexpr std::array<KnownKind, 10> kKnownKinds{{
     {module_kind_of<SecretResolver>, "0.2.0"},
 }};
 
-// All that a module sees has the same layout in these versions and in those between them.
+// All types that a module sees have the same memory layout in this range of versions, including
+// both ends.
 constexpr ProgramVersion kSameLayoutFrom{0, 1, 0};
 constexpr ProgramVersion kSameLayoutTo{0, 4, 0};
 
@@ -79,7 +80,8 @@ Result<void> check_version(const ModuleHead& head, const KnownKind& kind, std::s
 }  // namespace
 
 Result<void> check_descriptor(const ModuleHead& head, std::string_view program_version) {
-  // The symbol may be anything, at any address.
+  // The magic number is compared with memcmp(), because the symbol may be of any type and need not
+  // be aligned.
   if (std::memcmp(static_cast<const void*>(&head), &ModuleHead::kMagic, sizeof(head.magic)) != 0) {
     return refuse("the symbol is not a module of Meseta; expected one made by MESETA_MODULE");
   }

@@ -1,7 +1,9 @@
-// check_descriptor() is the rule for which modules a program can use.
+// check_descriptor() decides whether this program can use a module.
 //
-// The API version must be equal. A module without compatible() must be built with the program's
-// version. With it, the version can also be an earlier one, from the first with its kind on.
+// The module's API version must equal the program's. A module without compatible() must be built
+// with the program's version of Meseta, or with an earlier version that has the same layout of all
+// module types. A module with compatible() may be built with any earlier version that already had
+// the current interface of the module's kind.
 #pragma once
 
 #include <string_view>
@@ -11,7 +13,8 @@
 
 namespace meseta {
 
-// `program_version` is such as `0.1.0`. Calls the module's compatible(), if all else is right.
+// Returns an error if the module cannot be used. `program_version` has the form `0.1.0`. The
+// module's compatible() is called only after all other checks have passed.
 [[nodiscard]] Result<void> check_descriptor(const ModuleHead& head,
                                             std::string_view program_version);
 

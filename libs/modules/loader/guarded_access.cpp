@@ -1,4 +1,5 @@
-// The guards of authorizers and authenticators. A module that fails admits no client.
+// This file has the guarded() wrappers for authorizers and authenticators. If such a module fails,
+// the client is denied access.
 #include <algorithm>
 #include <utility>
 
@@ -46,7 +47,9 @@ class AuthenticatorChain final : public HttpAuthenticator {
   }
 
  private:
-  // A refusal is for the client, and a failure only for the log.
+  // Calls one authenticator. An error that the module returns is passed on to the client. If the
+  // module throws or returns an invalid principal, the details go only to the log, and the client
+  // gets a generic error.
   static Found ask(const ModuleInstance<HttpAuthenticator>& one,
                    const AuthenticationRequest& request) {
     Found found;

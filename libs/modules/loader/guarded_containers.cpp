@@ -1,4 +1,5 @@
-// The guards of isolators and containerizers. The task's status shows most of their failures.
+// This file has the guarded() wrappers for isolators and containerizers. Most of their failures are
+// shown in the task's status.
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
@@ -28,7 +29,8 @@ Result<void> check_setup(const ContainerSetup& setup) {
 
 Result<void> check_launch(const ContainerizerModule::Launch& launch) {
   if (launch.command.empty() || !launch.command.front().starts_with('/')) {
-    // The task could put a program of that name into its sandbox.
+    // A relative path is refused, because the task could put its own program with that name into
+    // its sandbox.
     return refuse("prepare(): expected a command that begins with an absolute path");
   }
   return check_setup(launch.setup);

@@ -1,4 +1,5 @@
-// The guard of hooks. Each works on a copy, which counts only if the call succeeds.
+// This file has the guarded() wrapper for hooks. Each hook modifies a copy of the value, and the
+// copy is kept only if the call succeeds.
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -13,7 +14,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kNamedBytesMax = 1U << 20U;  // Of all names and values of one list.
+// The maximum total size of all names and values in one list.
+constexpr std::size_t kNamedBytesMax = 1U << 20U;
 
 Result<void> check_size(const NamedValues& values) {
   std::size_t bytes = 0;
@@ -26,7 +28,8 @@ Result<void> check_resources(const Resources& resources) {
   return resources.empty() ? refuse("no resources are left") : validate(resources);
 }
 
-// Only an estimator lends resources, and only an operation makes dynamic reservations and volumes.
+// Checks the resources that a hook has set for an agent. Only an estimator may add revocable
+// resources, and only an operation may create dynamic reservations and volumes.
 Result<void> check_agent_resources(const Resources& resources) {
   TRY(check_resources(resources));
   if (as_given(resources.non_revocable()) != resources) {
@@ -35,13 +38,14 @@ Result<void> check_agent_resources(const Resources& resources) {
   return resources.with_whole_cards().map([](const Resources&) {});
 }
 
-// They must be what --attributes could say.
+// Accepts only attributes that could also be given with --attributes.
 Result<void> check_attributes(const Attributes& attributes) {
   const auto read = parse_attributes(to_string(attributes));
   return read ? Result<void>() : refuse("invalid attributes: " + read.error().message);
 }
 
-// What a hook answers for. Otherwise a framework could make it fail by an invalid entry.
+// Returns the entries that a hook has added or changed. Only these are validated, because otherwise
+// a framework could make the hook fail by supplying an invalid entry of its own.
 NamedValues own_part(const NamedValues& before, const NamedValues& after) {
   std::set<std::pair<std::string_view, std::string_view>> known;
   for (const NamedValue& each : before) known.emplace(each.name, each.value);

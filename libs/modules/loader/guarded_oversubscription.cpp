@@ -1,4 +1,4 @@
-// The guards of resource estimators and QoS controllers.
+// This file has the guarded() wrappers for resource estimators and QoS controllers.
 #include <algorithm>
 #include <utility>
 

@@ -54,10 +54,13 @@ class GuardedPolicy final : public AllocationPolicy, public VictimPolicy {
   }
 
   std::string name_;
-  std::shared_ptr<SharedLibrary> library_;  // Before the policy, whose destructor is in it.
+  // Declared before `policy_`, so that the library is still loaded when the policy's destructor
+  // runs.
+  std::shared_ptr<SharedLibrary> library_;
   std::unique_ptr<AllocationPolicy> policy_;
   Decisions decisions_;
-  VictimPolicy* victims_;  // The same object, or null.
+  // Points to the same object as `policy_` if that policy ranks victims. Otherwise null.
+  VictimPolicy* victims_;
   PolicyFailed failed_;
 };
 

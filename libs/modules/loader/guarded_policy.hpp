@@ -1,7 +1,8 @@
-// A guarded policy is the allocation policy of a module, made safe for the engine.
+// make_guarded_policy() wraps the allocation policy of a module, so that the engine can call it
+// safely.
 //
-// Exceptions and invalid ranks become refusals, each refusal is reported, and the module's library
-// stays open while the policy exists.
+// The wrapper turns exceptions and invalid ranks into errors, reports each error, and keeps the
+// module's library loaded while the policy exists.
 #pragma once
 
 #include <functional>
@@ -13,7 +14,8 @@
 
 namespace meseta {
 
-// Called when the policy of this name has failed, so that the defaults apply.
+// A callback that reports that a call of the named policy has failed. The default policy then makes
+// that decision.
 using PolicyFailed = std::function<void(const std::string& policy, const std::string& why)>;
 
 [[nodiscard]] Result<std::unique_ptr<AllocationPolicy>> make_guarded_policy(

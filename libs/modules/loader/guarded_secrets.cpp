@@ -1,4 +1,5 @@
-// The guard of secret resolvers. The task's status shows their failures.
+// This file has the guarded() wrapper for secret resolvers. Their failures are shown in the task's
+// status.
 #include <string>
 #include <utility>
 

@@ -1,7 +1,8 @@
-// guarded() is the wrapper through which the program calls a module.
+// guarded() creates the wrapper through which the program calls a module.
 //
-// It has the interface of the module. It keeps the library loaded, turns exceptions into refusals,
-// refuses results that break the interface's rules, and reports failures that no caller shows.
+// The wrapper has the same interface as the module. It keeps the module's library loaded, turns
+// exceptions into errors, and rejects results that break the rules of the interface. It also
+// reports the failures that no caller would show to a user.
 #pragma once
 
 #include <memory>
@@ -19,13 +20,16 @@ namespace meseta {
 [[nodiscard]] std::shared_ptr<QosController> guarded(ModuleInstance<QosController> one);
 [[nodiscard]] std::shared_ptr<SecretResolver> guarded(ModuleInstance<SecretResolver> one);
 
-// The first principal that one of them finds counts, or else the first refusal.
+// Combines authenticators, which are asked in order. The result is the first principal that any of
+// them finds. If none finds a principal, the result is the first error, if there was one.
 [[nodiscard]] std::shared_ptr<HttpAuthenticator> guarded(
     std::vector<ModuleInstance<HttpAuthenticator>> chain);
-// No call of the result fails.
+// Combines hooks, which are called in order. The calls of the returned hook never fail: the failure
+// of a single hook is reported, and its changes are discarded.
 [[nodiscard]] std::shared_ptr<Hook> guarded(std::vector<ModuleInstance<Hook>> chain);
 
-// Refuses what an environment cannot hold.
+// Returns an error if a variable cannot be put into a process environment, or if the list is larger
+// than 1 MiB.
 [[nodiscard]] Result<void> check_variables(const NamedValues& variables);
 
 }  // namespace meseta

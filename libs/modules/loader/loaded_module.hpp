@@ -1,4 +1,4 @@
-// LoadedModule is a module whose descriptor was accepted, with its parameters.
+// LoadedModule is a module whose descriptor has passed the checks, together with its parameters.
 #pragma once
 
 #include <memory>
@@ -14,7 +14,8 @@ namespace meseta {
 
 struct LoadedModule {
   std::string name;
-  std::shared_ptr<SharedLibrary> shared_library;  // Must outlive all that the module creates.
+  // The module's library, which must outlive every object that the module creates.
+  std::shared_ptr<SharedLibrary> shared_library;
   const ModuleHead* head = nullptr;
   ModuleParameters parameters;
 
@@ -23,7 +24,8 @@ struct LoadedModule {
     return std::string_view(head->kind) == module_kind_of<Interface>;
   }
 
-  // The result is never null.
+  // Creates an object of the module, which must implement `Interface`. On success, the pointer is
+  // never null.
   template <class Interface>
   [[nodiscard]] Result<std::unique_ptr<Interface>> create() const {
     CHECK(is<Interface>());

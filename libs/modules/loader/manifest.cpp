@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::size_t kModuleNameMax = 255;
 
-// Keeps the first error, and continues with empty values.
+// Converts the JSON of a manifest into library requests. After an error it continues with empty
+// values, and read() returns only the first error.
 class ManifestReader {
  public:
   Result<std::vector<LibraryRequest>> read(const JsonValue& root) {

@@ -1,4 +1,5 @@
-// A manifest is the list of libraries and their modules, in the JSON form of Mesos' `--modules`.
+// A manifest lists the libraries to load and their modules. It has the same JSON format as the
+// `--modules` flag of Mesos.
 //
 //     {"libraries": [{"file": "/opt/libx.so",                  or "name": "x"
 //                     "modules": [{"name": "x_policy",
@@ -20,15 +21,15 @@ struct ModuleRequest {
 };
 
 struct LibraryRequest {
-  std::string file;  // If empty, `name` says which library to search for.
+  std::string file;  // The path of the library. If empty, the library is searched for by `name`.
   std::string name;
   std::vector<ModuleRequest> modules;
 };
 
-// Errors begin with `column N: `.
+// Parses a manifest. Error messages begin with `column N: `.
 [[nodiscard]] Result<std::vector<LibraryRequest>> parse_manifest(std::string_view json);
 
-// Whether it can be the name of a C symbol, of at most 255 bytes.
+// Returns true if `name` is a valid C identifier of at most 255 bytes.
 [[nodiscard]] bool is_module_name(std::string_view name);
 
 }  // namespace meseta

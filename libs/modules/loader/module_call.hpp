@@ -1,4 +1,4 @@
-// call_module() is the border at which the exceptions of a module become refusals.
+// call_module() calls a function of a module and turns any exception into an error result.
 #pragma once
 
 #include <exception>
@@ -8,11 +8,12 @@
 
 namespace meseta {
 
-// `call()` returns a Result. `function` names it in errors.
+// Returns the result of `call()`, which must be a Result. `function` is the name that error
+// messages use for the call.
 template <class Call>
 auto call_module(const char* function, Call call) -> decltype(call());
 
-// Code without exceptions can include this header, but cannot call a module.
+// Code that is compiled without exceptions can include this header, but cannot call a module.
 #ifdef __cpp_exceptions
 template <class Call>
 auto call_module(const char* function, Call call) -> decltype(call()) {

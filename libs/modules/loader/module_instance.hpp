@@ -1,4 +1,5 @@
-// ModuleInstance is an object that a module has created, with the library that has its code.
+// ModuleInstance is an object that a module has created, together with the library that contains
+// its code.
 #pragma once
 
 #include <functional>
@@ -10,22 +11,26 @@
 
 namespace meseta {
 
-// Reports a failed call that no status or answer shows. Any thread may call it.
+// A callback that reports a failed module call, for failures that appear in no task status and no
+// response. Any thread may call it.
 using ModuleFailed = std::function<void(const std::string& module, const std::string& why)>;
 
 template <class Interface>
 struct ModuleInstance {
   std::string name;
-  std::shared_ptr<SharedLibrary> shared_library;  // Before the object, whose destructor is in it.
+  // Declared before `object`, so that the library is still loaded when the object's destructor
+  // runs.
+  std::shared_ptr<SharedLibrary> shared_library;
   std::unique_ptr<Interface> object;
   ModuleFailed failed;
 
-  // `work(object)` returns a Result. Exceptions become refusals.
+  // Calls `work(*object)`, which must return a Result, and turns any exception into an error.
+  // `function` is the name that error messages use.
   template <class Work>
   [[nodiscard]] auto call(const char* function, Work work) const {
     return call_module(function, [&] { return work(*object); });
   }
-  // The same, and `failed` is told of a refusal.
+  // Works like call(), and also reports any error to the callback `failed`.
   template <class Work>
   auto call_reported(const char* function, Work work) const {
     auto result = call_module(function, [&] {

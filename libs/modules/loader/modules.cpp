@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kLuaModule = "meseta_lua";
 constexpr std::array<std::string_view, 2> kBuiltInPolicies{"drf", "random"};
-// An authorizer, an authenticator and containerizers.
+// The names of the built-in authorizer, authenticator and containerizers, which no module may use.
 constexpr std::array<std::string_view, 5> kBuiltInParts{"local", "basic", "mesos", "process",
                                                         "docker"};
 
@@ -38,7 +38,8 @@ std::string module_failure(const std::string& name, const std::string& why) {
   return "module '" + name + "' failed: " + why;
 }
 
-// Each leader of a simulation would repeat the message.
+// Returns a failure callback that prints only the first warning about each module. Otherwise every
+// new leader in a simulation would repeat the warning.
 ModuleFailed warn_once(std::string (*sentence)(const std::string&, const std::string&)) {
   struct Told {
     std::mutex mutex;
@@ -52,7 +53,8 @@ ModuleFailed warn_once(std::string (*sentence)(const std::string&, const std::st
       };
 }
 
-// Creates the module if it has one of these interfaces.
+// Creates and destroys one object of the module, if the module implements one of the listed
+// interfaces.
 template <class... Interface>
 Result<void> create_once(const Modules& modules, const LoadedModule& loaded) {
   Result<void> made;
@@ -172,7 +174,8 @@ Result<void> Modules::check_policy(const std::string& name) {
   const CrashGuard guard("module '" + name + "' crashed in create()");
   const auto policy = make_guarded_policy(*found, policy_failed_);
   if (policy) return {};
-  if (is_policy_script(name)) return tl::unexpected(policy.error());  // It names the script.
+  // The error of a script already names the script, so it needs no prefix.
+  if (is_policy_script(name)) return tl::unexpected(policy.error());
   return refuse_module(name, policy.error().message);
 }
 

@@ -1,7 +1,7 @@
 // Modules is the set of loaded modules, by name.
 //
-// A program loads them before it reads other options, which then select a module by its name. An
-// allocation policy can also be named by the path of a Lua script.
+// A program loads its modules before it reads its other options, which can then select a module by
+// name. An allocation policy can also be selected by the path of a Lua script.
 #pragma once
 
 #include <map>
@@ -19,45 +19,55 @@
 
 namespace meseta {
 
-// Whether the name of an allocation policy is the path of a script.
+// Returns true if the name of an allocation policy is the path of a Lua script, that is, if it ends
+// in `.lua`.
 [[nodiscard]] bool is_policy_script(std::string_view name);
 
 class Modules {
  public:
-  Modules();  // Failures go to stderr.
+  Modules();  // By default, the first failure of each module is printed to stderr.
 
-  // Loads all modules, or none. A module that is loaded again must have the same library and
-  // parameters. Errors name the module or the library.
+  // Loads all requested modules, or none of them if there is an error. A module that is already
+  // loaded must be requested with the same library and parameters. Error messages name the module
+  // or the library.
   [[nodiscard]] Result<void> load(std::span<const LibraryRequest> libraries);
   [[nodiscard]] const std::map<std::string, LoadedModule>& all() const { return modules_; }
 
-  // A new object of a module, to be guarded(). It must not outlive this object. Ends the process if
-  // the module crashes.
+  // Creates a new object of the named module. The caller should wrap it with guarded(), and it must
+  // not outlive this Modules object. If the module crashes during creation, the process exits.
   template <class Interface>
   [[nodiscard]] Result<ModuleInstance<Interface>> create(const std::string& name) const;
-  // Creates the module once, to show its errors. Anonymous modules are left alone.
+  // Creates and destroys one object of the module, to detect its errors early. Does nothing for
+  // anonymous modules.
   [[nodiscard]] Result<void> check(const std::string& name);
-  // The anonymous modules, in the order of their names.
+  // Creates one object of each anonymous module, in the order of their names.
   [[nodiscard]] Result<std::vector<ModuleInstance<AnonymousModule>>> start_anonymous() const;
 
-  // `drf`, `random`, and the modules of the kind `allocator`.
+  // Returns the names of all allocation policies: `drf`, `random`, and the modules of the kind
+  // `allocator`.
   [[nodiscard]] std::vector<std::string> policy_names() const;
-  // Creates the policy once, to show its errors at the start. Ends the process if that crashes.
+  // Creates and destroys the policy once, to detect its errors at startup. If the policy crashes,
+  // the process exits.
   [[nodiscard]] Result<void> check_policy(const std::string& name);
-  // Null for a built-in policy. The maker must not outlive this object.
+  // Returns a factory for the named policy, or null if the policy is built in. The factory must not
+  // outlive this object.
   [[nodiscard]] std::shared_ptr<const AllocationPolicyMaker> policy_maker(const std::string& name);
 
-  // Selects the authorizer of all masters and agents of the process. `local` is none.
+  // Selects the authorizer module for all masters and agents in this process. The name `local`
+  // selects no module.
   [[nodiscard]] Result<void> select_authorizer(const std::string& name);
   [[nodiscard]] const std::shared_ptr<const AuthorizationPolicy>& authorizer() const {
     return authorizer_;
   }
 
-  // Applies to the allocation policies that are made from now on.
+  // Sets the callback for failures of allocation policies. It applies only to policies that are
+  // created after this call.
   void on_policy_failure(PolicyFailed failed) { policy_failed_ = std::move(failed); }
-  // Applies to all other modules. No other thread may call one meanwhile.
+  // Sets the callback for failures of all modules other than allocation policies. No other thread
+  // may call a module during this call.
   void on_failure(ModuleFailed failed) { failed_ = std::move(failed); }
-  // Instead of both, the result gets a sentence about the first failure.
+  // Replaces both failure callbacks. The returned string is empty at first, and is set to a
+  // description of the first failure that occurs.
   [[nodiscard]] std::shared_ptr<const std::string> note_failure();
 
  private:
@@ -67,13 +77,14 @@ class Modules {
   [[nodiscard]] Result<LoadedModule> find_policy(const std::string& name);
 
   std::map<std::string, LoadedModule> modules_;
-  LoadedModule lua_;  // Without a library until the first script needs it.
+  // The module that runs Lua scripts. Its library is loaded when the first script is used.
+  LoadedModule lua_;
   PolicyFailed policy_failed_;
   ModuleFailed failed_;
   std::shared_ptr<const AuthorizationPolicy> authorizer_;
 };
 
-// The modules of this process.
+// Returns the global set of modules that this process has loaded.
 [[nodiscard]] Modules& process_modules();
 
 template <class Interface>

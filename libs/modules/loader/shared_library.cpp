@@ -14,7 +14,8 @@ namespace {
 
 std::string library_path(const LibraryRequest& request) {
   if (!request.file.empty()) {
-    // The system would search for a file without a folder, but not in the current one.
+    // dlopen() searches the system's paths for a file name without a slash, but not the current
+    // folder. So "./" is added if the file exists there.
     std::error_code error;
     const bool here =
         request.file.find('/') == std::string::npos && std::filesystem::exists(request.file, error);
@@ -23,7 +24,8 @@ std::string library_path(const LibraryRequest& request) {
   std::string file = "lib" + request.name + ".so";
   std::error_code error;
   const auto program = std::filesystem::read_symlink("/proc/self/exe", error).parent_path();
-  // Where the build puts modules, and where they are installed.
+  // Look in the folder where the build puts modules, and then in the folder where they are
+  // installed.
   for (const auto& folder : {program / "modules", program.parent_path() / "lib/meseta/modules"}) {
     if (std::filesystem::exists(folder / file, error)) return (folder / file).string();
   }

@@ -1,4 +1,5 @@
-// SharedLibrary is an open library of modules. It is closed when its last user ends.
+// SharedLibrary is a loaded shared library that contains modules. The library is unloaded when the
+// last reference to this object is released.
 #pragma once
 
 #include <memory>
@@ -13,13 +14,15 @@ namespace meseta {
 
 class SharedLibrary {
  public:
-  // A name is searched for in the program's folders of modules, and then where the system looks.
+  // Loads a library. If the request gives a name instead of a file, the library is searched for in
+  // the program's module folders, and then in the system's library paths.
   [[nodiscard]] static Result<std::shared_ptr<SharedLibrary>> open(const LibraryRequest& request);
   SharedLibrary(const SharedLibrary&) = delete;
   SharedLibrary& operator=(const SharedLibrary&) = delete;
   ~SharedLibrary();
 
-  // The descriptor of a module, if this program can use it.
+  // Returns the descriptor of the named module, or an error if the library lacks the module or this
+  // program cannot use it.
   [[nodiscard]] Result<const ModuleHead*> descriptor(const std::string& name) const;
 
   [[nodiscard]] const std::string& path() const { return path_; }

@@ -47,12 +47,14 @@ std::string members(const HookTask& task) {
          ",\"labels\":{" + members(task.labels) + "}";
 }
 
-// The file is opened for each line, so it can be rotated at any time.
+// Appends the text to the file, or to stderr if `path` is empty. The file is opened anew for each
+// line, so it can be rotated at any time.
 Result<void> append(const std::string& path, const std::string& text) {
   const int file = path.empty()
                        ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)
                        : open(path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
-  errno = file < 0 ? errno : ENOSPC;  // A short write sets none.
+  // A short write does not set errno, so ENOSPC is preset for that case.
+  errno = file < 0 ? errno : ENOSPC;
   const bool written =
       file >= 0 && std::cmp_equal(write(file, text.data(), text.size()), text.size());
   const int error = errno;
@@ -68,7 +70,7 @@ class LogHook final : public Hook {
     return log("task_requested",
                members(task) + "," + members({{"resources", to_string(resources)}}));
   }
-  // Variables can hold secrets, so they are left out.
+  // The environment variables are not logged, because they can contain secrets.
   Result<void> task_environment(const HookTask& task, NamedValues& /*variables*/) override {
     return log("task_starting", members(task));
   }
@@ -86,7 +88,7 @@ class LogHook final : public Hook {
     return append(path_, "{" + head + "," + details + "}\n");
   }
 
-  std::string path_;  // Empty: stderr.
+  std::string path_;  // The log file. If empty, the log goes to stderr.
 };
 
 Result<std::unique_ptr<Hook>> create(const ModuleParameters& parameters) {

@@ -10,7 +10,8 @@ namespace meseta::lua {
 
 namespace {
 
-constexpr char kAmountsMetatable = 0;  // Its address is a key in the registry.
+// The address of this constant is used as a key in the Lua registry.
+constexpr char kAmountsMetatable = 0;
 
 void push_text(lua_State* state, std::string_view text) {
   lua_pushlstring(state, text.data(), text.size());
@@ -31,7 +32,8 @@ int zero(lua_State* state) {
   return 1;
 }
 
-// A table in which each other name has the amount 0.
+// Sets `field` of the table at the top of the stack to a table of the amounts. That table returns 0
+// for any resource name that it does not contain.
 void set_amounts(lua_State* state, const char* field, const Quantities& amounts) {
   lua_createtable(state, 0, 4);
   amounts.for_each([&](const ResourceName& name, Quantity amount) {
@@ -51,7 +53,8 @@ void set_amounts(lua_State* state, const char* field, const Quantities& amounts)
   lua_setfield(state, -2, field);
 }
 
-// Of several attributes with one name the first counts, so it is set last.
+// If several attributes have the same name, the first one counts. So the list is set in reverse
+// order.
 void set_attributes(lua_State* state, const Attributes& attributes) {
   lua_createtable(state, 0, static_cast<int>(attributes.list.size()));
   for (auto one = attributes.list.rbegin(); one != attributes.list.rend(); ++one) {

@@ -15,7 +15,8 @@ namespace meseta::lua {
 
 namespace {
 
-// Pushes a table with these fields of a library.
+// Opens a standard library with `open`, and pushes a new table with only the named fields of that
+// library.
 void push_part(lua_State* state, lua_CFunction open, std::initializer_list<const char*> names) {
   lua_newtable(state);
   lua_pushcfunction(state, open);
@@ -27,20 +28,23 @@ void push_part(lua_State* state, lua_CFunction open, std::initializer_list<const
   lua_pop(state, 1);
 }
 
-// The upvalues are the table, its keys, and the position of the latest key.
+// The iterator function that sorted_pairs() returns. Its upvalues are the table, the sorted list of
+// its keys, and the position of the last key returned.
 int next_pair(lua_State* state) {
   for (lua_Integer position = lua_tointeger(state, lua_upvalueindex(3)) + 1;; ++position) {
     lua_settop(state, 0);
     if (lua_rawgeti(state, lua_upvalueindex(2), position) == LUA_TNIL) return 1;
     lua_pushvalue(state, -1);
-    if (lua_rawget(state, lua_upvalueindex(1)) == LUA_TNIL) continue;  // Removed meanwhile.
+    // The key was removed during the iteration.
+    if (lua_rawget(state, lua_upvalueindex(1)) == LUA_TNIL) continue;
     lua_pushinteger(state, position);
     lua_replace(state, lua_upvalueindex(3));
     return 2;
   }
 }
 
-// The order of Lua's own pairs() depends on addresses and on the time.
+// Replaces Lua's pairs() with a version that iterates in sorted key order. The order of Lua's own
+// pairs() depends on memory addresses and on the time, so it is not deterministic.
 int sorted_pairs(lua_State* state) {
   luaL_checktype(state, 1, LUA_TTABLE);
   lua_settop(state, 1);
@@ -73,7 +77,9 @@ int sorted_pairs(lua_State* state) {
   return 1;
 }
 
-// The upvalues are a function of `table`, and the most arguments with which it takes no time.
+// Calls a function of the `table` library, and first charges the script for the length of the
+// table. The upvalues are that function, and the largest number of arguments with which a call is
+// free of charge.
 int charged_call(lua_State* state) {
   if (lua_gettop(state) > lua_tointeger(state, lua_upvalueindex(2)) && lua_istable(state, 1)) {
     Script::charge(state, lua_rawlen(state, 1));
@@ -81,7 +87,8 @@ int charged_call(lua_State* state) {
   return lua_tocfunction(state, lua_upvalueindex(1))(state);
 }
 
-// For the table at the top. Adding and removing at the end are free.
+// Wraps the functions of the `table` library at the top of the stack, so that calls count against
+// the script's limit. Inserting and removing at the end of a table stay free.
 void charge_table_functions(lua_State* state) {
   for (const auto& [name, free_arguments] :
        {std::pair{"concat", 0}, {"insert", 2}, {"remove", 1}, {"unpack", 0}}) {
@@ -92,7 +99,8 @@ void charge_table_functions(lua_State* state) {
   }
 }
 
-// The methods of strings become those of the table at the top.
+// Makes the table at the top of the stack the method table of all strings, so that `s:method()`
+// reaches only the permitted functions.
 void set_string_methods(lua_State* state) {
   lua_pushliteral(state, "");
   lua_getmetatable(state, -1);

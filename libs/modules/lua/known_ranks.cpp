@@ -6,7 +6,8 @@ namespace meseta::lua {
 
 namespace {
 
-// A visitor of fields. It is much cheaper than a Digest, and equal hashes decide nothing.
+// A visitor that hashes the fields of a value. It is much cheaper than a Digest, and collisions are
+// harmless, because keys are also compared for equality.
 struct FieldHash {
   void operator()(const char* /*name*/, std::uint64_t word) {
     sum = std::rotl(sum, 23) + word * 0x9e3779b97f4a7c15U;

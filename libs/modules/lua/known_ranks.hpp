@@ -1,7 +1,9 @@
-// KnownRanks is the table of the ranks that a script has given to agents, by what it saw.
+// KnownRanks caches the ranks that a script has given to agents, keyed by the inputs that the
+// script saw.
 //
-// Agents that look the same to the script share their ranks. An agent that has changed looks
-// different, so no rank is ever out of date, and none has to be removed. A full table is emptied.
+// Agents that look the same to the script share their ranks. An agent that has changed has a
+// different key, so a cached rank is never stale and never has to be invalidated. When the cache is
+// full, it is emptied completely.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +18,7 @@ namespace meseta::lua {
 class KnownRanks {
  public:
   struct Question {
-    const AgentFacts* facts;  // Null if they do not count.
+    const AgentFacts* facts;  // The agent's facts, or null if the rank does not depend on them.
     const Quantities& total;
     const Resources& free;
     const PolicyTask* task;
@@ -25,7 +27,8 @@ class KnownRanks {
   // `ranks_max` must be at least 1.
   explicit KnownRanks(std::size_t ranks_max) : ranks_max_(ranks_max) {}
 
-  // Null if there is none. Valid until the next add().
+  // Returns the cached rank for these inputs, or null if there is none. The pointer is valid until
+  // the next call of add().
   [[nodiscard]] const Rank* find(const Question& question);
   void add(const Question& question, const Rank& rank);
 
@@ -34,7 +37,8 @@ class KnownRanks {
     Quantities total;
     Quantities free;
     Cards cards;
-    std::uint32_t facts = 0;  // Their number.
+    // The number of the agent's facts in `facts_`, or 0 if they are ignored.
+    std::uint32_t facts = 0;
 
     friend bool operator==(const Agent&, const Agent&) = default;
   };
@@ -52,7 +56,8 @@ class KnownRanks {
     std::size_t operator()(const Task& task) const;
   };
 
-  // These give a number to what is new. Numbers begin at 1, and 0 stands for null.
+  // These functions look up the numbers that identify a task, an agent and its facts, and assign a
+  // new number to each value that they have not seen. Numbers begin at 1, and 0 stands for null.
   std::uint32_t number_of(const PolicyTask* task);
   std::uint64_t key_of(const Question& question);
 
@@ -60,12 +65,14 @@ class KnownRanks {
   Lookup<AgentFacts, std::uint32_t, Hash> facts_;
   Lookup<Agent, std::uint32_t, Hash> agents_;
   Lookup<Task, std::uint32_t, Hash> tasks_;
-  // Many agents are ranked for one task, and equal ones often follow each other.
+  // The last agent and task that were looked up, with their numbers. This saves hash lookups,
+  // because many agents are ranked for the same task, and equal agents often follow each other.
   Agent latest_agent_;
   std::uint32_t latest_agent_number_ = 0;
   Task latest_task_;
   std::uint32_t latest_task_number_ = 0;
-  Lookup<std::uint64_t, std::uint32_t> places_;  // In `ranks_`, by the numbers of agent and task.
+  // The index in `ranks_` for each pair of agent number and task number.
+  Lookup<std::uint64_t, std::uint32_t> places_;
   std::vector<Rank> ranks_;
 };
 

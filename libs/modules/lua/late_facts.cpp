@@ -8,7 +8,8 @@ namespace meseta::lua {
 
 namespace {
 
-constexpr const char* kDeliver = "deliver";  // The field of the metatable with that function.
+// The field of the metatable that holds LateFacts::deliver().
+constexpr const char* kDeliver = "deliver";
 
 int get_completed(lua_State* state) {
   LateFacts::complete(state, 1);
@@ -55,7 +56,8 @@ int LateFacts::deliver(lua_State* state) {
   LateFacts& self = *static_cast<LateFacts*>(lua_touserdata(state, lua_upvalueindex(1)));
   lua_pushnil(state);
   lua_setmetatable(state, 1);
-  if (self.facts_ == nullptr) return 0;  // The call that got the table has failed.
+  // The facts were withdrawn, because the call that received this table has failed.
+  if (self.facts_ == nullptr) return 0;
   set_facts(state, *self.facts_);
   self.delivered_ = true;
   return 0;

@@ -1,7 +1,9 @@
-// LateFacts is the way to learn whether a call depends on the facts of its agent.
+// LateFacts detects whether a call of a script reads the facts of its agent, by adding the facts to
+// the agent's table only on demand.
 //
-// The agent's table gets `hostname`, `region`, `zone` and `attributes` only when the script asks it
-// for a field that it lacks, adds one, or calls pairs() with it. A script cannot tell that.
+// The facts are the fields `hostname`, `region`, `zone` and `attributes`. They are added when the
+// script reads a field that the table lacks, adds a field to the table, or calls pairs() on it. The
+// script cannot observe that the fields were added late.
 #pragma once
 
 #include "engine/constraints/agent_facts.hpp"
@@ -9,19 +11,22 @@
 
 namespace meseta::lua {
 
-// Lua has its address, so it must last as long as the script is called.
+// Lua stores the address of this object, so the object must live as long as the script can be
+// called.
 class LateFacts {
  public:
   LateFacts() = default;
   LateFacts(const LateFacts&) = delete;
   LateFacts& operator=(const LateFacts&) = delete;
 
-  // For the table at the top. Only one table at a time can wait for its facts.
+  // Arranges for the table at the top of the stack to receive `facts` on demand. Only one table at
+  // a time can wait for its facts.
   void promise(lua_State* state, const AgentFacts& facts);
-  // Ends the promise, before the facts end. Returns whether the table has got them.
+  // Cancels promise(), and returns true if the table has received the facts. Call this before the
+  // facts are destroyed.
   bool withdraw();
 
-  // Gives the table at this index its facts, if it waits for them.
+  // Adds the facts to the table at this stack index now, if that table is still waiting for them.
   static void complete(lua_State* state, int index);
 
  private:

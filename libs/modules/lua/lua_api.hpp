@@ -1,7 +1,8 @@
-// The functions of Lua's build for C++.
+// This header includes the API of the Lua library that is compiled as C++.
 //
-// Not <lua.hpp>, which gives them the names of C: Debian 13's library has the names of C++. The
-// plain headers declare them as each system's library has them.
+// <lua.hpp> is not used, because it declares the functions with C linkage, and the library of
+// Debian 13 exports them with C++ linkage. The plain headers declare the linkage that each system's
+// library has.
 #pragma once
 
 #include <lauxlib.h>

@@ -1,4 +1,5 @@
-// The module `meseta_lua`, and its parameters.
+// This file defines the module `meseta_lua`, which runs an allocation policy that is written in
+// Lua, and reads the module's parameters.
 #include "modules/module.hpp"
 
 #include <cerrno>

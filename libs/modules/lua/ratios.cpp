@@ -10,7 +10,8 @@ namespace meseta::lua {
 
 namespace {
 
-constexpr char kRatioMetatable = 0;  // Its address is a key in the registry.
+// The address of this constant is used as a key in the Lua registry.
+constexpr char kRatioMetatable = 0;
 constexpr int kRatioBits = 52;
 constexpr auto kNumberMax = static_cast<lua_Number>(Ratio::kMax);
 static_assert(Ratio::kMax == std::int64_t{1} << kRatioBits);
@@ -22,7 +23,8 @@ Ratio ratio_argument(lua_State* state, int index) {
   return ratio.value_or(Ratio{});
 }
 
-// Amounts and weights are thousandths, so nothing is lost.
+// Returns a number argument in thousandths, or `absent` in thousandths if the argument is missing.
+// Amounts and weights are multiples of 0.001, so the rounding loses nothing.
 std::int64_t thousandths_argument(lua_State* state, int index, lua_Number absent) {
   const lua_Number milli = luaL_optnumber(state, index, absent) * 1000;
   luaL_argcheck(state, std::abs(milli) <= kNumberMax, index, "expected a number up to 4.5e12");
@@ -85,7 +87,7 @@ void push_ratio(lua_State* state, const Ratio& ratio) {
 
 std::optional<Ratio> to_ratio(lua_State* state, int index) {
   const int type = lua_type(state, index);
-  // Scripts can get no other userdata.
+  // Any userdata must be a ratio, because scripts cannot obtain any other kind.
   if (type == LUA_TUSERDATA) return *static_cast<const Ratio*>(lua_touserdata(state, index));
   if (type != LUA_TNUMBER || std::isnan(lua_tonumber(state, index))) return std::nullopt;
   const lua_Number number = std::clamp(lua_tonumber(state, index), -kNumberMax, kNumberMax);

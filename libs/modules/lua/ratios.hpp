@@ -1,4 +1,5 @@
-// Ratios are the exact fractions of scripts. They can be negated, and compared with numbers.
+// Ratios are the exact fractions that Lua scripts can use. A script can negate a ratio, and compare
+// it with other ratios and with numbers.
 #pragma once
 
 #include <optional>
@@ -8,13 +9,15 @@
 
 namespace meseta::lua {
 
-// Pushes `ratio(part, whole, weight)`. Must be called before the other functions.
+// Pushes the Lua function `ratio(part, whole, weight)`, and registers the metatable of ratios. Must
+// be called before the other functions in this file.
 void push_ratio_function(lua_State* state);
 
 void push_ratio(lua_State* state, const Ratio& ratio);
 
-// The ratio or number at this index. No value for NaN and other types. Numbers are rounded to a
-// multiple of 2^-52, and cut at Ratio::kMax.
+// Converts the ratio or number at this stack index to a Ratio. Returns nothing for NaN and for
+// values of other types. A number is rounded to a multiple of 2^-52, and its magnitude is limited
+// to Ratio::kMax.
 [[nodiscard]] std::optional<Ratio> to_ratio(lua_State* state, int index);
 
 }  // namespace meseta::lua

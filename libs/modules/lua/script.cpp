@@ -15,10 +15,12 @@ Script::~Script() {
   if (state_ != nullptr) lua_close(state_);
 }
 
-// After a null result Lua collects all garbage and asks again, so only live data count.
+// The allocator of the Lua state, which enforces the memory limit. When it returns null, Lua
+// collects all garbage and tries again, so only live data count against the limit.
 void* Script::allocate(void* self, void* block, std::size_t before, std::size_t after) {
   Script& script = *static_cast<Script*>(self);
-  if (block == nullptr) before = 0;  // Then it is the type of the new object.
+  // For a new block, Lua passes the type of the object in `before` instead of a size.
+  if (block == nullptr) before = 0;
   if (after == 0) {
     script.used_bytes_ -= before;
     std::free(block);

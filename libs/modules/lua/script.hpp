@@ -1,4 +1,5 @@
-// Script is a Lua script with limits on its memory and on the instructions of each call.
+// Script is a loaded Lua script, with limits on its memory and on the number of instructions in
+// each call.
 #pragma once
 
 #include <cstddef>
@@ -15,12 +16,13 @@ namespace meseta::lua {
 struct ScriptLimits {
   std::uint64_t instructions_max = 100'000;
   std::uint64_t memory_bytes_max = 16U << 20U;
-  std::uint64_t ranks_max = 65'536;  // The results of rank_agent that are kept.
+  std::uint64_t ranks_max = 65'536;  // The maximum number of cached results of rank_agent.
 };
 
 class Script {
  public:
-  // Runs the text, which defines functions. `path` names it in errors.
+  // Runs the script's text once, so that it defines its functions. `path` is the name that error
+  // messages use.
   [[nodiscard]] static Result<std::unique_ptr<Script>> load(const std::string& path,
                                                             std::string_view text,
                                                             const ScriptLimits& limits);
@@ -30,16 +32,18 @@ class Script {
 
   struct Function {
     const char* name = "the script";
-    int reference = LUA_NOREF;  // In the registry.
+    int reference = LUA_NOREF;  // The function's reference in the Lua registry.
     int line = 1;
-    bool takes_two = true;  // It can see a second argument.
+    bool takes_two = true;  // True if the function can read a second argument.
 
     explicit operator bool() const { return reference != LUA_NOREF; }
   };
-  // The global function of this name. False if there is none.
+  // Looks up the script's global function with this name. The returned Function converts to false
+  // if the script does not define it.
   [[nodiscard]] Result<Function> function(const char* name);
 
-  // Calls `body(state)` within the limits. Lua's errors end it. Refusals begin with `PATH:LINE: `.
+  // Calls `body(state)` in Lua's protected mode, under the script's limits. A Lua error aborts the
+  // call and is returned as an error whose message begins with `PATH:LINE: `.
   template <class Body>
   [[nodiscard]] Result<void> protect(const Function& about, Body body) {
     const lua_CFunction call = [](lua_State* state) {
@@ -49,11 +53,12 @@ class Script {
     return protect(about, call, &body);
   }
 
-  // For functions in C that visit so many entries of a table, which no instruction counts. Raises
-  // an error if a call has visited more than it may have instructions.
+  // Accounts for a C function that visits `entries` table entries, which Lua's instruction count
+  // does not include. Raises a Lua error if the current call has visited more entries than its
+  // limit on instructions.
   static void charge(lua_State* state, std::size_t entries);
 
-  // `PATH:LINE: NAME `, with which errors about a function begin.
+  // Returns the prefix `PATH:LINE: NAME ` for error messages about the function.
   [[nodiscard]] std::string place_of(const Function& function) const;
 
  private:
@@ -67,7 +72,7 @@ class Script {
   std::string path_;
   ScriptLimits limits_;
   std::size_t used_bytes_ = 0;
-  std::uint64_t entries_visited_ = 0;  // In the present call.
+  std::uint64_t entries_visited_ = 0;  // The number of table entries charged in the current call.
   lua_State* state_;
   int globals_ = LUA_NOREF;
 };

@@ -15,7 +15,8 @@ namespace meseta::lua {
 
 namespace {
 
-constexpr char kCluster = 0;  // Its address is a key in the registry.
+// The address of this constant is the key of the cluster table in the Lua registry.
+constexpr char kCluster = 0;
 
 struct Functions {
   Script::Function rank_client;
@@ -24,13 +25,15 @@ struct Functions {
   Script::Function rank_victim;
 };
 
-// The results of rank_agent, which hold for as long as the snapshot is current.
+// The cached results of rank_agent. They are valid as long as the script's state still matches the
+// snapshot.
 struct Memory {
   Memory(Snapshot taken, std::size_t ranks_max) : snapshot(std::move(taken)), ranks(ranks_max) {}
 
   Snapshot snapshot;
   KnownRanks ranks;
-  bool with_facts = false;  // A call has read those of its agent.
+  // True once a call has read its agent's facts. The facts are then part of the cache key.
+  bool with_facts = false;
 };
 
 class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
@@ -38,7 +41,7 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
   ScriptPolicy(std::unique_ptr<Script> script, const Functions& functions, std::size_t ranks_max)
       : script_(std::move(script)), functions_(functions) {
     if (!functions.rank_agent || ranks_max == 0) return;
-    // A script that has no memory left for the snapshot works without one.
+    // If the script has no memory left for the snapshot, it runs without the cache.
     std::ignore = script_->protect(functions.rank_agent, [&](lua_State* state) {
       std::optional<Snapshot> snapshot = Snapshot::of(state, functions.rank_agent.reference);
       if (snapshot) memory_ = std::make_unique<Memory>(*std::move(snapshot), ranks_max);
@@ -111,7 +114,8 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
   }
 
  private:
-  // `push(state)` pushes the two arguments.
+  // Calls a ranking function of the script and returns its result. `push(state)` must push the
+  // function's two arguments.
   template <class Push>
   Result<Rank> rank(const Script::Function& function, Push push) {
     Rank rank;
@@ -140,7 +144,9 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
       push_task(state, task);
       rank = call(state, functions_.rank_agent);
       unchanged = memory_->snapshot.current(state);
-      if (!unchanged) LateFacts::complete(state, table);  // The script may have kept the table.
+      // The script has changed its state, and may have stored the agent's table. So the table gets
+      // its facts while they are still available.
+      if (!unchanged) LateFacts::complete(state, table);
     });
     memory_->with_facts = late_facts_.withdraw() || memory_->with_facts;
     if (unchanged) {
@@ -152,7 +158,8 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
     return rank;
   }
 
-  // With the two arguments at the top, which stay there. Raises errors.
+  // Calls a ranking function with the two values at the top of the stack as its arguments, and
+  // leaves those values there. Raises a Lua error if the function fails or returns an invalid rank.
   Rank call(lua_State* state, const Script::Function& function) const {
     const int below = lua_gettop(state);
     lua_rawgeti(state, LUA_REGISTRYINDEX, function.reference);
@@ -175,7 +182,7 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
     return rank;
   }
 
-  // Raises an error.
+  // Raises a Lua error that says that the function's result at `index` has the wrong type.
   void wrong_result(lua_State* state, const Script::Function& function, int index,
                     const char* expected) const {
     const bool is_nan = lua_type(state, index) == LUA_TNUMBER && !to_ratio(state, index);
@@ -185,9 +192,12 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
 
   std::unique_ptr<Script> script_;
   Functions functions_;
-  std::optional<Quantities> cluster_;  // What the table under kCluster shows.
-  std::unique_ptr<Memory> memory_;     // Null: rank_agent is called each time.
-  bool called_ = false;                // Since the snapshot was last compared.
+  // The cluster total that the Lua table stored under kCluster contains.
+  std::optional<Quantities> cluster_;
+  // The cache of ranks. If null, the script's rank_agent is called every time.
+  std::unique_ptr<Memory> memory_;
+  // True if a function of the script has run since the snapshot was last compared.
+  bool called_ = false;
   LateFacts late_facts_;
 };
 

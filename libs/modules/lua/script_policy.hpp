@@ -1,4 +1,5 @@
-// The policy of a script makes each decision for which the script defines a function.
+// make_script_policy() creates an allocation policy from a Lua script. The policy makes each
+// decision for which the script defines a function.
 #pragma once
 
 #include <memory>
@@ -10,7 +11,8 @@
 
 namespace meseta::lua {
 
-// Refused if the script has an error, or defines none of the functions.
+// Returns an error if the script fails to load, or defines none of the functions rank_client,
+// rank_agent, rank_victim and admits.
 [[nodiscard]] Result<std::unique_ptr<AllocationPolicy>> make_script_policy(
     const std::string& path, std::string_view text, const ScriptLimits& limits);
 

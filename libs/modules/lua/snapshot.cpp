@@ -7,8 +7,9 @@ namespace meseta::lua {
 
 namespace {
 
-// Calls `visit(index)` for the keys and values, or the upvalues, of the holder at the top, while it
-// returns true. Pops the holder.
+// Calls `visit(index)` for each key and value of the table at the top of the stack, or for each
+// upvalue if that is a function. Stops and returns false as soon as `visit` returns false. Pops the
+// table or function.
 template <class Visit>
 bool all_held(lua_State* state, Visit visit) {
   const int holder = lua_gettop(state);
@@ -35,7 +36,8 @@ bool is_holder(lua_State* state, int index) {
 
 }  // namespace
 
-// 1 and 1.0 differ, and so do 0.0 and -0.0, as a script can tell them apart.
+// Returns a comparable form of the value at this stack index. 1 and 1.0 are different values, and
+// so are 0.0 and -0.0, because a script can distinguish them.
 Snapshot::Value Snapshot::value_at(lua_State* state, int index) {
   Value value{.type = lua_type(state, index)};
   if (value.type == LUA_TNUMBER) {

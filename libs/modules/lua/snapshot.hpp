@@ -1,8 +1,10 @@
-// Snapshot is all that a function of a script can read or change, apart from its arguments.
+// Snapshot records all state that a function of a script can read or change, apart from its
+// arguments.
 //
-// That is its upvalues, with the globals if it names one, the methods of strings, and all that
-// these tables and functions hold in turn. While the snapshot is current, equal arguments give
-// equal results, and a call that leaves it current has no effect but its result.
+// This state consists of the function's upvalues, the globals if the function uses any, the methods
+// of strings, and everything that is reachable from these tables and functions. As long as
+// current() is true, the function gives equal results for equal arguments. A call after which
+// current() is still true has had no side effects.
 #pragma once
 
 #include <cstddef>
@@ -16,35 +18,41 @@ namespace meseta::lua {
 
 class Snapshot {
  public:
-  // Comparing more would take longer than most calls. An entry of a table is two values.
+  // The maximum number of values in a snapshot. Comparing more values would take longer than most
+  // calls. A table entry counts as two values.
   static constexpr std::size_t kValuesMax = 1000;
 
-  // Of the function with this reference in the registry. No value if it reaches too many values.
+  // Takes a snapshot for the function with this reference in the Lua registry. Returns nothing if
+  // more than kValuesMax values are reachable from the function.
   [[nodiscard]] static std::optional<Snapshot> of(lua_State* state, int function);
 
-  // Whether nothing has changed since. A table that has only changed its order counts as changed.
+  // Returns true if nothing has changed since the snapshot was taken. A table counts as changed
+  // even if only its iteration order has changed.
   [[nodiscard]] bool current(lua_State* state) const;
 
  private:
   struct Value {
     int type = LUA_TNONE;
     bool integer = false;
-    std::uint64_t bits = 0;  // Of a number or a boolean, or the address of an object.
+    // The bits of a number or a boolean, or the address of any other value.
+    std::uint64_t bits = 0;
 
     friend bool operator==(const Value&, const Value&) = default;
   };
-  // A table, or a function with upvalues.
+  // A value that contains other values: a table, or a function with upvalues.
   struct Holder {
     Value value;
-    lua_Integer position = 0;  // In the list `kept_`.
-    std::size_t end = 0;       // Of its part of `values_`.
+    lua_Integer position = 0;  // The index of the holder in the Lua list `kept_`.
+    std::size_t end = 0;       // The index in `values_` just after this holder's last value.
   };
 
   static Value value_at(lua_State* state, int index);
 
   std::vector<Holder> holders_;
   std::vector<Value> values_;
-  int kept_ = LUA_NOREF;  // A list of all values, so that no other object gets the address of one.
+  // The registry reference of a Lua list with all recorded values. The list keeps them alive, so
+  // that no new object can reuse one of their addresses.
+  int kept_ = LUA_NOREF;
 };
 
 }  // namespace meseta::lua
