@@ -11,7 +11,7 @@ constexpr std::string_view kBase64Letters =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 constexpr std::uint8_t kNoLetter = 64;
 
-// The six bits for which each character stands.
+// The 6-bit value of each character, or kNoLetter if the character is not in the alphabet.
 constexpr std::array<std::uint8_t, 256> kBase64Values = [] {
   std::array<std::uint8_t, 256> values{};
   values.fill(kNoLetter);
@@ -24,7 +24,8 @@ std::uint32_t value_of_letter(char letter) {
   return kBase64Values[static_cast<unsigned char>(letter)];
 }
 
-// Decodes groups of four letters, up to the first with another character. Returns their number.
+// Decodes groups of four characters into `to`, and stops at the first group with a character
+// outside the alphabet. Returns the number of groups decoded.
 std::size_t decode_whole_groups(std::string_view text, char* to) {
   std::size_t groups = 0;
   for (; text.size() >= 4; text.remove_prefix(4), ++groups) {
@@ -61,7 +62,7 @@ std::optional<std::string> from_base64(std::string_view text) {
   const std::size_t groups = decode_whole_groups(text, bytes.data());
   std::size_t size = groups * 3;
   std::uint32_t bits = 0;
-  std::size_t letters = 0;  // Of the last group.
+  std::size_t letters = 0;  // The number of letters read in the current group of four.
   std::size_t padding = 0;
   for (const char character : text.substr(groups * 4)) {
     const std::uint32_t value = value_of_letter(character);

@@ -1,5 +1,6 @@
-// What Boost calls in code that is compiled without exceptions, where it would otherwise throw.
-// Meseta checks its input before it gives it to Boost, so each call is a bug.
+// This file defines the functions that Boost calls instead of throwing when it is compiled without
+// exceptions. Meseta checks its input before passing it to Boost, so any call of these functions is
+// a bug.
 #include <boost/throw_exception.hpp>
 #include <exception>
 
@@ -7,7 +8,7 @@
 
 namespace boost {
 
-// Weak, as a program that links this library may have its own.
+// The definitions are weak, because a program that links this library may provide its own.
 [[gnu::weak]] void throw_exception(const std::exception& error, const source_location& place) {
   meseta::check_failed(error.what(), place.file_name(), static_cast<int>(place.line()));
 }

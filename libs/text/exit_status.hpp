@@ -1,4 +1,4 @@
-// ExitStatus is how a command ends.
+// ExitStatus lists the exit codes of Meseta's commands.
 #pragma once
 
 namespace meseta {

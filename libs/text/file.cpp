@@ -25,7 +25,7 @@ struct CloseFile {
   void operator()(std::FILE* file) const { std::fclose(file); }
 };
 
-// Calls inflateEnd in every case.
+// Owns a zlib stream, and calls inflateEnd() when it is destroyed.
 class Inflater {
  public:
   Inflater() { ready_ = inflateInit2(&stream, kGzipWindow) == Z_OK; }
@@ -44,7 +44,9 @@ class Inflater {
 
 bool is_gzip(const std::string& bytes) { return bytes.starts_with("\x1f\x8b"); }
 
-// What the last member of a gzip file says about its size, as far as deflate can pack.
+// Estimates the decompressed size from the size field at the end of a gzip file. That field covers
+// only the last member and may be wrong, so the result is limited by the highest ratio that deflate
+// can reach.
 std::size_t unpacked_size(const std::string& bytes) {
   constexpr std::size_t kRatioMax = 1032;
   std::size_t size = 0;
@@ -54,7 +56,7 @@ std::size_t unpacked_size(const std::string& bytes) {
   return std::min(size, bytes.size() * kRatioMax);
 }
 
-// A format that is recognized but not read.
+// A file format that is recognized only to give a helpful error message.
 struct OtherFormat {
   std::size_t offset;
   std::string_view mark;
@@ -147,13 +149,15 @@ Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
     return refuse_with(errno);
   }
   std::string bytes;
-  // A text that grows needs twice the memory. Pipes have no size.
+  // Reserve the memory in advance, because a string that grows temporarily needs twice its size.
+  // The size of a pipe is unknown.
   std::error_code unknown;
   const std::uintmax_t size = std::filesystem::file_size(path, unknown);
   if (!unknown) bytes.reserve(std::min<std::uintmax_t>(size, bytes_max) + kChunk);
   for (;;) {
     const std::size_t used = bytes.size();
-    // Endless input then takes little more memory than the limit.
+    // If large input has an unknown size, reserve the whole limit at once. Endless input then takes
+    // only a little more memory than the limit.
     if (unknown && used > bytes_max / 16 && bytes_max < kFileBytesMax)
       bytes.reserve(bytes_max + kChunk);
     if (used > bytes_max) return refuse(path + ": " + too_large(bytes_max));

@@ -1,5 +1,5 @@
-// FileReader is where scenarios and traces are read from. Files can be compressed by gzip, which is
-// recognized by their first two bytes. Texts are returned in UTF-8.
+// FileReader is the interface through which scenarios and traces are read. A file may be compressed
+// with gzip, which is recognized by its first two bytes. The text is returned in UTF-8.
 #pragma once
 
 #include <cstddef>
@@ -9,19 +9,21 @@
 
 namespace meseta {
 
-// Largest file, before and after unpacking.
+// The maximum size of a file, both before and after decompression.
 inline constexpr std::size_t kFileBytesMax = std::size_t{1} << 30U;
 
-// Unpacks gzip data, also of several members. Returns text unchanged. Archives, data compressed by
-// other programs, and data that are damaged, cut off or larger than `bytes_max` after unpacking are
-// an error.
+// Decompresses gzip data, which may consist of several members. Data that are not compressed are
+// returned unchanged. Returns an error for archives, for other compression formats, and for gzip
+// data that are damaged, truncated, or larger than `bytes_max` after decompression.
 [[nodiscard]] Result<std::string> unpacked(std::string bytes,
                                            std::size_t bytes_max = kFileBytesMax);
 
-// The path without `.` and `..`, unless that is another file, as it can be behind a symbolic link.
+// Returns the path with its `.` and `..` components resolved. Returns the path unchanged if the
+// shorter path would name a different file, which can happen with symbolic links.
 [[nodiscard]] std::string shortened_path(const std::string& path);
 
-// Errors say what is wrong and what is expected, without a place in the scenario.
+// Reads whole files. Error messages say what is wrong and what is expected, but do not include a
+// position in the scenario.
 class FileReader {
  public:
   FileReader() = default;

@@ -1,5 +1,6 @@
-// ForeignYaml is a file of Compose or Marathon. It is read as parse_yaml() reads, but can have the
-// standard tags of YAML, such as `!!str`, and the tags `!reset` and `!override` of Compose.
+// ForeignYaml is a parsed file of Compose or Marathon. It is parsed like parse_yaml() does, but may
+// also contain the standard YAML tags, such as `!!str`, and the Compose tags `!reset` and
+// `!override`.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +13,7 @@ namespace meseta {
 
 enum class MergeTag : std::uint8_t { Reset, Override };
 
-// The tags of Compose, by the line and the column of the value that has one.
+// The Compose tags in a file, keyed by the line and column of the tagged value.
 using MergeTags = std::map<std::pair<std::uint32_t, std::uint32_t>, MergeTag>;
 
 struct ForeignYaml {

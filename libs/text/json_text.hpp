@@ -1,4 +1,5 @@
-// json_text() is a part of a YAML tree as JSON. The engine reads the values of Mesos flags as JSON.
+// json_text() converts a part of a YAML tree to JSON. This is needed because the engine reads the
+// values of Mesos flags as JSON.
 #pragma once
 
 #include <string>
@@ -7,7 +8,8 @@
 
 namespace meseta {
 
-// Texts in quotes become strings. Numbers, `true` and `false` without quotes keep their type.
+// Returns the node as JSON text. Unquoted numbers, `true` and `false` keep their type. All other
+// scalars become strings.
 [[nodiscard]] std::string json_text(const YamlNode& node);
 
 }  // namespace meseta

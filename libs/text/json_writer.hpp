@@ -1,8 +1,9 @@
 // JsonWriter writes JSON as text.
 //
-// It indents by two spaces for each level, except in objects and arrays that are opened `Flat`.
-// Integers are exact and decimals come from fixed point numbers, so equal values give equal bytes.
-// Texts are escaped. Bytes that are not UTF-8 become U+FFFD.
+// The output is indented by two spaces per level, except that objects and arrays opened as `Flat`
+// stay on one line. Integers are exact, and decimals are written from fixed-point numbers, so equal
+// values always give equal output. Strings are escaped, and bytes that are not valid UTF-8 become
+// U+FFFD.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@ class JsonWriter {
 
   enum class Shape : std::uint8_t { Tall, Flat };
 
-  // Must come before each value of an object.
+  // Writes the key of an object member. Call this before each value in an object.
   JsonWriter& key(std::string_view name);
 
   void open_object(Shape shape = Shape::Tall) { open('{', '}', shape); }
@@ -28,10 +29,10 @@ class JsonWriter {
 
   void text(std::string_view value);
   void number(std::uint64_t value);
-  void fixed(std::int64_t value, unsigned decimals);  // value / 10^decimals
+  void fixed(std::int64_t value, unsigned decimals);  // Writes value / 10^decimals.
   void boolean(bool value);
   void null();
-  void raw(std::string_view json);  // A complete value that is JSON already.
+  void raw(std::string_view json);  // Writes a complete value that is already JSON text.
 
  private:
   struct Level {

@@ -1,4 +1,5 @@
-// known_names is the end of an error about an unknown name: which names are there?
+// known_names() builds the end of an error message about an unknown name, which lists the valid
+// names.
 #pragma once
 
 #include <string>
@@ -7,8 +8,9 @@
 
 namespace meseta {
 
-// ` (did you mean 'web'?); expected one of web, batch`. The question is left out if no name is
-// similar, and the end of a long list, too. Without names: `; expected ` and `otherwise`.
+// Returns a text such as ` (did you mean 'web'?); expected one of web, batch`. The suggestion is
+// omitted if no name is similar to `unknown`, and a long list is truncated. If `names` is empty,
+// returns `; expected ` followed by `otherwise`.
 [[nodiscard]] std::string known_names(std::string_view unknown,
                                       const std::vector<std::string>& names,
                                       std::string_view otherwise);

@@ -6,7 +6,8 @@ namespace meseta {
 
 namespace {
 
-// The two largest units, without zeros.
+// Formats a duration with its largest non-zero unit and the next smaller unit, such as `2d 3h`. The
+// second unit is omitted if it is zero.
 std::string long_span(std::uint64_t ns) {
   constexpr std::array<NamedUnit, 4> kUnits{{{86'400, "d"}, {3600, "h"}, {60, "m"}, {1, "s"}}};
   std::uint64_t left = (ns + 500'000'000) / 1'000'000'000;

@@ -24,21 +24,24 @@ std::string reason(const std::string& path) {
   return "cannot write " + path + ": " + std::strerror(errno);
 }
 
-// The path by which linkat() finds a file without a name.
+// Returns the path through which linkat() can refer to an unnamed file.
 std::string handle_of(int descriptor) { return "/proc/self/fd/" + std::to_string(descriptor); }
 
-// -1: not supported.
+// Opens an unnamed file in the folder of `path`. Returns its descriptor, or -1 if that is not
+// possible.
 int open_nameless(const std::string& path) {
   const fs::path folder = fs::path(path).parent_path();
   const int descriptor =
       ::open(folder.empty() ? "." : folder.c_str(), O_WRONLY | O_TMPFILE | O_CLOEXEC, 0666);
-  // Without /proc the file could not get its name in the end.
+  // The unnamed file is used only if /proc is available, because commit() needs /proc to give the
+  // file its name.
   if (descriptor < 0 || ::access(handle_of(descriptor).c_str(), F_OK) == 0) return descriptor;
   ::close(descriptor);
   return -1;
 }
 
-// Pipes and devices: renaming over them would replace them.
+// Returns true for pipes and devices. They must be written directly, because a rename would replace
+// them.
 bool is_special(const std::string& path) {
   std::error_code ignored;
   const fs::file_status status = fs::status(path, ignored);
@@ -98,7 +101,8 @@ void OutputFile::flush(std::string_view bytes) {
   }
 }
 
-// linkat() does not replace files, so the file gets a temporary name first.
+// Links the unnamed file under the temporary name `<path>.partial`, which commit() then renames.
+// This extra step is needed because linkat() cannot replace an existing file.
 void OutputFile::name() {
   const std::string handle = handle_of(descriptor_);
   ::unlink(partial().c_str());
@@ -143,7 +147,7 @@ Result<void> check_file(const std::string& flag, const std::string& path) {
 
 Result<void> check_folder(const std::string& flag, const std::string& path) {
   if (path.empty()) return refuse(flag + ": empty path; expected a folder");
-  // If the folder does not exist, the nearest path above it that exists must be one.
+  // If the folder does not exist yet, its nearest existing ancestor must be a folder.
   std::error_code ignored;
   fs::path nearest = fs::absolute(path, ignored).lexically_normal();
   while (!fs::exists(fs::symlink_status(nearest, ignored)) && nearest.has_relative_path()) {

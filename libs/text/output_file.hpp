@@ -1,10 +1,10 @@
-// OutputFile: a file that is written completely or not at all.
+// OutputFile is a file that is written either completely or not at all.
 //
-// The bytes go to a file without a name in the same folder, which gets its name when it is
-// complete. So a program that ends early leaves nothing behind. If the file system does not support
-// that, the bytes go to `<path>.partial`, which remains only if the program is killed. A path that
-// exists and is not a regular file (a pipe, a device) is written directly. After the first error,
-// which commit() returns, nothing more is written.
+// The bytes go to an unnamed file in the target folder, and commit() gives that file its name. So a
+// program that ends early leaves nothing behind. If the file system does not support unnamed files,
+// the bytes go to `<path>.partial`, which is left behind only if the program is killed. If the path
+// exists and is not a regular file, such as a pipe or a device, it is written directly. After the
+// first error nothing more is written, and commit() returns that error.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@ class OutputFile final : public Sink {
 
   void write(std::string_view bytes) override;
 
-  // Whether an error occurred.
+  // Returns true if an error has occurred.
   [[nodiscard]] bool failed() const { return !error_.empty(); }
 
   // Writes the remaining bytes and gives the file its name. On an error the file is removed.
@@ -48,11 +48,11 @@ class OutputFile final : public Sink {
   std::string error_;
 };
 
-// A whole file at once.
+// Writes a whole file in one call, either completely or not at all.
 [[nodiscard]] Result<void> write_file(const std::string& path, std::string_view bytes);
 
-// Check whether `path` can be the file or folder for output, without writing anything. Errors begin
-// with `flag`.
+// These functions check, without writing anything, that `path` can be used as an output file or an
+// output folder. Error messages begin with `flag`.
 [[nodiscard]] Result<void> check_file(const std::string& flag, const std::string& path);
 [[nodiscard]] Result<void> check_folder(const std::string& flag, const std::string& path);
 // Creates the folder, and the folders above it, if they do not exist.

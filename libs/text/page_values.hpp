@@ -1,7 +1,8 @@
-// Page values are the fields in the JSON of a daemon, and the texts that commands make of them.
+// These functions read fields from the JSON that a daemon's endpoints return, and format them for
+// the output of commands.
 //
-// A `key` is the name of a field, a path such as `/drain_info/state`, or empty for the value
-// itself.
+// A `key` is either the name of a field, a JSON pointer such as `/drain_info/state`, or empty to
+// select the value itself.
 #pragma once
 
 #include <simdjson.h>
@@ -15,13 +16,14 @@ namespace meseta {
 
 using Json = simdjson::dom::element;
 
-// Nullopt if the field is missing or null.
+// Returns the value of the field, or nothing if the field is missing or null.
 [[nodiscard]] std::optional<Json> json_at(Json object, std::string_view key);
 [[nodiscard]] bool has_list(Json object, std::string_view key);
-// A text without its quotes, or any other value as JSON.
+// Returns a string value without its quotes, and any other value as JSON text.
 [[nodiscard]] std::string value_text(Json value);
 
-// The value of a field. Empty, 0, false, or no items if it is missing or of another type.
+// These functions return the value of a field. If the field is missing or has another type, they
+// return an empty value, 0 or false.
 [[nodiscard]] std::string text_in(Json object, std::string_view key);
 [[nodiscard]] double number_in(Json object, std::string_view key);
 [[nodiscard]] std::optional<std::int64_t> integer_in(Json object, std::string_view key);
@@ -30,31 +32,34 @@ using Json = simdjson::dom::element;
 [[nodiscard]] std::vector<std::string> texts_in(Json object, std::string_view key);
 [[nodiscard]] std::vector<std::pair<std::string, Json>> members_in(Json object,
                                                                    std::string_view key);
-// The object in this field. If there is none, `object` itself.
+// Returns the value of the field, or `object` itself if the field is missing.
 [[nodiscard]] Json object_in(Json object, std::string_view key);
-// The field with the content of a call or an event: `task_added` for TASK_ADDED.
+// Returns the name of the field that holds the content of a call or an event of this type, such as
+// `task_added` for TASK_ADDED.
 [[nodiscard]] std::string content_key(std::string type);
 
-// The seconds since the time in this field. Negative: the field is missing.
+// Returns the seconds that have passed since the timestamp in the field, or a negative number if
+// the field is missing.
 [[nodiscard]] double age_in(Json object, std::string_view key);
-// The amounts of a resource in this field of all objects together.
+// Returns the total amount of `resource` in the field `key` of all objects.
 [[nodiscard]] double sum_over(const std::vector<Json>& objects, std::string_view key,
                               std::string_view resource);
-// `1.5` for cpus, `512MB` for mem.
+// Formats an amount of a resource, such as `1.5` for cpus or `512MB` for mem.
 [[nodiscard]] std::string readable_amount(std::string_view resource, double amount);
-// `1.5/8`, `512MB/16GB`: how much of a resource is used, and the total.
+// Formats the used and the total amount of a resource, such as `1.5/8` or `512MB/16GB`.
 [[nodiscard]] std::string share_in(Json object, const std::string& resource);
 
 [[nodiscard]] std::string separated(const std::vector<std::string>& texts,
                                     std::string_view separator);
 
-// A table without characters that a terminal would take as commands. Its first `left` columns are
-// aligned left.
+// The rows of a table. shown_table() formats them with the first `left` columns aligned left, and
+// replaces the characters that a terminal would interpret as commands.
 using TableRows = std::vector<std::vector<std::string>>;
 [[nodiscard]] std::string shown_table(TableRows rows, std::size_t left);
 [[nodiscard]] std::string sorted_table(std::vector<std::string> headings, TableRows rows,
                                        std::size_t left);
-// JSON for stdout: unchanged, but on a terminal without such characters.
+// Returns the JSON for printing to stdout, with a final newline. If stdout is a terminal,
+// characters that it would interpret as commands are replaced.
 [[nodiscard]] std::string shown_json(const std::string& json);
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// TextPlace is a place in the input: a line and column of the scenario file, or an override.
-// Findings keeps the first error, and all warnings.
+// TextPlace is a position in the input: either a line and column of the scenario file, or a `--set`
+// override. Findings collects the first error and all warnings about the input.
 #pragma once
 
 #include <cstdint>
@@ -23,31 +23,34 @@ struct TextPlace {
   friend bool operator==(const TextPlace&, const TextPlace&) = default;
 };
 
-// The files and overrides that places refer to.
+// The names of the file and the overrides that a TextPlace can refer to.
 struct Sources {
   std::string file;
-  std::vector<std::string> overrides;  // `path=value`
+  std::vector<std::string> overrides;  // Each override has the form `path=value`.
 
-  // `FILE:LINE:COLUMN` or `--set path=value`
+  // Formats a position as `FILE:LINE:COLUMN`, or as `--set path=value` for an override.
   [[nodiscard]] std::string describe(TextPlace place) const;
 };
 
-// Keeps the first error. After an error the code continues with a harmless value, so that it needs
-// no branches. The result must not be used if there is an error.
+// Collects the first error and all warnings while input is read. After an error, the reading code
+// continues with a harmless value, so that it needs no error branches. Its result must not be used
+// if there is an error.
 class Findings {
  public:
   explicit Findings(const Sources& sources) : sources_(sources) {}
 
-  // `message` says what is wrong and what is expected: "x is 'y'; expected z".
+  // Records an error at `place`, unless there already is an error. `message` says what is wrong and
+  // what is expected: "x is 'y'; expected z".
   void refuse(TextPlace place, const std::string& message) {
     if (!error_) error_ = Refusal{sources_.describe(place) + ": " + message};
   }
-  // An error with a place of its own, in another file.
+  // Records an error whose message already names its position, such as an error in another file.
   void refuse(Refusal refusal) {
     if (!error_) error_ = std::move(refusal);
   }
 
-  // Something that is valid but probably not what the user wants. Reported beside the result.
+  // Records a warning about input that is valid but probably not what the user wants. Warnings are
+  // reported together with the result.
   void warn(TextPlace place, const std::string& message) {
     warn(sources_.describe(place) + ": " + message);
   }

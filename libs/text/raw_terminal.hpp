@@ -1,6 +1,8 @@
-// RawTerminal is the terminal of stdin while it passes on each key unchanged, Ctrl-C included.
+// RawTerminal puts the terminal of stdin into raw mode, in which every key is passed on unchanged,
+// including Ctrl-C.
 //
-// Its settings are restored when this object is destroyed, or when a signal ends the process.
+// The terminal's settings are restored when this object is destroyed, or when a signal ends the
+// process.
 #pragma once
 
 namespace meseta {

@@ -34,7 +34,7 @@ class Re2Matcher final : public TextMatcher {
 }  // namespace
 
 Re2Matchers::Re2Matchers(Options options) : options_(options) {
-  // RE2 replaces 0 by its default.
+  // 0 is not allowed, because RE2 would replace it with its own default limit.
   CHECK(options.memory_bytes_max > 0);
 }
 

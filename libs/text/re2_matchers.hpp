@@ -1,16 +1,17 @@
 // Re2Matchers is the RE2 implementation of regular expressions in offer constraints.
 //
-// Matching takes time linear in the text and a limited amount of memory, so a framework cannot
-// stall the allocator. A regular expression is refused if RE2 cannot parse it, if its program does
-// not fit into `memory_bytes_max`, or if the program has more than `program_size_max` instructions.
-// The installed version of RE2 defines both numbers. In version 20220601, n plain characters are n
-// + 4 instructions, and 4096 bytes are too few for large character classes such as `\pL`.
+// Matching takes time linear in the length of the text and uses a limited amount of memory, so a
+// framework cannot stall the allocator. A regular expression is refused if RE2 cannot parse it, if
+// its compiled program does not fit into `memory_bytes_max`, or if the program has more than
+// `program_size_max` instructions. The size of a program depends on the installed version of RE2.
+// In version 20220601, n plain characters need n + 4 instructions, and 4096 bytes are too few for
+// large character classes such as `\pL`.
 //
-// Regular expressions and texts are UTF-8. An expression that is not UTF-8 is refused. In texts,
-// `.` and classes match whole characters, never a single byte of an invalid one. Only `\C` matches
-// a byte.
-// `(?i)` uses the simple case folding of Unicode, but `\d`, `\w`, `\s` and `\b` know only ASCII.
-// `.` matches no newline unless `(?s)` is set. A zero byte is an ordinary character.
+// Regular expressions and texts are UTF-8. An expression that is not valid UTF-8 is refused. In a
+// text, `.` and character classes match whole characters, and never a byte of an invalid sequence.
+// Only `\C` matches a single byte. `(?i)` uses Unicode's simple case folding, but `\d`, `\w`, `\s`
+// and `\b` know only ASCII. `.` does not match a newline unless `(?s)` is set. A zero byte is an
+// ordinary character.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +25,10 @@ namespace meseta {
 class Re2Matchers final : public TextMatchers {
  public:
   struct Options {
-    std::int64_t memory_bytes_max =
-        4096;  // At least 1. Limit of RE2 for the program and its matching.
-    std::uint32_t program_size_max = 100;  // Instructions.
+    // The memory that RE2 may use for one compiled expression and its matching. Must be at least 1.
+    std::int64_t memory_bytes_max = 4096;
+    // The maximum number of instructions in a compiled expression.
+    std::uint32_t program_size_max = 100;
   };
 
   Re2Matchers() : Re2Matchers(Options{}) {}

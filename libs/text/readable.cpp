@@ -33,9 +33,11 @@ std::string readable_size(double megabytes) {
 }
 
 std::string readable_bytes(double bytes) {
-  const double whole = std::clamp(std::round(bytes), 0.0, 0x1.fp63);  // It fits into 64 bits.
+  // The upper bound ensures that the value fits into 64 bits.
+  const double whole = std::clamp(std::round(bytes), 0.0, 0x1.fp63);
   std::string text = rounded_text(static_cast<std::uint64_t>(whole), kByteUnits);
-  std::erase(text, ',');  // Scripts read tables, too.
+  // Thousands separators are removed, because scripts also read these tables.
+  std::erase(text, ',');
   return text;
 }
 

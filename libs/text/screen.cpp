@@ -53,9 +53,11 @@ std::string without_controls(std::string_view text) {
 
 std::string redrawn_screen(const std::string& body, const std::string& footer) {
   const winsize size = screen_size();
-  // Long lines wrap. No character has more columns than bytes.
+  // A long line wraps onto several rows. Its length in bytes is a safe estimate, because no
+  // character takes more columns than it has bytes.
   const auto height = [&](const std::string& line) { return 1 + line.size() / size.ws_col; };
-  std::size_t used = 2;  // For the number of hidden lines, and for the cursor.
+  // Two rows are reserved: one for the count of hidden lines, and one for the cursor.
+  std::size_t used = 2;
   for (const std::string& line : split_lines(footer)) used += height(line);
   std::string screen = kHomeAndErase;
   std::size_t hidden = 0;

@@ -1,4 +1,4 @@
-// The screen is a terminal on which one text replaces another, as in top(1).
+// These functions redraw a terminal so that each new text replaces the previous text, as in top(1).
 //
 // No mode of the terminal is changed, so there is nothing to restore when the program is killed.
 #pragma once
@@ -8,12 +8,13 @@
 
 namespace meseta {
 
-// The text with `?` for all that a terminal would take as a command: control characters, changes of
-// the writing direction, and bytes that are not UTF-8.
+// Returns the text with `?` in place of everything that a terminal could interpret as a command:
+// control characters, changes of the writing direction, and bytes that are not UTF-8.
 [[nodiscard]] std::string without_controls(std::string_view text);
 
-// What to write to stdout, so that its terminal shows only the lines of `body` and of `footer`. If
-// they do not fit, the last lines of `body` are replaced by their number.
+// Returns the bytes that clear the terminal of stdout and show `body` followed by `footer`. If the
+// lines do not fit on the screen, the last lines of `body` are replaced by one line that says how
+// many are hidden.
 [[nodiscard]] std::string redrawn_screen(const std::string& body, const std::string& footer);
 
 }  // namespace meseta

@@ -7,7 +7,8 @@ namespace meseta {
 
 namespace {
 
-// Each function returns false where the text is not simple.
+// A recursive parser for the simple subset of YAML. Each read function returns false if it meets
+// text outside that subset.
 class SimpleYaml {
  public:
   explicit SimpleYaml(std::string_view text) : text_(text) {}
@@ -18,20 +19,24 @@ class SimpleYaml {
   }
 
  private:
-  static constexpr std::size_t kKeysMax = 200;  // Each is compared with those before it.
+  // The maximum number of keys in a map. It is limited because each key is compared with all
+  // earlier keys.
+  static constexpr std::size_t kKeysMax = 200;
   static constexpr std::size_t kKeyBytesMax = 1000;
 
   [[nodiscard]] char peek(std::size_t ahead = 0) const {
     return at_ + ahead < text_.size() ? text_[at_ + ahead] : '\n';
   }
-  // 0 at the end, which so closes all blocks.
+  // Returns the current column, counted from 1. Returns 0 at the end of the text, which closes all
+  // open blocks.
   [[nodiscard]] std::uint32_t column() const {
     return at_ == text_.size() ? 0 : static_cast<std::uint32_t>(at_ - line_begin_ + 1);
   }
   [[nodiscard]] TextPlace place() const { return {.line = line_, .column = column()}; }
   [[nodiscard]] bool at_dash() const { return peek() == '-' && peek(1) == ' '; }
 
-  // Returns whether a line has ended.
+  // Skips spaces, newlines and comments. Returns true if it has passed the end of a line or reached
+  // the end of the text.
   bool skip_blanks() {
     const std::uint32_t before = line_;
     for (bool in_comment = false; at_ < text_.size(); ++at_) {

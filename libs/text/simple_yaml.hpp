@@ -1,6 +1,6 @@
-// Simple YAML is what `meseta scenario from` writes: maps and lists of words and of texts in double
-// quotes without escapes. For a large cluster yaml-cpp would take longer than all the rest of a
-// plan.
+// parse_simple_yaml() is a fast parser for the subset of YAML that `meseta scenario from` writes:
+// maps and lists of plain words and of double-quoted strings without escapes. For a large cluster,
+// parsing with yaml-cpp would take longer than all the other work of `meseta plan`.
 #pragma once
 
 #include <optional>
@@ -10,10 +10,12 @@
 
 namespace meseta {
 
-// Keys and values of one tree, for both readers. Each takes about 120 bytes.
+// The maximum number of keys and values in one tree, for both this parser and yaml-cpp. Each of
+// them takes about 120 bytes of memory.
 inline constexpr std::size_t kYamlNodesMax = 1 << 22;
 
-// The tree that yaml-cpp gives, with the same places. Nothing for any other text, valid or not.
+// Returns the same tree, with the same positions, as parsing with yaml-cpp would. Returns nothing
+// if the text is outside the supported subset, whether or not it is valid YAML.
 [[nodiscard]] std::optional<YamlNode> parse_simple_yaml(std::string_view text);
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// table() is a text table with aligned columns.
+// table() formats rows of text as a table with aligned columns.
 #pragma once
 
 #include <cstddef>
@@ -7,8 +7,9 @@
 
 namespace meseta {
 
-// All rows have the same number of cells. The first `left` columns are aligned left, the others
-// right. Each line begins with `indent` spaces. Widths count characters of UTF-8.
+// All rows must have the same number of cells. The first `left` columns are aligned left, and the
+// others right. Each line begins with `indent` spaces. Column widths are counted in UTF-8
+// characters, not in bytes.
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left,
                   std::size_t indent);
 

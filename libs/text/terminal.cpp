@@ -14,7 +14,8 @@ namespace {
 constexpr std::size_t kWidthMin = 40;
 constexpr std::size_t kWidthMax = 160;  // Wider charts are harder to read.
 
-// As setlocale would decide, without changing anything for the whole process.
+// Returns true if the environment selects a UTF-8 locale. It reads the same variables as
+// setlocale(), but does not change the locale of the process.
 bool locale_is_utf8() {
   for (const char* const name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
     const char* const value = std::getenv(name);

@@ -13,13 +13,15 @@ namespace {
 
 using Utf16 = boost::locale::utf::utf_traits<char16_t>;
 
-constexpr boost::locale::utf::code_point kReplacement = 0xFFFD;  // For half a character.
+// Replaces an unpaired UTF-16 surrogate.
+constexpr boost::locale::utf::code_point kReplacement = 0xFFFD;
 
 bool is_character(boost::locale::utf::code_point point) {
   return point != boost::locale::utf::illegal && point != boost::locale::utf::incomplete;
 }
 
-// `low` and `high` are the positions of the two bytes of each unit.
+// Converts UTF-16 to UTF-8. `low` and `high` give the byte order: they are the offsets of the low
+// and the high byte in each 16-bit unit.
 std::string from_utf16(std::string_view bytes, std::size_t low, std::size_t high) {
   std::vector<char16_t> units;
   units.reserve(bytes.size() / 2);

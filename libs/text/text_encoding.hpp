@@ -1,5 +1,6 @@
-// text_encoding is how programs save text: UTF-8 with or without a byte-order mark, or UTF-16, and
-// the ends of lines. The readers of Meseta expect UTF-8 and line feeds.
+// These functions normalize the ways in which programs save text: UTF-8 with or without a
+// byte-order mark, UTF-16, and different line endings. Meseta's parsers expect UTF-8 with line
+// feeds.
 #pragma once
 
 #include <cstddef>
@@ -8,11 +9,13 @@
 
 namespace meseta {
 
-// The text in UTF-8 without a byte-order mark. UTF-16 is recognized by its mark. If carriage
-// returns alone end the lines, they become line feeds. Other bytes are returned unchanged.
+// Returns the text as UTF-8 without a byte-order mark. UTF-16 is recognized by its byte-order mark
+// and converted. If the text has no line feed, its carriage returns become line feeds. All other
+// bytes are returned unchanged.
 [[nodiscard]] std::string utf8_text(std::string bytes);
 
-// The position of the first byte that is not UTF-8, or npos.
+// Returns the position of the first byte that is not valid UTF-8, or npos if the whole text is
+// valid.
 [[nodiscard]] std::size_t find_non_utf8(std::string_view text);
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// TextStream is a text that is read piece by piece, so that it need not fit into memory. A file can
-// have the compression and the encodings that DiskFiles reads.
+// TextStream reads a text piece by piece, so that the text does not have to fit into memory. It
+// accepts the same compression and encodings as DiskFiles.
 #pragma once
 
 #include <cstddef>
@@ -17,21 +17,24 @@ namespace meseta {
 
 class TextStream {
  public:
-  // So many bytes behind view() can be read, as simdjson does.
+  // The number of bytes after the end of view() that are safe to read. simdjson needs this padding.
   static constexpr std::size_t kPadding = 64;
 
   explicit TextStream(std::string text);
-  // Reads the first piece, of 1 MiB.
+  // Opens the file and reads its first piece, which has up to 1 MiB.
   [[nodiscard]] static Result<TextStream> open(const std::string& path);
 
-  // What has been read and not consumed. It is valid until more().
+  // Returns the text that has been read and not consumed yet. The view is valid until the next call
+  // of more().
   [[nodiscard]] std::string_view view() const { return {buffer_.data() + begin_, end_ - begin_}; }
   void consume(std::size_t bytes) { begin_ += bytes; }
-  // Makes view() longer. False at the end, and after an error.
+  // Reads the next piece and appends it to view(). Returns false at the end of the text, and after
+  // an error.
   bool more();
-  // Why the text has ended too early.
+  // Returns the error that ended the text early, or nothing if there was no error.
   [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
-  // All that is not consumed, up to kFileBytesMax.
+  // Reads to the end and returns all text that is not consumed yet. Returns an error if that is
+  // more than kFileBytesMax.
   [[nodiscard]] Result<std::string> rest() &&;
 
  private:

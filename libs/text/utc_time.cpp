@@ -23,7 +23,9 @@ std::optional<std::int64_t> parse_utc(const std::string& text) {
   std::tm given{};
   const char* const rest = strptime(text.c_str(), "%FT%T%z", &given);
   if (rest == nullptr || *rest != '\0' || given.tm_year + 1900 > 2200) return std::nullopt;
-  std::tm normal = given;  // timegm() turns 30 February into a day of March.
+  // timegm() changes an invalid date such as 30 February into a day in March. It works on a copy,
+  // so that this can be detected.
+  std::tm normal = given;
   const std::time_t time = timegm(&normal) - given.tm_gmtoff;
   if (time < 0 || normal.tm_mday != given.tm_mday) return std::nullopt;
   return seconds(time).ns;

@@ -1,4 +1,5 @@
-// A UTC time is a number of nanoseconds since 1970, which people write as in RFC 3339.
+// These functions convert between UTC times, given as nanoseconds since 1970, and their text form
+// in RFC 3339.
 #pragma once
 
 #include <cstdint>
@@ -8,9 +9,10 @@
 namespace meseta {
 
 [[nodiscard]] std::int64_t utc_now();
-// `2030-01-31T22:00:00Z`
+// Formats a time in whole seconds, such as `2030-01-31T22:00:00Z`.
 [[nodiscard]] std::string utc_text(std::int64_t ns);
-// Also with an offset, such as `+01:00`. Empty: it is no time from 1970 to 2200.
+// Parses a time such as `2030-01-31T22:00:00Z`. An offset such as `+01:00` is also accepted.
+// Returns nothing if the text is not a valid time between the years 1970 and 2200.
 [[nodiscard]] std::optional<std::int64_t> parse_utc(const std::string& text);
 
 }  // namespace meseta

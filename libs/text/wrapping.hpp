@@ -1,4 +1,4 @@
-// Wrapping is the division of a text into lines of a limited width.
+// wrapped() breaks a text into lines of a limited width.
 #pragma once
 
 #include <cstddef>
@@ -7,11 +7,14 @@
 namespace meseta {
 
 struct TextLayout {
-  std::size_t column = 0;  // Of the first character of each line.
-  std::size_t width = 80;  // Of whole lines. A single word may be longer.
+  std::size_t column = 0;  // The number of spaces by which each line is indented.
+  // The maximum width of a line, including its indentation. A line with a single word may be
+  // longer.
+  std::size_t width = 80;
 };
 
-// The text in lines that fit. Line feeds in the text are kept.
+// Returns the text broken at spaces into lines that fit the layout. Line feeds in the text are
+// kept.
 [[nodiscard]] std::string wrapped(const std::string& text, TextLayout layout);
 
 }  // namespace meseta

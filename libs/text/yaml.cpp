@@ -26,7 +26,9 @@ namespace meseta {
 namespace {
 
 constexpr std::size_t kStreamDepthMax = 200;
-constexpr std::size_t kSimpleBytesMin = 8192;  // For less, yaml-cpp is fast enough.
+// The simple parser is tried only for texts of at least this size. For smaller texts, yaml-cpp is
+// fast enough.
+constexpr std::size_t kSimpleBytesMin = 8192;
 constexpr std::string_view kStandardTag = "tag:yaml.org,2002:";  // What `!!` stands for.
 
 // Thrown by the tree builder to stop the parser. Caught in this file.
@@ -53,7 +55,8 @@ void apply_standard_tag(std::string_view type, YamlNode& node) {
   node.text = *std::move(bytes);
 }
 
-// For the escapes `\N` and `\_`, yaml-cpp gives only the second byte of the character.
+// Repairs the output of yaml-cpp for the escapes `\N` and `\_`, for which it gives only the second
+// byte of the UTF-8 character.
 std::string with_whole_characters(std::string_view text) {
   std::string whole;
   for (auto at = find_non_utf8(text); at != std::string_view::npos; at = find_non_utf8(text)) {
@@ -73,13 +76,14 @@ class TreeBuilder final : public YAML::EventHandler {
   [[nodiscard]] YamlNode take() { return std::move(root_); }
   [[nodiscard]] std::size_t nodes() const { return nodes_; }
   [[nodiscard]] TextPlace last_place() const { return last_place_; }
-  // The map or list that was begun last and has not ended, or null.
+  // Returns the innermost map or list that is still open, or null if there is none.
   [[nodiscard]] const YamlNode* unclosed() const {
     return stack_.empty() ? nullptr : &stack_.back().node;
   }
 
   void OnDocumentStart(const YAML::Mark& mark) override {
-    // The parser does not get past a stray comma, and reports empty documents for ever.
+    // At a stray comma the parser makes no progress and reports empty documents forever. Stop if
+    // two documents begin at the same position.
     if (sink_ != nullptr && std::exchange(document_at_, mark.pos) == mark.pos) {
       throw Stop{place(mark), "unexpected character; expected a map such as 'key: value'"};
     }
@@ -126,7 +130,8 @@ class TreeBuilder final : public YAML::EventHandler {
  private:
   struct Open {
     YamlNode node;
-    bool key_is_next = true;  // In a map: the last entry is complete.
+    // In a map, true if the last entry is complete, so the next node is a key.
+    bool key_is_next = true;
     std::set<std::string> keys;
     YAML::anchor_t anchor = 0;
     bool merges = false;
@@ -184,7 +189,8 @@ class TreeBuilder final : public YAML::EventHandler {
     add(std::move(last.node), last.anchor);
   }
 
-  // The map's own keys win, and then those of the earlier map.
+  // Replaces the merge key `<<` with the entries of the maps that it names. The map's own keys take
+  // precedence, and an earlier merged map takes precedence over a later one.
   static void merge(Open& map) {
     YamlNode value = std::move(*map.node.find("<<"));
     std::erase_if(map.node.entries, [](const YamlEntry& entry) { return entry.key == "<<"; });
@@ -225,7 +231,7 @@ class TreeBuilder final : public YAML::EventHandler {
     } else if (parent.key_is_next) {
       add_key(parent, std::move(node));
     } else {
-      // A missing value has the place of its key.
+      // A missing value gets the position of its key.
       if (node.kind == YamlNode::Kind::Null) node.place = parent.node.entries.back().place;
       parent.node.entries.back().value = std::move(node);
       parent.key_is_next = true;
@@ -238,7 +244,8 @@ class TreeBuilder final : public YAML::EventHandler {
       const auto first =
           std::find_if(parent.node.entries.begin(), parent.node.entries.end(),
                        [&](const YamlEntry& entry) { return entry.key == node.text; });
-      // At the top it is two documents without `---`, of which the first would be lost.
+      // A stream may repeat keys, except at the top level of a document without `items`. There, a
+      // repeated key means two documents without `---` between them, and the first would be lost.
       if (sink_ == nullptr || (stack_.size() == 1 && !parent.keys.contains("items"))) {
         throw Stop{node.place, "key " + quote_input(node.text) + " is given twice, first in line " +
                                    std::to_string(first->place.line) + "; expected each key once"};
@@ -250,7 +257,7 @@ class TreeBuilder final : public YAML::EventHandler {
     parent.key_is_next = false;
   }
 
-  // Keys must be scalars.
+  // Throws if a key is expected next and `node` is not a scalar.
   void check_no_key(const YamlNode& node) const {
     if (stack_.empty() || stack_.back().node.kind != YamlNode::Kind::Map) return;
     if (!stack_.back().key_is_next || node.kind == YamlNode::Kind::Scalar) return;
@@ -259,8 +266,11 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   std::int32_t override_index_ = -1;
-  MergeTags* tags_ = nullptr;       // Null unless the text is a ForeignYaml.
-  const YamlSink* sink_ = nullptr;  // Null: the text is read strictly.
+  // Receives the Compose tags. Null unless a ForeignYaml is being parsed.
+  MergeTags* tags_ = nullptr;
+  // Receives the nodes when a stream is read. If null, the text is parsed strictly, as one
+  // document.
+  const YamlSink* sink_ = nullptr;
   std::size_t depth_max_ = kYamlDepthMax;
   std::size_t nodes_ = 0;
   std::size_t nodes_handed_over_ = 0;
@@ -279,17 +289,18 @@ TextPlace place_of(const YAML::Exception& error) {
           .column = static_cast<std::uint32_t>(error.mark.column + 1)};
 }
 
-// The place of the character at `offset`.
+// Returns the line and column of the byte at `offset`.
 TextPlace place_at(std::string_view text, std::size_t offset) {
   const std::string_view before = text.substr(0, offset);
-  const std::size_t line_begin = before.rfind('\n') + 1;  // 0 in the first line.
+  const std::size_t line_begin = before.rfind('\n') + 1;  // In the first line, npos + 1 gives 0.
   const auto lines = std::count(before.begin(), before.end(), '\n');
   return {.line = static_cast<std::uint32_t>(lines + 1),
           .column = static_cast<std::uint32_t>(offset - line_begin + 1)};
 }
 
-// A mistake that cannot be seen in an editor. The parser reports it in several ways, at its line or
-// the next.
+// Looks for a mistake that cannot be seen in an editor: a tab in the indentation, or a no-break
+// space. The parser reports such a mistake with various messages, either at its line or at the next
+// line, so both lines are searched.
 std::optional<Stop> invisible_mistake(std::string_view text, std::uint32_t error_line) {
   constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
   std::uint32_t line = 1;
@@ -312,8 +323,8 @@ std::optional<Stop> invisible_mistake(std::string_view text, std::uint32_t error
   return std::nullopt;
 }
 
-// Describes common mistakes better than the messages of the parser, which name rules of its
-// grammar.
+// Converts a parser error into a message that describes the likely mistake. The parser's own
+// messages only name rules of its grammar.
 Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string_view text) {
   namespace messages = YAML::ErrorMsg;
   const TextPlace place = place_of(error);
@@ -346,8 +357,9 @@ Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string
   return {place, "invalid YAML: " + error.msg + "; expected a map such as 'key: value'"};
 }
 
-// yaml-cpp keeps all that could still become a key, such as a list in brackets, with over 100 bytes
-// of memory for each byte. So it gets only so much text without making a node.
+// Feeds a TextStream to yaml-cpp, and limits how far the parser can read ahead without producing a
+// node. The limit is needed because yaml-cpp buffers all text that could still turn out to be a
+// key, such as a list in brackets, and uses over 100 bytes of memory for each byte of that text.
 class StreamBuffer final : public std::streambuf {
  public:
   StreamBuffer(TextStream& text, const TreeBuilder& builder) : text_(text), builder_(builder) {}

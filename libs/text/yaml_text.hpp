@@ -7,8 +7,8 @@
 
 namespace meseta {
 
-// Maps of scalars are written on one line, all others as blocks. The text reads back as an equal
-// tree, with other places.
+// Returns the tree as YAML text. A map that contains only scalars is written on one line, and other
+// maps are written as blocks. Parsing the text gives the same tree, apart from the positions.
 std::string yaml_text(const YamlNode& root);
 
 }  // namespace meseta
