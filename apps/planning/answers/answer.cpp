@@ -19,7 +19,8 @@ namespace {
 constexpr std::size_t kPrintedRowsMax = 12;
 constexpr std::string_view kExactWord = "Exact";
 
-// The certainty is the last of the facts.
+// Returns the answer's facts, followed by its certainty as the fact "Trust". Returns an empty list
+// if the answer has no facts.
 std::vector<FigurePage::Fact> facts_with_certainty(const Answer& answer) {
   std::vector<FigurePage::Fact> facts = answer.facts;
   if (!facts.empty()) facts.push_back({"Trust", answer.certainty});
@@ -42,7 +43,7 @@ std::string first_screen_text(const Answer& answer) {
 }
 
 std::string answer_text(const Answer& answer) {
-  // The first line is not wrapped, so that scripts can take it.
+  // The first line is not wrapped, so that a script can read the whole answer from that line.
   std::string text = answer.sentence + "\n\n" + first_screen_text(answer);
   for (const std::string& line : answer.doubts)
     text += (&line == answer.doubts.data() ? "\n" : "  - ") + line + "\n";
@@ -151,7 +152,8 @@ RenderedAnswer render_answer(const Question& question, Answer answer,
   }
   if (!scenario.imported_at.empty())
     answer.notes.push_back("The data are from " + scenario.imported_at + ".");
-  // Programs get the same words for each system.
+  // The JSON is rendered before use_system_words() changes `agent` to `node` and so on, so that
+  // programs see the same terms for every imported system.
   const std::string json =
       question.json || question.out ? answer_json(question, answer, figures) : "";
   answer.title = question_in_words(answer);

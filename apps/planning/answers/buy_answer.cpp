@@ -18,14 +18,16 @@ constexpr std::size_t kNamedClassesMax = 4;
 constexpr std::size_t kNamedSitesMax = 6;
 constexpr std::size_t kChartedMixClassesMax = 20;
 
-// Small numbers are words, so that they differ from the numbers of the classes.
+// Spells out numbers up to twelve. In the answer, this distinguishes the counts per site from the
+// counts per agent class, which are written in digits.
 std::string small_number_word(std::uint32_t number) {
   constexpr std::array kWords{"none",  "one",   "two",  "three", "four",   "five",  "six",
                               "seven", "eight", "nine", "ten",   "eleven", "twelve"};
   return number < kWords.size() ? kWords.at(number) : with_separators(number);
 }
 
-// Returns the agents that `more` has beyond `fewer`, as in `8 large and 4 small`. Both are totals.
+// Lists the agents that `more` has in excess of `fewer`, as in `8 large and 4 small`. Both
+// arguments hold one count per agent class.
 std::string surplus_text(const Offers& offers, const Mix& more, const Mix& fewer) {
   std::multimap<std::int64_t, std::size_t, std::greater<>> by_price;
   for (std::size_t i = 0; i < more.size(); ++i) {
@@ -42,13 +44,14 @@ std::string surplus_text(const Offers& offers, const Mix& more, const Mix& fewer
   return listed_in_words(items, items.size());
 }
 
-// Returns the totals of the agents that stay from the present cluster.
+// Returns, for each agent class, how many of the present agents remain in the mix `placed`.
 Mix remaining_totals(const Offers& offers, Mix placed) {
   for (std::size_t i = 0; i < placed.size(); ++i) placed[i] -= offers.added(placed, i);
   return offers.totals_of(placed);
 }
 
-// Returns the totals of the new agents, by the name of their site.
+// Maps the name of each site to the number of new agents per class at that site. New agents without
+// a site are listed under the empty name.
 std::map<std::string, Mix> new_agents_by_site(const Offers& offers, const Mix& placed) {
   std::map<std::string, Mix> by_site;
   for (std::size_t i = 0; i < placed.size(); ++i) {
@@ -60,7 +63,7 @@ std::map<std::string, Mix> new_agents_by_site(const Offers& offers, const Mix& p
   return by_site;
 }
 
-// Returns where the new agents go, and what is assumed about them.
+// Returns sentences that say where the new agents are installed and what is assumed about them.
 std::string new_agents_text(const BoughtMix& bought) {
   const Offers& offers = bought.offers;
   const std::map<std::string, Mix> by_site = new_agents_by_site(offers, *bought.mix);
@@ -129,7 +132,8 @@ void add_mix_table(const BoughtMix& bought, Answer& answer) {
   answer.charts.push_back(std::move(chart));
 }
 
-// Returns the part of a price of the search that was paid in the past.
+// Returns the purchase price of the agents that are already owned. The prices that the search
+// compares include this amount, although it has already been paid.
 Int128 price_of_owned_agents(const Offers& offers) {
   const Mix present = offers.present();
   return offers.choice.price_of(present) - offers.monthly_price(present) * offers.months;

@@ -1,5 +1,6 @@
-// The answer of `meseta plan buy` is what to buy and where to put it. There are two methods, each
-// with its own file: packing the tasks of one state, and simulating a scenario with goals.
+// This file declares the answer of `meseta plan buy`, which says which agents to buy and where to
+// put them. There are two methods: buy_by_packing.cpp packs the tasks of one cluster state, and
+// buy_by_simulation.cpp simulates a scenario that has goals.
 #pragma once
 
 #include <cstdint>
@@ -19,57 +20,72 @@ struct Growth {
   std::string text;  // The percentage as the user has written it.
   std::uint64_t per_million = 0;
 
-  // Returns `Today's load` or `Today's load plus 50%`.
+  // Returns a description of the load, such as `Today's load` or `Today's load plus 50%`.
   [[nodiscard]] std::string load_text() const;
 };
 
-// The tasks that the mix must hold besides the running ones.
+// The tasks for which the cluster needs capacity after the purchase, in addition to the tasks that
+// run today.
 struct FutureTasks {
   Growth growth;
   Manifests files;
-  bool waiting = false;  // Those that wait in the state, which must be a recorded one.
+  // True if the tasks that are waiting today also need capacity. This requires a recorded
+  // (imported) cluster state.
+  bool waiting = false;
 };
 
-// Adds the future tasks to the state of `input`. The classes of the state are the offers' columns.
+// Answers `meseta plan buy` by packing tasks onto agents, without a simulation. The tasks in
+// `future` are added to `input.state`. The agent classes of that state must be the same as
+// `offers.columns`.
 [[nodiscard]] RenderedAnswer buy_by_packing(const Question& question, const Offers& offers,
                                             PackedPlan& input, const FutureTasks& future);
 
 struct SimulatedBuyOptions {
   Growth growth;
-  std::uint64_t share_per_million = 0;  // The share of the seeds that must meet the goals.
+  // The fraction of the seeds that must meet the goals, in millionths.
+  std::uint64_t share_per_million = 0;
   std::uint64_t mixes_max = 0;
 };
 
-// Chooses `detail: placement` if the scenario names no detail, and nothing in the plan depends on
-// the messages that this level leaves out.
+// Switches the scenario to the faster `detail: placement`, which does not simulate messages. Does
+// nothing if the user has set `detail`, or if the scenario or one of its goals depends on messages.
 void lessen_detail(RunPlan& plan);
 
-// The classes of the question's scenario are the offers' columns.
+// Answers `meseta plan buy` by simulating candidate purchases and checking the goals. The agent
+// classes of the question's scenario must be the same as `offers.columns`.
 [[nodiscard]] Result<RenderedAnswer> buy_by_simulation(const Question& question,
                                                        const Offers& offers,
                                                        const SimulatedBuyOptions& options);
 
-// The part of the answer that does not depend on the method.
+// BoughtMix is the chosen purchase. It produces the parts of the answer that the packing method and
+// the simulation method have in common.
 struct BoughtMix {
   const Scenario& scenario;
   const Offers& offers;
-  std::optional<Mix> mix;  // A placed mix.
+  // The number of agents after the purchase for each entry of `offers.columns`. It has no value if
+  // no purchase was found.
+  std::optional<Mix> mix;
   Int128 bound = 0;
 
-  // Returns the decision, with what it assumes about new agents. `aim` is as in `meets the goals`.
-  // The sentence lacks its full stop.
+  // Returns an answer that says what to buy and what is assumed about the new agents. `aim` is a
+  // phrase such as `meets the goals`. The caller must add the full stop to the answer's sentence.
   [[nodiscard]] Answer answer(const std::string& aim) const;
-  // Returns a price of the search as money, such as `440 EUR a month` or `4,560 EUR`.
+  // Formats a price that the search has computed, for example as `440 EUR a month` or `4,560 EUR`.
   [[nodiscard]] std::string cost_text(Int128 price) const;
-  // Returns what the mix changes, as in `buy 2 large for 340 EUR a month`.
+  // Describes how the given mix of agents differs from the present cluster, as in `buy 2 large for
+  // 340 EUR a month`.
   [[nodiscard]] std::string change_text(const Mix& some) const;
-  // Returns the sites of the new agents, as in `four each in a and b`. It can be empty.
+  // Describes where the new agents are installed, as in `four each in a and b`. Returns an empty
+  // string if no new agent has a site.
   [[nodiscard]] std::string sites_text(const Mix& some) const;
-  // Returns the last name of a domain if that is unambiguous, and otherwise the whole domain.
+  // Returns the last component of a domain path, such as `rack-1` for `eu/rack-1`. Returns the
+  // whole path if another site ends in the same component.
   [[nodiscard]] std::string short_name(const std::string& domain) const;
-  // Writes a price of the search without what was paid in the past, or null for no price.
+  // Writes `price` minus the purchase price of the agents that are already owned. Writes null if
+  // `price` is kBeyondAllPrices or more, which means that no purchase is enough.
   void write_bound(JsonWriter& json, Int128 price) const;
-  // Both add keys to the open object.
+  // Both overloads add keys to the JSON object that is currently open. The first describes the
+  // result of the search, and the second describes the mix `some`.
   void write(JsonWriter& json) const;
   void write(JsonWriter& json, const Mix& some) const;
 
@@ -78,7 +94,8 @@ struct BoughtMix {
   }
 };
 
-// Returns `a, b and c`. A long list ends as in `and 3 more`.
+// Joins the items as in `a, b and c`. A long list is cut after `items_max` items and ends as in
+// `and 3 more`.
 [[nodiscard]] std::string listed_in_words(std::vector<std::string> items, std::size_t items_max);
 
 }  // namespace meseta::planning

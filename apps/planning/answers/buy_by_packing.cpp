@@ -1,4 +1,4 @@
-// `meseta plan buy` for the tasks of one state.
+// This file answers `meseta plan buy` by packing the tasks of one cluster state onto agents.
 
 #include "planning/answers/buy_answer.hpp"
 #include "planning/answers/concerned_tasks.hpp"
@@ -12,7 +12,8 @@ namespace meseta::planning {
 
 namespace {
 
-// Returns what the answer must add.
+// Adds the tasks in `future` to `state`. Returns a partial answer with the facts, notes and import
+// losses that the caller must merge into the final answer.
 Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
   const Manifests& files = future.files;
   const std::size_t running = state.tasks.size();
@@ -87,8 +88,10 @@ void write_purchase(JsonWriter& json, const Offers& offers, const PackedPlan& in
   json.close();
 }
 
-// An agent stays if it is in the control plane, if a mark forbids autoscalers to remove it, or if
-// `at_least` needs its instance of a service.
+// Returns the agents that the purchase must keep, and adds notes about them to `remarks`. Besides
+// the agents in `input.kept`, an agent is kept if it belongs to the control plane, if it is marked
+// so that autoscalers must not remove it, or if it runs an instance that a service needs for
+// `at_least`.
 Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   const ClusterState& state = input.state;
   Selection kept = input.kept;
@@ -122,7 +125,8 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   return kept;
 }
 
-// What the packing finds, and what kube-scheduler makes of it.
+// The result of the search for a purchase. `best` assumes the best packing of the tasks. For
+// Kubernetes, `likely` is a purchase that is also enough when kube-scheduler places the tasks.
 struct PackedPurchase {
   Purchase best;
   std::optional<LikelyPurchase> likely = {};
@@ -130,8 +134,9 @@ struct PackedPurchase {
   [[nodiscard]] const Purchase& found() const { return likely ? likely->found : best; }
 };
 
-// The search has no reason to be sparing with agents that cost nothing. If it has added some, a
-// second search counts only these, and may use the other agents that the first one chose.
+// Searches for the cheapest purchase without adding needless agents whose price is zero. The first
+// search minimizes the price, so it may add any number of such agents. If it has added some, a
+// second search minimizes their number, and may use the priced agents that the first search chose.
 Purchase pack_without_waste(const ClusterState& state, const Purchase::Options& options) {
   Purchase first = Purchase::of(state, options);
   if (!first.mix) return first;
@@ -154,8 +159,10 @@ Purchase pack_without_waste(const ClusterState& state, const Purchase::Options& 
   return second;
 }
 
-// The search knows only a maximum for each column. So a limit that columns share is divided among
-// them when a result exceeds it. Only the first search then gives a bound for all purchases.
+// Searches for a purchase that respects limits which several entries of `offers.columns` share,
+// such as the free places of a rack. The search itself supports only one maximum per entry. So when
+// a result exceeds a shared limit, the limit is divided among the entries and the search is
+// repeated. Only the lower bound from the first search is valid for all possible purchases.
 PackedPurchase pack_within_limits(const Offers& offers, const PackedPlan& input,
                                   const Selection& kept) {
   Purchase::Options options{offers.choice, kept, input.domains, input.effort_percent};
@@ -238,7 +245,9 @@ RenderedAnswer buy_by_packing(const Question& question, const Offers& offers, Pa
                                        "agents are only added.");
   }
   input.describe(answer, found.exposed, found.held_back, future.waiting);
-  if (future.waiting) answer.losses.clear();  // They include tasks whose agent is missing.
+  // describe() may have reported tasks with a missing agent as an import loss. That loss does not
+  // apply here, because these tasks are among the waiting tasks that were placed.
+  if (future.waiting) answer.losses.clear();
   answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
   if (found.mix && bought.proven()) {
     answer.certainty += " No cheaper purchase holds the tasks.";

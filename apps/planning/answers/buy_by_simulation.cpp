@@ -1,4 +1,4 @@
-// `meseta plan buy` for a scenario with goals.
+// This file answers `meseta plan buy` for a scenario with goals, by simulating candidate purchases.
 
 #include <algorithm>
 #include <array>
@@ -24,19 +24,22 @@ namespace {
 
 constexpr std::size_t kCountedSitesMax = 6;
 
-// Turns the trials of a finished search into the answer.
+// SimulatedPurchase builds the answer from the simulation results of a finished search for a
+// purchase.
 struct SimulatedPurchase {
   using Case = MixTrials::Case;
 
-  const Question& question;  // It has the grown load.
+  const Question& question;  // The question, with the load of its scenario increased by `--growth`.
   const MixTrials& trials;
   const GoalMixSearch::Found& found;
   BoughtMix bought;
-  // The trials of the chosen mix with seeds that the search has not seen. The search prefers a mix
-  // that is lucky with its own seeds, so only these give a fair estimate.
+  // The simulations of the chosen purchase with seeds that the search did not use. The search
+  // favors a purchase that happens to do well with the search's own seeds, so only fresh seeds give
+  // an unbiased estimate.
   const MixTrials& retrials;
   std::uint64_t seeds_needed = 0;
-  GoalRuns today = {};  // The present agents with the present load, and without a loss.
+  // The runs of the present cluster with today's load, and without the loss of a failure domain.
+  GoalRuns today = {};
 
   [[nodiscard]] const std::vector<Goal>& goals() const { return question.plan.goals; }
   [[nodiscard]] const Offers& offers() const { return bought.offers; }
@@ -44,14 +47,16 @@ struct SimulatedPurchase {
     return trials.tried().at(*found.mix).cases;
   }
 
-  // Returns the mixes that missed and are cheaper than the answer, the dearest first.
+  // Returns the tried purchases that missed the goals and are cheaper than the chosen purchase,
+  // with the most expensive first.
   [[nodiscard]] std::vector<const Mix*> rejected() const {
     const auto price = [&](const Mix* mix) { return offers().choice.price_of(*mix); };
     std::vector<const Mix*> mixes;
     for (const auto& [mix, tried] : trials.tried()) {
       if (tried.missed && (!found.mix || price(&mix) < price(&*found.mix))) mixes.push_back(&mix);
     }
-    // If mixes have the same price, the mix with the fewest new agents in any one site is first.
+    // Among purchases with the same price, the purchase whose busiest site gets the fewest new
+    // agents comes first.
     std::ranges::stable_sort(mixes, {}, [&](const Mix* mix) {
       const Mix counts = offers().added_by_site(*mix);
       return std::pair(-price(mix), counts.empty() ? 0 : std::ranges::max(counts));
@@ -64,7 +69,8 @@ struct SimulatedPurchase {
     return bought.change_text(mix) + (sites.empty() ? "" : " (" + sites + ")");
   }
 
-  // Returns the new agents of each site in a short form, as in ` (4/4/2)`, if there are few sites.
+  // Returns the number of new agents at each site, as in ` (4/4/2)`. Returns an empty string unless
+  // there are 2 to kCountedSitesMax sites.
   [[nodiscard]] std::string site_counts_text(const Mix& mix) const {
     const Mix counts = offers().added_by_site(mix);
     if (!counts_sites()) return "";
@@ -84,7 +90,8 @@ struct SimulatedPurchase {
     return worst;
   }
 
-  // Returns the figure of the first run that has missed the goal.
+  // Returns the value that was measured for the goal in the first run that missed the goal, or `-`
+  // if no run missed it.
   [[nodiscard]] static std::string missing_value_text(const GoalRuns& runs, std::size_t goal) {
     for (const GoalRun& run : runs.all) {
       if (!run.goals[goal].met) return to_text(run.goals[goal].measure);
@@ -92,7 +99,7 @@ struct SimulatedPurchase {
     return "-";
   }
 
-  // Returns two sentences that say why the mix was rejected.
+  // Returns a text that explains why the purchase `mix` was rejected.
   [[nodiscard]] std::string miss_text(const Mix& mix) const {
     const Case& one = trials.worst_case(mix);
     const GoalRuns& runs = one.runs;
@@ -127,7 +134,8 @@ struct SimulatedPurchase {
            text + ".";
   }
 
-  // Returns a sentence if the headline could be mistaken for a promise about whole domains.
+  // Returns a warning sentence if the reader could wrongly conclude that the purchase survives the
+  // loss of any whole failure domain. Otherwise returns an empty string.
   [[nodiscard]] std::string caveat_of_headline() const {
     const DomainRule& domains = offers().domains;
     if (domains.of_class.empty())
@@ -145,11 +153,12 @@ struct SimulatedPurchase {
     return alone;
   }
 
-  // Runs the worst case of the mix once more, and returns sentences about the work that is not
-  // done.
+  // Simulates the worst failure case of the purchase `mix` once more, and returns a sentence about
+  // the work that this run left undone. Returns an empty string if all work was done.
   [[nodiscard]] std::string undone_work_text(const Mix& mix) const {
     const Case& worst = trials.worst_case(mix);
-    // The run is a good one for the chosen mix, and a bad one for a rejected mix.
+    // For the chosen purchase, repeat a run that met the goals. For a rejected purchase, repeat a
+    // run that missed them.
     const std::uint64_t seed =
         std::ranges::find(worst.runs.all, found.mix == mix, &GoalRun::good)->seed;
     const RunPlan plan = trials.plan_of(mix, worst, seed);
@@ -160,7 +169,8 @@ struct SimulatedPurchase {
            ", " + undone + ".";
   }
 
-  // Returns sentences about what can keep even the largest mix from meeting the goals.
+  // Returns a possible reason why even the largest purchase that was tried misses the goals, or an
+  // empty string if no reason is known.
   [[nodiscard]] std::string cause_text(const Mix& largest) const {
     const Case& worst = trials.worst_case(largest);
     const Goal& goal = goals()[most_missed_goal(worst.runs)];
@@ -183,7 +193,7 @@ struct SimulatedPurchase {
     return text + " For a safer purchase, use more --seeds and --share 100%.";
   }
 
-  // Returns whether a cheaper purchase can exist.
+  // Returns a text that says whether a cheaper purchase might also meet the goals.
   [[nodiscard]] std::string bound_text() const {
     const Int128 price = found.mix ? offers().choice.price_of(*found.mix) : kBeyondAllPrices;
     const std::string which = found.mix ? "cheaper purchase" : "purchase";
@@ -338,8 +348,10 @@ struct SimulatedPurchase {
   }
 };
 
-// The error of a replay is compared with the effect of the purchase alone. So the cluster without
-// the purchase gets the same load and the same loss.
+// Returns the question with the present cluster, the increased load and the loss of the failure
+// domain that is worst for the chosen purchase. This is the baseline with which the purchase is
+// compared. Both have the same load and the same loss, so that only the effect of the purchase is
+// compared with the error of a trace replay.
 Question question_with_worst_loss(const SimulatedPurchase& purchase) {
   Question question = purchase.question;
   if (!purchase.found.mix) return question;

@@ -24,10 +24,12 @@ struct CompactFigures {
   bool recorded = false;
   std::uint32_t present = 0;
   std::vector<Compaction> seeds;
-  std::vector<std::size_t> order;  // Of `seeds`, by their agents. Those without an answer are last.
+  // The indices into `seeds`, sorted by the number of agents needed. Seeds for which no cluster was
+  // large enough come last.
+  std::vector<std::size_t> order;
   FewestAgents fewest = {};
 
-  // The 90th percentile, by the nearest rank.
+  // Returns the result at the 90th percentile of the number of agents, by the nearest-rank method.
   [[nodiscard]] const Compaction& chosen() const {
     return seeds[order[(9 * order.size() + 9) / 10 - 1]];
   }
@@ -200,7 +202,8 @@ Result<RenderedAnswer> answer_compact(const Question& question, const CompactOpt
   std::optional<ClusterState> state;
   if (has_recorded_state(scenario) && !options.simulate) state.emplace(recorded_state(scenario));
   auto seeds = for_each_seed<Compaction>(question, [&](std::uint64_t seed) -> Result<Compaction> {
-    // Each seed has its own process, and so its own state.
+    // Each seed runs in a separate process with its own copy of `state`, so it is safe to move from
+    // `state`.
     if (state) return compact_recorded(*std::move(state), seed, rules);
     return compact_simulated(question.plan, seed, rules);
   });

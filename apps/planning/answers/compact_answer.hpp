@@ -1,4 +1,5 @@
-// The answer of `meseta plan compact` is how many agents, drawn at random, hold the workload.
+// This file declares the answer of `meseta plan compact`, which says how many randomly chosen
+// agents are needed to run the workload.
 #pragma once
 
 #include "planning/answers/answer.hpp"
@@ -8,7 +9,8 @@ namespace meseta::planning {
 
 struct CompactOptions {
   CompactionRules rules;
-  bool simulate = false;  // Even if the scenario has a recorded state.
+  // If true, the workload is simulated even if the scenario has a recorded state.
+  bool simulate = false;
 };
 
 [[nodiscard]] Result<RenderedAnswer> answer_compact(const Question& question,

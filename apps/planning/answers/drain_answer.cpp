@@ -29,13 +29,18 @@ struct DrainFigures {
   Estimate stranded;
   Estimate victims;
   bool sure = false;
-  bool lacks_room = false;  // The real cluster can have less than the scenario.
+  // True if the import is incomplete in a way that can leave the real cluster with less capacity
+  // than the scenario has.
+  bool lacks_room = false;
   std::vector<Use> uses;
-  const DrainSample* shown = nullptr;  // The first with the most tasks without a place.
+  // The sample whose moves are listed: the first sample with the highest number of unplaced tasks.
+  const DrainSample* shown = nullptr;
   std::optional<std::uint64_t> shown_seed;
-  GoalRuns with;  // The agents. Both are empty if no goals are checked.
+  // `with` holds the runs in which the agents stay, and `without` the runs in which they are
+  // removed. Both are empty if no goals are checked.
+  GoalRuns with;
   GoalRuns without;
-  AgentLoss loss;  // What happens to the agents in the runs of `without`.
+  AgentLoss loss;  // How and when the agents are removed in the runs stored in `without`.
   const LikelyDrain* likely = nullptr;
 
   [[nodiscard]] bool safe() const { return unplaced.max == 0 && by_hand.max == 0; }
@@ -86,8 +91,10 @@ DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Sce
   return figures;
 }
 
-// A drain kills tasks, and batches and traces do not run a killed task again. That would make room
-// for the others, so their agents are shut down instead. `detail: placement` can only lose agents.
+// Returns the kind of fault that simulates the removal of the agents. A drain kills tasks, and
+// batch and trace frameworks do not restart a killed task, which would free capacity for the other
+// tasks. So if the scenario has such a framework, the agents are shut down instead. `detail:
+// placement` can only simulate the loss of an agent.
 FaultSpec::Kind fault_for_drain(const Scenario& scenario) {
   if (scenario.detail == Scenario::Detail::Placement) return FaultSpec::Kind::Lose;
   const auto drops_killed_tasks = [](const FrameworkSpec& one) { return one.batch || one.trace; };

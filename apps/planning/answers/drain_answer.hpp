@@ -1,4 +1,5 @@
-// The answer of `meseta plan drain` is what happens to the tasks and the goals without some agents.
+// This file declares the answer of `meseta plan drain`, which says what happens to the tasks and
+// the goals if some agents are removed.
 #pragma once
 
 #include <vector>
@@ -9,7 +10,9 @@
 namespace meseta::planning {
 
 struct DrainOptions {
-  std::vector<bool> removed;  // By agent. Some are, but not all.
+  // For each agent, whether it is drained. At least one agent must be drained, and at least one
+  // must remain.
+  std::vector<bool> removed;
   bool skip_goals = false;
 };
 

@@ -13,7 +13,7 @@ Quantities amounts_held(const Arrangement& cluster, std::uint32_t task) {
   return cluster.state().shapes[cluster.held_shape_of(task)].needs.resources.scalars();
 }
 
-// The used part of the fullest resource of each agent, in thousandths.
+// Returns, for each agent, the utilization of its most used resource, in thousandths.
 std::vector<std::uint32_t> fullness_of_agents(const Arrangement& cluster) {
   const ClusterState& state = cluster.state();
   std::vector<std::uint32_t> parts;
@@ -46,7 +46,8 @@ class DrainSampler {
     if (pictured) start_.full_before = fullness_of_agents(cluster);
   }
 
-  // Without a scheduler, the best packing. Both functions leave the cluster as it is.
+  // Drains the agents and returns the outcome. `scheduler` places the tasks, or the best packing is
+  // used if it is null. All changes to the cluster are rolled back afterwards.
   DrainSample look(KubeScheduler* scheduler) {
     DrainSample sample = start_;
     const Moves moves = drain_with(scheduler);
@@ -68,7 +69,8 @@ class DrainSampler {
     return sample;
   }
 
-  // The best packing, with what holds for any scheduler.
+  // Drains the agents using the best packing, and also checks whether the drain succeeds whatever a
+  // scheduler chooses. All changes to the cluster are rolled back afterwards.
   DrainSample packed() {
     DrainSample sample = look(nullptr);
     if (sample.unplaced > 0) return sample;
@@ -113,7 +115,8 @@ LikelyDrain LikelyDrain::of(const ClusterState& state, const std::vector<bool>& 
   DrainSampler sampler(cluster, removed, pictured);
   const DrainSample best = sampler.packed();
   LikelyDrain made{.best_unplaced = best.unplaced};
-  if (best.sure) seeds.count = 1;  // For its moves.
+  // The drain is proven to succeed, so one seed is enough. It is only needed to list the moves.
+  if (best.sure) seeds.count = 1;
   KubeScheduler scheduler(cluster);
   scheduler.each_seed(seeds, [&] {
     DrainSample& sample = made.samples.emplace_back(sampler.look(&scheduler));

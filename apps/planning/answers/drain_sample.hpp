@@ -1,4 +1,5 @@
-// DrainSample is what becomes of the tasks of one state without some agents.
+// DrainSample describes what happens to the tasks of one cluster state when some agents are
+// drained.
 #pragma once
 
 #include <array>
@@ -34,11 +35,13 @@ struct DrainSample {
   StateFacts facts;
   MoveList moves;
   std::uint64_t unplaced = 0;
-  std::uint64_t held = 0;  // Those of them that cannot be evicted.
+  // The number of tasks that cannot be evicted. These tasks are included in `unplaced`.
+  std::uint64_t held = 0;
   std::uint64_t by_hand = 0;
   std::uint64_t ended = 0;
   std::uint64_t can_return = 0;
-  std::vector<std::uint32_t> full_before;  // By agent: thousandths of its fullest resource.
+  // For each agent, the utilization of its most used resource before the drain, in thousandths.
+  std::vector<std::uint32_t> full_before;
   std::vector<std::uint32_t> full_after;
   std::uint64_t unplaced_after_waiting = 0;
   bool sure = false;
@@ -63,7 +66,8 @@ struct DrainSample {
   }
 };
 
-// With the best packing. `removed` is by agent. Only with `pictured` it has the fullness of agents.
+// Drains the agents for which `removed` is true, and places their tasks with the best packing that
+// can be found. `full_before` and `full_after` of the result are filled only if `pictured` is true.
 [[nodiscard]] DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
                                         bool pictured);
 
@@ -71,9 +75,10 @@ struct LikelyDrain {
   [[nodiscard]] static LikelyDrain of(const ClusterState& state, const std::vector<bool>& removed,
                                       bool pictured, SchedulerSeeds seeds);
 
-  std::vector<DrainSample> samples;  // By seed of kube-scheduler.
-  std::uint64_t best_unplaced = 0;   // With the best packing or seed.
-  std::vector<ImportLoss> losses;    // Those that can change the answer.
+  std::vector<DrainSample> samples;  // One sample for each seed of the simulated kube-scheduler.
+  // The lowest number of unplaced tasks that the best packing or any seed achieved.
+  std::uint64_t best_unplaced = 0;
+  std::vector<ImportLoss> losses;  // The import losses that can change the answer.
 };
 
 }  // namespace meseta::planning

@@ -12,8 +12,9 @@ namespace meseta::planning {
 
 namespace {
 
-// If each task has had so many agents to choose from with so many seeds, another order is unlikely
-// to leave one with none.
+// No further seeds are tried if every task had at least kRoomyCandidates agents to choose from in
+// each of the first kRoomySeeds seeds. Another order of the tasks is then unlikely to leave a task
+// without an agent.
 constexpr std::size_t kRoomyCandidates = 5;
 constexpr std::size_t kRoomySeeds = 10;
 
@@ -24,7 +25,8 @@ class FileSampler {
     for (const WantedWorkload& workload : workloads) names_.push_back(workload.name);
   }
 
-  // The best packing, with what holds for any scheduler.
+  // Places the new tasks using the best packing, and also checks whether they fit whatever a
+  // scheduler chooses.
   FileSample packed() {
     FileSample sample = look(nullptr);
     if (!sample.has_room()) return sample;
@@ -41,9 +43,12 @@ class FileSampler {
 
   FileSample likely(SchedulerSeeds seeds) {
     const FileSample best = packed();
-    if (best.sure) seeds.count = 1;  // For its placements.
+    // The workloads are proven to fit, so one seed is enough. It is only needed to list the
+    // placements.
+    if (best.sure) seeds.count = 1;
     FileSample::Likely made{.best_placed = best.placed};
-    std::vector<std::tuple<std::uint64_t, std::size_t, std::uint64_t>> harms;  // By seed.
+    // For each seed, the numbers of unplaced tasks, stalled rolling updates and preempted tasks.
+    std::vector<std::tuple<std::uint64_t, std::size_t, std::uint64_t>> harms;
     KubeScheduler scheduler(cluster_);
     bool roomy = all_have_a_choice();
     const auto try_seed = [&] {
@@ -67,7 +72,8 @@ class FileSampler {
     }
     const auto worst = static_cast<std::size_t>(std::ranges::max_element(harms) - harms.begin());
     made.worst_seed = seeds.first + worst;
-    if (made.failures > 0) concerned_.add_daemons();  // The answer names missing agents.
+    // The answer will suggest new agents, and these also run the tasks that run on every agent.
+    if (made.failures > 0) concerned_.add_daemons();
     made.losses = concerned_.losses(false);
     if (best.sure && made.failures == 0) drop_losses(made.losses, ImportLoss::Errs::Pessimistic);
     scheduler.use_seed(made.worst_seed);
@@ -80,7 +86,9 @@ class FileSampler {
   }
 
  private:
-  // A daemon has one agent, and a rolling update is tried apart.
+  // Returns true if the number of candidate agents per task shows how easily the workloads fit.
+  // This is false if a task is bound to one agent, as in a DaemonSet, or if there is a rolling
+  // update, which is simulated separately.
   [[nodiscard]] bool all_have_a_choice() const {
     const auto is_daemon = [&](std::uint32_t task) { return cluster_.home_of(task) != kNowhere; };
     return added_.overlaps.empty() && std::ranges::none_of(added_.tasks, is_daemon);
@@ -129,7 +137,7 @@ class FileSampler {
   AddedWorkloads added_;
   Arrangement cluster_;
   ConcernedTasks concerned_;
-  std::vector<std::string> names_;  // Of the workloads.
+  std::vector<std::string> names_;  // The names of the workloads.
 };
 
 }  // namespace

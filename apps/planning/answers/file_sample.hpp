@@ -1,4 +1,5 @@
-// FileSample is how the workloads of some files fit into one state.
+// FileSample describes how well the workloads given with `meseta plan fit --file` fit into one
+// cluster state.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,9 @@ struct FileSample {
     std::uint64_t tasks = 0;
     std::uint64_t placed = 0;
     std::uint64_t replaces = 0;
-    std::vector<ObstacleCount> obstacles;  // Of its first task without a place.
+    // The reasons why the workload's first unplaced task cannot be placed, each with the number of
+    // agents that it rules out.
+    std::vector<ObstacleCount> obstacles;
 
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
@@ -33,21 +36,24 @@ struct FileSample {
   std::vector<Workload> workloads;
   std::uint64_t tasks = 0;
   std::uint64_t placed = 0;
-  std::uint64_t peaceful = 0;  // Placed without preemption.
+  std::uint64_t peaceful = 0;  // The number of new tasks that can be placed without preemption.
   std::uint64_t unplaced_after_waiting = 0;
   bool sure = false;
   std::vector<std::string> replaced;
-  std::vector<std::string> stalled;  // Workloads whose rolling update finds no room.
+  // The names of the workloads whose rolling update cannot proceed for lack of capacity.
+  std::vector<std::string> stalled;
   std::uint64_t update_victims = 0;
   MoveList moves;
   MissingAgents missing;
-  // With kube-scheduler, the fields above are of its worst seed. Such a sample is never encoded.
+  // The results over all seeds of the simulated kube-scheduler. If a sample has these results, its
+  // other fields describe the worst seed. Such a sample is never serialized.
   struct Likely {
-    std::vector<double> placed;  // By seed.
-    std::uint64_t failures = 0;  // Seeds with which it does not fit.
+    std::vector<double> placed;  // For each seed, the number of new tasks that were placed.
+    std::uint64_t failures = 0;  // The number of seeds with which the workloads do not fit.
     std::uint64_t worst_seed = 0;
-    std::uint64_t best_placed = 0;   // With the best packing or seed.
-    std::vector<ImportLoss> losses;  // Those of the import that can change the answer.
+    // The highest number of new tasks that the best packing or any seed placed.
+    std::uint64_t best_placed = 0;
+    std::vector<ImportLoss> losses;  // The import losses that can change the answer.
   };
   std::optional<Likely> likely;
 
@@ -72,7 +78,8 @@ struct FileSample {
   }
 };
 
-// Adds the workloads to the state. It leaves `missing` to the caller.
+// Adds the workloads to `state` and tries to place their tasks. If `seeds` has a value, the
+// simulated kube-scheduler places them. The caller must fill the field `missing` of the result.
 [[nodiscard]] FileSample look_at_files(ClusterState& state,
                                        const std::vector<WantedWorkload>& workloads,
                                        const std::optional<SchedulerSeeds>& seeds);

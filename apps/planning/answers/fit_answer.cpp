@@ -37,18 +37,25 @@ struct FitFigures {
   Estimate now;
   std::string limit;
   std::vector<std::pair<std::string, Estimate>> bounds;
-  Estimate after;               // Of the worst domain of each seed.
-  std::vector<Domain> domains;  // The worst first.
+  // The number of copies that fit after the loss of the worst failure domain. The worst domain is
+  // chosen separately for each seed.
+  Estimate after;
+  // The figures for each failure domain, with the most harmful loss first.
+  std::vector<Domain> domains;
   Estimate peaceful;
   Estimate after_waiting;
-  FitSample shown;  // That of the first seed, or the first in which kube-scheduler fits the most.
+  // The sample whose details are listed. This is the sample of the first seed or, with
+  // kube-scheduler, the first sample in which the most copies fit.
+  FitSample shown;
 
   struct Likely {
     std::uint64_t seeds = 0;
-    std::uint64_t best_now = 0;  // These three are of the best packing or seed.
+    // `best_now`, `best_after` and `best_unplaced` are the best results that the best packing or
+    // any seed achieved.
+    std::uint64_t best_now = 0;
     std::uint64_t best_after = UINT64_MAX;
     std::uint64_t best_unplaced = 0;
-    bool moves = false;  // Some loss moves a task.
+    bool moves = false;  // True if the loss of some failure domain moves a task to another agent.
     std::vector<ImportLoss> losses;
   };
   std::optional<Likely> likely;
@@ -70,7 +77,8 @@ FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& 
       .after = estimate([](const FitSample& one) {
         return std::ranges::min(one.losses, {}, &FitLoss::fit).fit();
       })};
-  // A guarantee is no bound in a seed in which it is used up.
+  // A bound can be missing from some samples. For example, a quota guarantee does not limit the
+  // count in a seed in which the guarantee is already used up.
   std::map<std::string, std::vector<double>> bounds;
   for (const FitSample& sample : samples) {
     for (const FitCount::Bound& bound : sample.now.bounds) {
@@ -126,7 +134,8 @@ FitFigures figures_of_likely_fit(ClusterState& state, const WantedTask& task,
   return figures;
 }
 
-// Empty if the best packing is no better than the likely result.
+// Returns a sentence that says how much better the best packing does than kube-scheduler's likely
+// result. Returns an empty string if the best packing is no better.
 std::string bound_of_fit(const FitFigures& figures) {
   const FitFigures::Likely& bound = *figures.likely;
   std::vector<std::string> gains;

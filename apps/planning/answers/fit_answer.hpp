@@ -1,5 +1,5 @@
-// The answer of `meseta plan fit` is how many more tasks of a shape fit, now and after the loss of
-// a failure domain.
+// This file declares the answer of `meseta plan fit`, which says how many more copies of a task fit
+// into the cluster, both now and after the loss of a failure domain.
 #pragma once
 
 #include <functional>
@@ -15,13 +15,15 @@ namespace meseta::planning {
                                                 const WantedTask& task,
                                                 const FailureDomains& domains);
 
-// The same, as a part of another answer.
+// The answer of `meseta plan fit` before it is rendered, so that another answer can include it.
 struct CopiesAnswer {
   Answer answer;
-  std::function<void(JsonWriter&)> write;  // Adds its keys, with `state`.
+  // Adds the keys of this answer, including `state`, to the JSON object that is currently open.
+  std::function<void(JsonWriter&)> write;
 };
 
-// `prepare` can change each state before the count. `domains` must outlive the result.
+// Counts how many copies of `task` fit. If `prepare` is given, it is called to modify each cluster
+// state before the count. `domains` must outlive the result.
 [[nodiscard]] Result<CopiesAnswer> count_copies(
     StateSource source, const WantedTask& task, const FailureDomains& domains,
     const std::function<void(ClusterState&)>& prepare = {});

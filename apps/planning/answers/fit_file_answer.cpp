@@ -28,7 +28,8 @@ const WantedWorkload* first_refused(const Manifests& files) {
   return found == files.workloads.end() ? nullptr : &*found;
 }
 
-// No agent takes the tasks that the API server refuses, as none has this property.
+// Makes the workloads that the Kubernetes API server would reject impossible to place. It adds a
+// constraint on the property `.admitted`, which no agent has.
 Manifests without_place_for_refused(Manifests files) {
   for (WantedWorkload& workload : files.workloads) {
     if (!workload.refusal.empty()) workload.rules.constraints.push_back({.property = ".admitted"});
@@ -51,7 +52,8 @@ void add_what_is_missing(const ClusterState& state, const Manifests& files,
   }
 }
 
-// Empty if no workload has an autoscaler that can add tasks.
+// Returns a sentence that says how many tasks fit if every autoscaler scales to its maximum.
+// Returns an empty string if no workload has an autoscaler that can add tasks.
 Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWorkload> workloads) {
   std::vector<std::string> maxima;
   for (WantedWorkload& one : workloads) {
@@ -71,7 +73,8 @@ Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWo
          counted(sample.tasks, "task") + ".";
 }
 
-// How the sentence begins if kube-scheduler can do worse than the best packing.
+// Returns the beginning of the answer's sentence for the case that the workloads do not fit with
+// some seeds of kube-scheduler, although another seed or the best packing does better.
 std::string likely_misfit(const FileSample& sample) {
   const FileSample::Likely& likely = *sample.likely;
   const std::uint64_t seeds = likely.placed.size();

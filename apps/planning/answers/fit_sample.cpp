@@ -10,8 +10,10 @@ namespace meseta::planning {
 
 namespace {
 
-// Where copies are placed one by one, the count is repeated for the largest domains: for at least
-// so many, and until so many copies and agents have been looked at.
+// If copies have to be placed one by one, counting them again after the loss of each failure domain
+// is expensive. So the domains are recounted from the largest down: at least kRecountedDomainsMin
+// of them, and more until kRecountStepsMax steps are used. Each agent and each copy is one step,
+// but with preemption a copy is kStepsOfPreemption steps.
 constexpr std::size_t kRecountedDomainsMin = 4;
 constexpr std::uint64_t kRecountStepsMax = 300'000;
 constexpr std::uint64_t kStepsOfPreemption = 5;
@@ -107,8 +109,10 @@ FitSample packed_fit(Arrangement& cluster, CopyCounter& counter, std::uint32_t s
   return sample;
 }
 
-// Each task is lost once with each seed. If that alone takes the work of all seeds, their number is
-// known in advance, and each is worth a process.
+// Calls `look` once for each seed of kube-scheduler, and returns the samples. With each seed, every
+// task is moved once, when its failure domain is lost. If that alone uses up the work budget for
+// all seeds, the number of seeds is known in advance, and each seed is slow enough to run in its
+// own process.
 std::vector<FitSample> sample_seeds(const ClusterState& state, KubeScheduler& scheduler,
                                     SchedulerSeeds seeds, const std::function<FitSample()>& look) {
   std::vector<FitSample> samples;
@@ -121,7 +125,8 @@ std::vector<FitSample> sample_seeds(const ClusterState& state, KubeScheduler& sc
     });
     if (all) std::ranges::transform(*all, std::back_inserter(samples), unpacked_as<FitSample>);
   }
-  // Also if the system has refused more processes.
+  // Run the seeds in this process if the cluster is small, or if no more processes could be
+  // started.
   if (samples.empty()) scheduler.each_seed(seeds, [&] { samples.push_back(look()); });
   return samples;
 }

@@ -1,4 +1,5 @@
-// FitSample is how many copies of a task fit into one state, now and after each loss.
+// FitSample says how many copies of a task fit into one cluster state, both now and after the loss
+// of each failure domain.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +16,19 @@
 namespace meseta::planning {
 
 struct FitLoss {
-  std::uint64_t lost = 0;  // Tasks of the domain.
+  std::uint64_t lost = 0;  // The number of tasks that ran in the lost failure domain.
   std::uint64_t unplaced = 0;
-  std::uint64_t room = 0;  // New tasks that fit beside the moved tasks.
+  // The number of new tasks that fit after the tasks of the lost domain have moved.
+  std::uint64_t room = 0;
   std::string limit;
-  bool counted = true;  // If not, `room` is an estimate.
+  bool counted = true;  // True if `room` was counted, and false if `room` is only an estimate.
   std::uint64_t moved = 0;
-  std::uint64_t held_back = 0;  // Unplaced only until the lost agents are deleted.
+  // The number of unplaced tasks that can be placed once the lost agents are deleted from the
+  // cluster.
+  std::uint64_t held_back = 0;
 
-  // The tasks that ran come first.
+  // Returns the number of new tasks that fit. Running tasks take precedence, so the result is 0 if
+  // one of them cannot be placed.
   [[nodiscard]] std::uint64_t fit() const { return unplaced > 0 ? 0 : room; }
 
   template <class Self, class V>
@@ -54,12 +59,16 @@ struct FitStep {
 struct FitSample {
   StateFacts facts;
   FitCount now;
-  std::vector<FitLoss> losses;  // By domain.
-  std::uint64_t peaceful = 0;   // Without preemption.
+  // The result for the loss of each failure domain, in the order of FailureDomains::list.
+  std::vector<FitLoss> losses;
+  std::uint64_t peaceful = 0;  // The number of copies that fit without preemption.
   std::uint64_t after_waiting = 0;
-  bool has_rules = false;  // If not, the rest is empty.
+  // True if placement rules, budgets or preemption apply. If false, the fields below are empty or
+  // false.
+  bool has_rules = false;
   bool order_decides = false;
-  bool cut_short = false;  // More may fit.
+  // True if the count stopped at its upper limit, so that more copies may fit.
+  bool cut_short = false;
   bool spreads = false;
   std::vector<FitStep> steps;
   MoveList victims;
@@ -82,11 +91,13 @@ struct FitSample {
   }
 };
 
-// Adds the shape of the task to the state.
+// Counts how many copies of `task` fit, using the best packing. As a side effect, the task's shape
+// is added to `state`.
 [[nodiscard]] FitSample look_at_fit(ClusterState& state, const WantedTask& task,
                                     const FailureDomains& domains);
-// The same for the best packing, which is the last sample, and before it for each seed of
-// kube-scheduler.
+// Counts how many copies of `task` fit when kube-scheduler places them. Returns one sample for each
+// seed, followed by one sample for the best packing. As a side effect, the task's shape is added to
+// `state`.
 [[nodiscard]] std::vector<FitSample> look_at_likely_fit(ClusterState& state, const WantedTask& task,
                                                         const FailureDomains& domains,
                                                         const SchedulerSeeds& seeds);

@@ -14,7 +14,8 @@ std::optional<SchedulerSeeds> scheduler_seeds(const StateSource& source) {
 
 void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& answer,
                         bool with_ranges) {
-  // With n seeds, one more outcome lies outside their range in at most 2 of n + 1 cases.
+  // The chance that a further outcome lies outside the range seen with n seeds is at most 2 / (n +
+  // 1). With 39 seeds, that is 5 %.
   constexpr std::uint64_t kEnoughSeeds = 39;
   answer.scheduler_seeds = seeds;
   answer.certainty += std::string(" Tasks are placed as kube-scheduler does ") +

@@ -46,7 +46,8 @@ std::string undone_work(const Scenario& scenario, const Summary& summary) {
   };
   const auto reason_for = [&](const std::string& framework) {
     const auto wait = std::ranges::find(summary.waits, framework, &WaitReport::framework);
-    // A missing offer is only the effect of a cause that the framework does not see.
+    // The reason `not-offered` is omitted. It only says that the framework got no offer, and the
+    // framework cannot see why.
     const bool known =
         wait != summary.waits.end() && wait->pending && wait->reason != "not-offered";
     return known ? " (" + wait->reason + ")" : "";
@@ -55,7 +56,8 @@ std::string undone_work(const Scenario& scenario, const Summary& summary) {
   for (const FrameworkSpec& framework : scenario.frameworks) {
     for (std::uint32_t i = 0; i < framework.count; ++i, ++next) {
       const FrameworkSummary& part = summary.frameworks_detail[next];
-      // A queue of other tasks is normal, unless none of them has ever run.
+      // It is normal for tasks that do not belong to a service to wait in a queue. They are
+      // reported only if none of the framework's tasks has ever run.
       if (framework.service || part.tasks.pending == part.tasks.submitted) {
         add(part.tasks.pending, framework.service ? "instance" : "task",
             part.name + " had no place at the end" + reason_for(part.name));

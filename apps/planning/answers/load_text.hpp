@@ -1,5 +1,5 @@
-// The load texts are what a simulated purchase says about the work: how much of it was assumed, and
-// what a run has left undone.
+// This file makes the texts in which a simulated `meseta plan buy` describes the workload: how much
+// load was assumed, and which work a run left undone.
 #pragma once
 
 #include <string>
@@ -10,12 +10,14 @@
 
 namespace meseta::planning {
 
-// Returns sentences that name each part of the load, and what does not grow.
+// Returns sentences that give the size of each part of the load after `--growth`, and name the
+// parts that do not grow.
 [[nodiscard]] std::string grown_load_text(const Growth& growth, const std::vector<LoadPart>& parts,
                                           const Scenario& scenario);
 
-// Returns clauses such as `8 instances of web had no place at the end`, or an empty text. A run can
-// leave such work although it meets its goals.
+// Describes the work that a run left undone, with clauses such as `8 instances of web had no place
+// at the end`. Returns an empty string if there is no such work. A run can leave work undone and
+// still meet its goals.
 [[nodiscard]] std::string undone_work(const Scenario& scenario, const Summary& summary);
 
 }  // namespace meseta::planning

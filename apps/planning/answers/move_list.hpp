@@ -1,4 +1,5 @@
-// MoveList is moves with the names of their tasks and agents, for tables and for JSON.
+// MoveList is a list of task moves with the names of the tasks and agents, ready to be written as a
+// table or as JSON.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +16,9 @@ struct MoveList {
     std::string task;
     std::uint32_t owner = 0;
     std::uint32_t shape = 0;
-    std::string from;  // Empty: it is new.
-    std::string to;    // Empty: it finds no place.
+    std::string from;  // The name of the agent that the task leaves, or empty for a new task.
+    // The name of the agent that receives the task, or empty if the task cannot be placed.
+    std::string to;
     std::string why;
     std::uint32_t evicted_before = kNowhere;
     bool preempted = false;
@@ -43,21 +45,27 @@ struct MoveList {
   };
 
   std::vector<Entry> all;
-  std::vector<std::string> owners;  // The frameworks, and then the workloads.
+  // The names of the frameworks, followed by the names of the new workloads. Entry::owner is an
+  // index into this list.
+  std::vector<std::string> owners;
   std::vector<std::string> shapes;
   std::vector<std::vector<ObstacleCount>> stops;
   std::uint64_t unplaced = 0;
   std::uint64_t victims = 0;
-  std::vector<std::string> broken = {};  // Budgets with more victims than they allow.
+  // The names of the disruption budgets that the preemptions exceed.
+  std::vector<std::string> broken = {};
 
-  // The moves must be the latest changes of the cluster, and all their tasks must be in its state.
+  // Builds the list from `moves`, which must be the most recent changes made to `cluster`. Every
+  // moved task must exist in `cluster.state()`.
   [[nodiscard]] static MoveList of(const Arrangement& cluster, const Moves& moves,
                                    const std::vector<std::string>& workloads = {});
 
-  // The tasks with a place, or those without.
+  // Returns a table of the tasks that were placed if `placed` is true, and otherwise a table of the
+  // tasks that could not be placed.
   [[nodiscard]] Answer::Table table(const std::string& title, bool placed) const;
   void write(JsonWriter& json) const;
-  // Adds the broken budgets to the first line.
+  // If the preemptions exceed a disruption budget, appends a sentence about that to the first line
+  // of the answer.
   void note_budgets(Answer& answer) const;
 
   template <class Self, class V>
@@ -74,10 +82,13 @@ struct MoveList {
 
 void write_name_list(JsonWriter& json, const std::vector<std::string>& names);
 
-// Whether the real cluster can have less room than an answer says.
+// Returns true if one of the import losses can mean that the real cluster has less capacity than
+// the answer assumes.
 [[nodiscard]] bool can_lack_room(const std::vector<ImportLoss>& losses);
 
-// What an answer can say about the choices of the real scheduler.
+// Returns sentences that say how far the answer depends on the choices of the real scheduler.
+// `placed` means that all tasks were placed, and `sure` that this is proven for any scheduler.
+// `lacks_room` is the result of can_lack_room().
 [[nodiscard]] std::string placement_certainty(bool placed, bool sure, bool lacks_room);
 
 }  // namespace meseta::planning

@@ -1,4 +1,5 @@
-// PackedPlan is what `plan shrink` and `plan buy` share when they place the tasks of one state.
+// PackedPlan holds the inputs and the output helpers that `meseta plan shrink` and `meseta plan
+// buy` share when they pack the tasks of one cluster state.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +12,11 @@
 namespace meseta::planning {
 
 struct PackedPlan {
-  // Sets the certainty, and adds what the plan does about failures.
+  // Sets `answer.certainty`, and adds notes and a table that say for which failures the plan keeps
+  // spare capacity.
   void describe(Answer& answer, const std::vector<ExposedTask>& exposed, std::uint64_t held_back,
                 bool places_waiting = false) const;
-  // These two add keys to the open object.
+  // write() and write_task() add keys to the JSON object that is currently open.
   void write(JsonWriter& json, const std::vector<ExposedTask>& exposed,
              std::uint64_t held_back) const;
   void write_task(JsonWriter& json, std::uint32_t task) const;

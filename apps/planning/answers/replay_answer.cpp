@@ -11,7 +11,7 @@ namespace meseta::planning {
 
 namespace {
 
-// A goal that bounds a recorded wait from above.
+// A goal that sets an upper limit on a wait time for which the job log also has a recorded value.
 struct WaitGoal {
   std::size_t index = 0;
   const Goal& goal;
@@ -21,7 +21,8 @@ struct WaitGoal {
   [[nodiscard]] Duration wait(const GoalRun& run) const {
     return Duration{run.goals[index].measure.value};
   }
-  // Below 0 if the run misses the bound.
+  // Returns by how much the run's wait time is below the goal's limit. The result is negative if
+  // the run exceeds the limit.
   [[nodiscard]] Duration margin(const GoalRun& run) const {
     return Duration{goal.bound} - wait(run);
   }
@@ -43,7 +44,8 @@ std::vector<WaitGoal> wait_goals(const std::vector<Goal>& goals, const WaitError
   return made;
 }
 
-// Each doubt is a sentence, or empty. This one: the error explains each goal that is missed.
+// Returns a sentence that withdraws the recommendation if the given cluster misses each of its
+// missed goals by no more than the replay's error. Otherwise returns an empty string.
 std::string doubt_of_need(const std::vector<WaitGoal>& goals, const GoalRun& given) {
   auto unexplained = std::ranges::count(given.goals, false, &GoalRun::Value::met);
   std::string doubt;
@@ -59,8 +61,10 @@ std::string doubt_of_need(const std::vector<WaitGoal>& goals, const GoalRun& giv
   return unexplained == 0 ? doubt : "";
 }
 
-// Returns a doubt if the proposal changes no wait of a goal by more than its error. Without such a
-// goal, the mean wait counts. If the given cluster meets these goals, no effect is needed.
+// Returns a sentence that withdraws the recommendation if the proposal changes none of the wait
+// times in `goals` by more than the replay's error. If `goals` is empty, the mean wait time is
+// compared instead. Returns an empty string if the effect is large enough, or if the given cluster
+// already meets these goals.
 std::string doubt_of_change(const std::vector<WaitGoal>& goals, const ReplayError& mean,
                             const GoalRun& given, const GoalRuns& proposed) {
   const auto met = [&](const WaitGoal& one) { return given.goals[one.index].met; };
@@ -75,7 +79,9 @@ std::string doubt_of_change(const std::vector<WaitGoal>& goals, const ReplayErro
   return doubt;
 }
 
-// The real cluster could miss a goal that these runs meet.
+// Returns a sentence that withdraws the recommendation if a good run meets a goal by less than the
+// replay's error, because the real cluster could then miss the goal. Otherwise returns an empty
+// string.
 std::string doubt_of_margin(const std::vector<WaitGoal>& goals, const GoalRuns& runs) {
   for (const WaitGoal& one : goals) {
     Duration margin = one.replay.error;
@@ -88,7 +94,8 @@ std::string doubt_of_margin(const std::vector<WaitGoal>& goals, const GoalRuns& 
   return "";
 }
 
-// None if the error is as large as a bound.
+// Returns the question with the limit of each wait goal reduced by the replay's error. Returns
+// nullopt if an error is at least as large as its limit.
 std::optional<Question> with_lowered_goals(Question question, const std::vector<WaitGoal>& goals) {
   question.goals_lowered = true;
   for (const WaitGoal& one : goals) {
@@ -119,12 +126,14 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
   bool recommended = proposed != nullptr;
   if (proposed != nullptr) {
     const std::vector<WaitGoal> goals = wait_goals(plan.goals, measured.waits);
-    // The given run includes the user's --set, so it differs only by the proposed change.
+    // The baseline run `given` includes the user's --set overrides, so it differs from the proposed
+    // runs only by the proposed change.
     const GoalRun given = again ? GoalRun::of(plan, question.seeds.first) : GoalRun{};
     std::string doubt = again && !question.goals_lowered ? doubt_of_need(goals, given) : "";
     if (doubt.empty() && !question.goals_lowered) {
-      // In a large cluster one node changes little, so the smallest size is nearly always too
-      // narrow.
+      // In a large cluster, one agent changes the wait times very little. So the smallest
+      // sufficient size nearly always meets the goals by less than the error, and the search is
+      // repeated with stricter goals.
       doubt = doubt_of_margin(goals, *proposed);
       const auto lowered = with_lowered_goals(question, goals);
       if (again && lowered && !doubt.empty()) {

@@ -1,4 +1,6 @@
-// The replay's part of an answer is what the error of a recorded log leaves of a recommendation.
+// This file checks a recommendation that is based on the replay of a recorded job log. The replay's
+// wait times differ from the recorded ones, and the recommendation is withdrawn if this error could
+// explain it.
 #pragma once
 
 #include "planning/answers/answer.hpp"
@@ -8,9 +10,12 @@ namespace meseta::planning {
 
 using AskAgain = std::function<Result<RenderedAnswer>(const Question&)>;
 
-// Like render_answer(). `proposed` are the runs of what the answer recommends, or null. If they
-// meet the goals too narrowly, it asks again with goals that leave room for the error. `again` is
-// null if the user has chosen the change, so that only the margin to the goals is in doubt.
+// Renders the answer like render_answer(), but takes into account how far the replay of a job log
+// differs from the recorded wait times. `proposed` holds the runs of the recommended configuration,
+// or is null if nothing is recommended. If these runs meet the goals by less than the replay's
+// error, `again` is called to repeat the search with goals that are stricter by the error. Pass a
+// null `again` if the user, not a search, has chosen the change. Then only the margin to the goals
+// is checked.
 [[nodiscard]] Result<RenderedAnswer> render_with_replay(
     const Question& question, Answer answer, const GoalRuns* proposed,
     const std::function<void(JsonWriter&)>& figures, const AskAgain& again);

@@ -20,7 +20,9 @@ struct ShrinkFigures {
   const ClusterState& state;
   std::uint64_t headroom;
   Shrinking plan;
-  Int128 present = 0;  // Both for a month.
+  // `present` is the monthly price of the present cluster, and `saving` is the monthly price of the
+  // removed agents.
+  Int128 present = 0;
   Int128 saving = 0;
   std::uint64_t moved = 0;
   Int128 packed_saving = 0;
@@ -31,7 +33,8 @@ struct ShrinkFigures {
   [[nodiscard]] std::string monthly(Int128 sum) const {
     return monthly_text(sum, state.scenario.currency);
   }
-  // Of what remains: its price, or the number of agents.
+  // Returns a lower bound for the price of the remaining agents, or for their number if the search
+  // does not minimize the price.
   [[nodiscard]] Int128 bound() const {
     return (plan.by_price ? present - saving : Int128{plan.stays.size()}) - plan.gap;
   }

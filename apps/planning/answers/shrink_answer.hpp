@@ -1,4 +1,5 @@
-// The answer of `meseta plan shrink` is which agents can go, in which order, and what that saves.
+// This file declares the answer of `meseta plan shrink`, which says which agents can be removed, in
+// which order, and how much money that saves.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +9,8 @@
 
 namespace meseta::planning {
 
-// `headroom` is the share of each agent that moves leave free, in millionths.
+// Plans the removal of agents and renders the answer. `headroom` is the fraction of each agent's
+// CPUs and memory that moved tasks must leave free, in millionths.
 [[nodiscard]] RenderedAnswer answer_shrink(const Question& question, const PackedPlan& input,
                                            std::uint64_t headroom);
 

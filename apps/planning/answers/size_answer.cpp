@@ -17,21 +17,23 @@ struct SizeFigures {
   const std::vector<Goal>& goals;
   const std::map<std::int64_t, SizeSearch::Tried>& tried;
   std::optional<std::int64_t> found;
-  double share = 0;  // Of the seeds that must be good.
+  double share = 0;  // The fraction of the seeds that must meet the goals.
   std::int64_t bound = 0;
 
   [[nodiscard]] bool proven() const { return bound == found.value_or(setting.range().last() + 1); }
 
-  // The answer, or else the last value. All seeds have run with it.
+  // Returns the index of the value that was found, or the last index of the range if no value meets
+  // the goals. All seeds have been run with this value.
   [[nodiscard]] std::int64_t shown() const { return found.value_or(setting.range().last()); }
   [[nodiscard]] const GoalRuns& runs() const { return tried.at(shown()).runs; }
-  // Null if no value before the answer has run.
+  // Returns the runs of the value just before the found value, or null if there are no such runs.
   [[nodiscard]] const GoalRuns* before() const {
     if (found.value_or(0) == 0) return nullptr;
     const GoalRuns& runs = tried.at(*found - 1).runs;
     return runs.all.empty() ? nullptr : &runs;
   }
-  // The goal that is missed most where it is not enough.
+  // Returns the index of the goal that the fewest runs meet. The runs are those of before(), or
+  // those of runs() if before() is null.
   [[nodiscard]] std::size_t deciding_goal() const {
     const GoalRuns& short_of = before() != nullptr ? *before() : runs();
     std::size_t worst = 0;
@@ -47,13 +49,15 @@ struct SizeFigures {
   }
 };
 
-// Returns the end of a sentence about a miss, if the figure of the goal does not explain the miss.
+// Returns a clause `, because ...` if the goal was missed for a reason other than its measured
+// value. Otherwise returns an empty string.
 std::string because_of_miss(const GoalRuns& runs, std::size_t goal) {
   const std::string reason = runs.miss_reason(goal);
   return reason.empty() ? "" : ", because " + reason;
 }
 
-// Returns the mean of the goal's figure for a table, with the reason if the figure does not decide.
+// Returns a table cell with the mean measured value of the goal. If the goal was missed for a
+// reason other than this value, the reason follows in parentheses.
 std::string mean_with_reason(const GoalRuns& runs, std::size_t goal) {
   const std::string reason = runs.miss_reason(goal);
   return runs.value_text(goal) + (reason.empty() ? "" : " (" + reason + ")");
@@ -96,7 +100,8 @@ std::string certainty_of_size(const SizeFigures& figures) {
                                              : runs.confidence_text();
   if (figures.found && runs.gives_confidence() && figures.share < 1 &&
       runs.share().low < figures.share) {
-    // The lower end of Clopper and Pearson for n of n is the n-th root of 2.5 %.
+    // If all n seeds succeed, the lower end of the 95 % Clopper-Pearson interval is the n-th root
+    // of 0.025. Solve this for the n at which the lower end reaches the required share.
     const auto seeds =
         static_cast<std::uint64_t>(std::ceil(std::log(0.025) / std::log(figures.share)));
     text += " To show a chance of " + percent_text(figures.share) + " takes at least " +
@@ -113,7 +118,8 @@ std::string certainty_of_size(const SizeFigures& figures) {
          "; --prove tries each value from there.";
 }
 
-// A warning can name what has made a goal fail, such as a job that is too large.
+// Adds the warning of a run that missed the deciding goal to the notes. The warning can name the
+// cause, such as a job that is too large for the cluster.
 void add_warning_of_miss(const SizeFigures& figures, Answer& answer) {
   const std::int64_t index = figures.before() != nullptr ? figures.shown() - 1 : figures.shown();
   for (const GoalRun& run : figures.tried.at(index).runs.all) {
@@ -156,7 +162,8 @@ void add_size_notes(const SizeFigures& figures, Answer& answer) {
   if (!doubt.empty()) answer.notes.push_back(doubt);
 }
 
-// The values that have run, from the lowest to the highest.
+// Returns the indices of the setting's values that were simulated, ordered from the lowest value to
+// the highest.
 std::vector<std::int64_t> indices_by_value(const SizeFigures& figures) {
   std::vector<std::int64_t> indices;
   for (const auto& [index, one] : figures.tried) {
@@ -225,7 +232,8 @@ Answer answer_of_size(const SizeFigures& figures) {
     const GoalRuns& some = figures.tried.at(index).runs;
     values.rows.push_back(
         {setting.text(index), some.of_all(some.good()), mean_with_reason(some, deciding)});
-    // The share of a part of the seeds says little, as the search chooses the hardest.
+    // Chart only values that ran with all seeds. The search tries the hardest seeds first, so the
+    // success rate of a subset would be misleading.
     if (some.all.size() < runs.all.size()) continue;
     shares.steps.push_back(setting.text(index));
     shares.series[0].points.push_back(some.share());

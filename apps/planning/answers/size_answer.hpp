@@ -1,4 +1,5 @@
-// The answer of `meseta plan size` is the first value of a setting that meets the goals.
+// This file declares the answer of `meseta plan size`, which is the smallest value of a setting
+// that meets the goals, or the largest such value with `--largest`.
 #pragma once
 
 #include <cstdint>
@@ -9,11 +10,15 @@
 namespace meseta::planning {
 
 struct SizeOptions {
-  std::uint64_t share_per_million = 0;  // Of the seeds, which must meet the goals. Above 0.
-  bool prove = false;                   // Each value before the answer is tried.
+  // The fraction of the seeds that must meet the goals, in millionths. It must be greater than 0.
+  std::uint64_t share_per_million = 0;
+  // If true, every value that precedes the answer in the search order is tried, to prove that it
+  // misses the goals.
+  bool prove = false;
 };
 
-// The question must have a goal.
+// Searches for the value of `setting` that meets the goals, and renders the answer. The question
+// must have at least one goal.
 [[nodiscard]] Result<RenderedAnswer> answer_size(const Question& question, const Setting& setting,
                                                  const SizeOptions& options);
 

@@ -1,5 +1,6 @@
-// StateSource is where `fit` and `drain` get their states: one from a record, or one from the
-// simulation of each seed.
+// StateSource provides the cluster states that commands such as `meseta plan fit` and `meseta plan
+// drain` examine. There is either one recorded (imported) state, or one simulated state for each
+// seed.
 #pragma once
 
 #include <cstdint>
@@ -18,10 +19,10 @@ class Flags;
 
 namespace meseta::planning {
 
-// What a reader must know of a state to judge an answer.
+// The basic figures of a cluster state, which are printed so that the reader can judge the answer.
 struct StateFacts {
   Duration at;
-  std::uint64_t agents = 0;  // That are up.
+  std::uint64_t agents = 0;  // The number of agents that are up.
   std::uint64_t running = 0;
   std::uint64_t waiting = 0;
   std::uint64_t overcommitted = 0;
@@ -40,23 +41,27 @@ struct StateFacts {
 
 class StateSource {
  public:
-  // `at` is the value of `--at`. The question must outlive the source.
+  // Creates the source of cluster states for `question`, which must outlive the source. `at` is the
+  // value of the flag `--at`.
   [[nodiscard]] static Result<StateSource> of(const Question& question,
                                               const std::optional<std::string>& at);
 
-  // Only programs that link `cli` have these two (cli/plan/state_flags.cpp).
+  // flag() and read() are defined in cli/plan/state_flags.cpp, so only programs that link the `cli`
+  // library can call them.
   [[nodiscard]] static cli::Flag flag();
   [[nodiscard]] static Result<StateSource> read(const Question& question, const cli::Flags& flags);
 
   [[nodiscard]] bool recorded() const { return recorded_; }
-  // Returns the time that `--at` names, or nothing for the peak and for a recorded state.
+  // Returns the time given with `--at`. Returns nullopt if the state is taken at the peak of the
+  // load or is a recorded state.
   [[nodiscard]] std::optional<Duration> time() const { return at_; }
   [[nodiscard]] bool of_kubernetes() const {
     return recorded_ && question_->plan.scenario.imported_from == "kubernetes";
   }
   [[nodiscard]] const Question& question() const { return *question_; }
 
-  // The result of `look` for each state. A result must have the StateFacts `facts`.
+  // Calls `look` for each cluster state and returns the results. T must have a field `facts` of
+  // type StateFacts, which this function fills.
   template <class T>
   [[nodiscard]] Result<std::vector<T>> each(const std::function<T(ClusterState&)>& look) {
     const auto one = [&](std::uint64_t seed) -> Result<T> {
@@ -73,19 +78,24 @@ class StateSource {
     return all;
   }
 
-  // In place of each(): the state of the first seed, in this process.
+  // Returns the cluster state of the first seed, computed in this process. Call either this
+  // function or each().
   [[nodiscard]] Result<ClusterState> first() {
     Result<ClusterState> made = state(question_->seeds.first);
     if (made) facts_.push_back(StateFacts::of(*made));
     return made;
   }
 
-  // After each(): sets the certainty and adds notes.
+  // Method tells describe() how an answer was computed. describe() sets the answer's certainty and
+  // adds notes about the cluster states. Call describe() after each() or first().
   struct Method {
-    bool exact = true;  // No order and no heuristic has decided.
+    // True if the result depends neither on the order of placement nor on a heuristic.
+    bool exact = true;
     bool preempts = false;
-    bool takes_seeds = true;      // More seeds would give a confidence interval.
-    bool places_waiting = false;  // The answer has room for the tasks that wait.
+    // True if the command can use several seeds to give a confidence interval.
+    bool takes_seeds = true;
+    // True if the answer reserves capacity for the tasks that are waiting.
+    bool places_waiting = false;
   };
   void describe(Answer& answer, Method method) const;
   void describe(Answer& answer) const { describe(answer, Method{}); }
@@ -98,17 +108,25 @@ class StateSource {
 
   const Question* question_;
   bool recorded_ = false;
-  std::optional<Duration> at_;  // Without: the peak.
+  // The time at which a simulated state is taken. Without a value, the state is taken at the peak
+  // of the load.
+  std::optional<Duration> at_;
   std::vector<StateFacts> facts_;
 };
 
-// In a recorded state, tasks wait if the scenario lacks their agent, as after a lowered `count`.
+// Adds an import loss to the answer if recorded tasks name agents that the scenario lacks, for
+// example after the `count` of a class was lowered. In a recorded state, such tasks count as
+// waiting.
 void add_loss_of_missing_agents(const Scenario& scenario, Answer& answer);
 
-// Says what an answer that places tasks by itself makes of preemption and lending.
+// Adds notes that say how the answer treats preemption and lent quota guarantees. This is for
+// answers that place tasks without a simulation. `preempts` says whether that placement can preempt
+// tasks.
 void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts = false);
 
-// A note on what a recorded state leaves out. Empty: nothing. `remedy` is a flag.
+// Returns a note that names the frameworks whose tasks are missing from the recorded state, or an
+// empty string if there are none. `remedy` is the flag that the note recommends for simulating
+// them.
 [[nodiscard]] std::string unrecorded_note(const Scenario& scenario, const std::string& remedy);
 
 }  // namespace meseta::planning

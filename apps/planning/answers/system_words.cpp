@@ -18,7 +18,8 @@ class SystemWords {
     add("agent", nouns.agent);
     add("task", nouns.task);
     add("framework", nouns.framework);
-    // A word that is also a name cannot be told from it.
+    // Do not replace a word that is also the name of a workload, framework, class or agent, because
+    // the word and the name cannot be distinguished in a text.
     for (const std::string& name : names) words_.erase(name);
     for (const FrameworkSpec& framework : scenario.frameworks) words_.erase(framework.name);
     for (const AgentClass& agents : scenario.cluster) {
@@ -34,7 +35,7 @@ class SystemWords {
       const std::string_view token = std::string_view(text).substr(at, end - at);
       const std::string_view word = token.substr(0, token.find_last_not_of(".,;:?)") + 1);
       const auto other = words_.find(word);
-      // After `==` and `!=` stands the value of a label.
+      // A word that follows `==` or `!=` is the value of a label, and must stay unchanged.
       if (other == words_.end() || made.ends_with("= ")) {
         made += token;
       } else {

@@ -11,10 +11,14 @@
 namespace meseta::planning {
 
 struct WantedTask {
-  DemandShape needs;                // With `gpus` it has `cards`.
-  std::vector<std::string> models;  // Sorted. Empty: any.
+  // The resources that the task needs. If they include `gpus`, then `needs.cards` must be set.
+  DemandShape needs;
+  // The sorted GPU models that the task accepts. An empty list accepts any model.
+  std::vector<std::string> models;
   std::string role;
-  const FrameworkSpec* framework = nullptr;  // Null: every agent is offered.
+  // The framework whose constraints restrict the agents that the task can use. If it is null, no
+  // agent is excluded.
+  const FrameworkSpec* framework = nullptr;
   std::optional<placement::Rules> rules = {};
   std::optional<Priority> priority = {};
 };
