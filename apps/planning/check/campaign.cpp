@@ -12,11 +12,13 @@ namespace meseta::planning {
 
 namespace {
 
-// One of so many seeds that did not fail runs once more in a process of its own.
+// Among the seeds that did not fail, one in kAloneOfOthers runs once more in a fresh process.
 constexpr std::uint64_t kAloneOfOthers = 100;
-constexpr std::size_t kAlone = 0;  // The seat for these runs.
+// The index in `seats_` of the worker that runs each trial in a fresh process.
+constexpr std::size_t kAlone = 0;
 
-// The intended duration of a batch: long compared with the messages about it.
+// The target duration of a batch of seeds. It is long compared with the time for sending the
+// request and the results.
 constexpr Duration kBatchTime = milliseconds(20);
 constexpr std::uint64_t kBatchMax = 64;
 
@@ -30,7 +32,8 @@ std::string difference(const Trial& first, const Trial& other, const char* where
 
 Result<void> Campaign::run() {
   next_seed_ = options_.first_seed;
-  // Even with one trial at a time, the second run of a seed is in another process than the first.
+  // There are at least two ordinary workers even if `jobs` is 1, because the second run of a seed
+  // must be in a different process than the first run.
   seats_.resize(1 + std::max<std::size_t>(options_.jobs, 2));
   for (;;) {
     TRY(begin_some());
@@ -52,7 +55,8 @@ bool Campaign::more_seeds() const {
 }
 
 Result<void> Campaign::begin_some() {
-  // Seeds that are already under way come first, so that few of them are open at a time.
+  // Continue the seeds that have already started before starting new seeds, so that few seeds are
+  // unfinished at any time.
   for (const bool new_seeds : {false, true}) {
     for (std::size_t seat = 0; seat < seats_.size() && busy_ < options_.jobs; ++seat) {
       if (seats_[seat].worker && seats_[seat].worker->busy()) continue;
@@ -76,7 +80,7 @@ std::optional<Campaign::Task> Campaign::open_round(std::size_t seat) {
 
 std::optional<Campaign::Task> Campaign::next_seeds(std::size_t seat) {
   if (seat == kAlone || !more_seeds()) return std::nullopt;
-  // The last seeds are divided among all workers.
+  // Make the batches smaller near the end, so that the last seeds are spread over all workers.
   const std::uint64_t share = (options_.last_seed - next_seed_) / (4 * options_.jobs) + 1;
   Task task;
   task.trials.resize(std::min(batch_, share));
@@ -98,7 +102,8 @@ Result<void> Campaign::begin(std::size_t seat, Task task) {
   std::vector<Turn> turns;
   for (const Trial& trial : taken.task.trials) {
     turns.push_back({.seed = trial.seed, .known = {}});
-    // A trial that ended with its process has no digest, and its length is not known.
+    // If the process crashed during the first trial, the trial has no digest and its simulated
+    // duration is unknown.
     const bool known = taken.task.round == Round::Second && !trial.digest.empty();
     if (known) turns.back().known = trial.simulated;
   }
@@ -162,7 +167,8 @@ void Campaign::run_one_by_one(Task task, Trial crash) {
   }
 }
 
-// The process of this seed alone has crashed, so the seed explains an earlier crash.
+// Called when `seed` has crashed a process on its own. Forgets the earlier crash of the batch that
+// contained this seed, because the seed explains that crash.
 void Campaign::explain_crash(std::uint64_t seed) {
   const auto crash = crashes_.lower_bound(seed);
   if (crash != crashes_.end() && crash->second.seed <= seed) crashes_.erase(crash);
@@ -178,7 +184,7 @@ void Campaign::judge(Trial first, const Trial& other, Round round) {
 }
 
 void Campaign::differ(Trial first, const Trial& other, Round round) {
-  // In one of the two runs the process crashed.
+  // An empty digest means that the process crashed in that run.
   if (first.digest.empty() || other.digest.empty()) {
     if (other.digest.empty()) {
       first.failures.insert(first.failures.begin(), other.failures.front());
@@ -214,7 +220,7 @@ void Campaign::conclude(Trial trial) {
   simulated_ = simulated_ + trial.simulated;
   kinds_.insert(trial.kinds.begin(), trial.kinds.end());
   probes_.insert(trial.probes.begin(), trial.probes.end());
-  // A scenario can have the same goal twice.
+  // Remove duplicates, because a scenario can list the same goal twice.
   for (const std::string& goal : std::set(trial.excused_goals.begin(), trial.excused_goals.end())) {
     ++excused_seeds_[goal];
   }
@@ -222,7 +228,8 @@ void Campaign::conclude(Trial trial) {
     Shortfalls& all =
         shortfalls_.try_emplace(one.service, Shortfalls{.seed = trial.seed}).first->second;
     all.total = all.total + one.total;
-    // Seeds end in any order.
+    // Seeds can finish in any order. On a tie, keep the lowest seed so that the result is
+    // deterministic.
     if (std::pair(one.longest, all.seed) > std::pair(all.longest, trial.seed)) {
       all.longest = one.longest;
       all.seed = trial.seed;

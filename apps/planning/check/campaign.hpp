@@ -1,12 +1,15 @@
-// Campaign: the trials of many seeds, each in two processes.
+// Campaign runs the trials of `meseta check` for many seeds. Each seed runs in two processes, to
+// check that the simulation is deterministic.
 //
-// The second trial of a seed runs in another worker than the first, and must give the same digest.
-// Each seed that failed, and one of a hundred others, runs once more in a process of its own: a
-// difference there means that the result depends on earlier runs. If the digests of a seed differ,
-// two more trials are recorded, to find the first event that differs.
+// The second trial of a seed runs in a different worker process than the first trial, and must
+// produce the same digest. Every seed that failed, and one in a hundred of the other seeds, runs a
+// third time in a fresh process. If that run differs, the result depends on earlier runs in the
+// same process. If the digests of a seed differ, two more trials are recorded to find the first
+// event that differs.
 //
-// A worker gets seeds in batches, since a message takes longer than a small trial. The second
-// worker gets them in the opposite order. If a process crashes, its seeds run again one by one.
+// A worker receives seeds in batches, because sending a message takes longer than a small trial.
+// The second worker runs the batch in reverse order. If a process crashes, the seeds of its batch
+// run again one by one.
 #pragma once
 
 #include <cstdint>
@@ -26,52 +29,64 @@ namespace meseta::planning {
 class Campaign {
  public:
   struct Options {
-    TrialRequest request;  // The same for each seed, which replaces the one in the scenario.
+    // The request that is used for every seed. The seed in its scenario is replaced for each trial.
+    TrialRequest request;
     std::uint64_t first_seed = 1;
     std::uint64_t last_seed = 100;
-    std::optional<Duration> lasts;                  // Real time after which no new seed is started.
-    std::uint32_t jobs = 1;                         // Trials at the same time.
-    bool fail_fast = false;                         // After a failure no new seed is started.
-    std::function<void(const Campaign&)> progress;  // Called several times a second.
+    // The wall-clock time after which no new seed is started. Without a value there is no time
+    // limit.
+    std::optional<Duration> lasts;
+    std::uint32_t jobs = 1;  // The maximum number of trials that run at the same time.
+    bool fail_fast = false;  // If true, no new seed is started after the first failure.
+    // An optional callback that is called several times per second to show progress.
+    std::function<void(const Campaign&)> progress;
   };
 
-  // Of one service.
+  // How long one service had fewer running instances than it wanted.
   struct Shortfalls {
-    Duration total;  // Of all seeds.
+    Duration total;  // The sum of these periods over all seeds.
     Duration longest;
-    std::uint64_t seed = 0;  // The first that has it.
+    std::uint64_t seed = 0;  // The lowest seed in which the longest period occurred.
   };
 
   explicit Campaign(Options options) : options_(std::move(options)) {}
 
-  // Refused if no process can be started.
+  // Runs all trials and waits for them to end. Returns an error if a worker process cannot be
+  // started.
   [[nodiscard]] Result<void> run();
 
-  // The number of seeds whose trials have all ended.
+  // Returns the number of seeds whose trials have all ended.
   [[nodiscard]] std::uint64_t seeds() const { return seeds_; }
   [[nodiscard]] std::uint64_t events() const { return events_; }
   [[nodiscard]] Duration simulated() const { return simulated_; }
-  // By seed. Digests that differ are a failure, too.
+  // Returns the failed trials, keyed by seed. A seed whose runs produce different digests also
+  // counts as failed.
   [[nodiscard]] const std::map<std::uint64_t, Trial>& failed() const { return failed_; }
-  // The crashes of processes that ran several seeds, none of which crashes alone. The key is the
-  // last seed, and Trial::seed the first.
+  // Returns the crashes that occurred only when a process ran a batch of several seeds, and that no
+  // single seed reproduces. The key is the last seed of the batch, and Trial::seed is the first
+  // seed.
   [[nodiscard]] const std::map<std::uint64_t, Trial>& crashes() const { return crashes_; }
   [[nodiscard]] const std::set<FaultSpec::Kind>& kinds() const { return kinds_; }
   [[nodiscard]] const std::set<std::string>& probes() const { return probes_; }
   [[nodiscard]] const std::map<std::string, Shortfalls>& shortfalls() const { return shortfalls_; }
-  // Returns the number of seeds that have this goal in Trial::excused_goals.
+  // Returns the number of seeds in which `goal` was not judged because the master removed a
+  // framework after a fault (see Trial::excused_goals).
   [[nodiscard]] std::uint64_t seeds_excused_from(const std::string& goal) const;
-  // Returns the frameworks that are in Trial::idle_policies of every seed.
+  // Returns the names of the frameworks that have a custom policy and had no task in any seed.
   [[nodiscard]] const std::vector<std::string>& idle_policies() const { return idle_policies_; }
 
  private:
   enum class Round : std::uint8_t { First, Second, Alone, Recorded, Compared };
   struct Task {
     Round round = Round::First;
-    std::vector<Trial> trials;      // Results of the first round. After the second round: one.
-    bool apart = false;             // Runs in a process of its own.
-    std::size_t not_by = SIZE_MAX;  // The worker of the previous round.
-    std::string history;            // Result of the round Recorded.
+    // The seeds to run, with their results from the first round once it has ended. In rounds after
+    // the second, there is only one entry.
+    std::vector<Trial> trials;
+    bool apart = false;  // True if the trial must run in a fresh process of its own.
+    // The index in `seats_` of the worker that ran the previous round. That worker must not run
+    // this round.
+    std::size_t not_by = SIZE_MAX;
+    std::string history;  // The event history that was recorded in Round::Recorded.
   };
   struct Seat {
     std::unique_ptr<Worker> worker;
@@ -95,10 +110,13 @@ class Campaign {
 
   Options options_;
   Stopwatch since_;
-  std::vector<Seat> seats_;   // In the first seat each trial has a process of its own.
-  std::deque<Task> waiting_;  // Tasks of the second and later rounds.
+  // The slots for worker processes. The worker in the first slot runs each trial in a fresh
+  // process.
+  std::vector<Seat> seats_;
+  // The tasks of the second and later rounds that are waiting for a worker.
+  std::deque<Task> waiting_;
   std::uint64_t next_seed_ = 0;
-  std::uint64_t batch_ = 1;  // Number of seeds.
+  std::uint64_t batch_ = 1;  // The number of seeds to put into the next batch.
   std::uint32_t busy_ = 0;
 
   std::uint64_t seeds_ = 0;
@@ -109,7 +127,8 @@ class Campaign {
   std::set<FaultSpec::Kind> kinds_;
   std::set<std::string> probes_;
   std::map<std::string, Shortfalls> shortfalls_;
-  std::map<std::string, std::uint64_t> excused_seeds_;  // By goal.
+  // For each goal, the number of seeds in which the goal was not judged.
+  std::map<std::string, std::uint64_t> excused_seeds_;
   std::vector<std::string> idle_policies_;
 };
 

@@ -1,4 +1,4 @@
-// CheckPlan is the valid command line of `meseta check`.
+// CheckPlan holds the parsed and validated command line of `meseta check`.
 #pragma once
 
 #include <optional>
@@ -14,11 +14,14 @@ struct CheckPlan {
   std::vector<std::string> overrides;
   std::string faults;  // The value of --faults.
   Campaign::Options campaign;
-  std::string out;                     // The folder for shrunk scenarios.
-  std::optional<std::string> history;  // The file for the events of the only seed.
+  std::string out;  // The folder to which the shrunk (minimized) scenarios of failures are written.
+  // The file to which the events of the run are written, if requested. This requires a check with a
+  // single seed.
+  std::optional<std::string> history;
   bool require_coverage = false;
   bool json = false;
-  std::optional<std::string> junit = {};  // The file for the results as JUnit XML.
+  // The file to which the results are written as JUnit XML, if requested.
+  std::optional<std::string> junit = {};
 };
 
 }  // namespace meseta::planning

@@ -12,7 +12,9 @@ namespace meseta::planning {
 namespace {
 
 constexpr Duration kShrinkingLasts = seconds(60);
-constexpr std::size_t kShrunkMax = 3;  // Further failures are reported as they were found.
+// The maximum number of failures whose scenario is shrunk. Further failures are reported with the
+// original scenario.
+constexpr std::size_t kShrunkMax = 3;
 
 Verdict::Failure as_found(const CheckPlan& plan, const Trial& trial) {
   return {.seed = trial.seed,
@@ -22,7 +24,8 @@ Verdict::Failure as_found(const CheckPlan& plan, const Trial& trial) {
           .last_events = trial.last_events};
 }
 
-// Shrinks the scenario and writes it to a file. If that fails, the failure is reported as found.
+// Shrinks the scenario of the failed trial, writes it to a file, and returns a description of the
+// failure. If either step fails, the description refers to the original scenario.
 Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& warn) {
   Verdict::Failure failure = as_found(plan, trial);
   const auto shrunk = shrink({.path = plan.scenario_path,
@@ -30,7 +33,9 @@ Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& 
                               .kinds = plan.campaign.request.kinds,
                               .trial = trial},
                              kShrinkingLasts);
-  if (!shrunk) return failure;  // Such as two digests that differ: the seed has to do.
+  // Some failures, such as differing digests, cannot be shrunk. They are reported with their seed
+  // only.
+  if (!shrunk) return failure;
   const std::string path = plan.out + "/" + plan.campaign.request.scenario.name + "-" +
                            std::to_string(trial.seed) + ".yaml";
   const std::string repeat = check_command_for(path, " --faults none", std::to_string(trial.seed));
@@ -56,7 +61,8 @@ Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& 
   return failure;
 }
 
-// For seeds that crash a process only together.
+// Describes a crash that occurs only when the seeds from `crash.seed` to `last` all run in one
+// process.
 Verdict::Failure crash_of_several(const CheckPlan& plan, const Trial& crash, std::uint64_t last) {
   const std::string seeds = std::to_string(crash.seed) + ".." + std::to_string(last);
   return {.seed = crash.seed,

@@ -1,4 +1,5 @@
-// explain_failures: describes the failures of a campaign, and how to repeat them.
+// explain_failures() describes the failures that `meseta check` has found, and says how to
+// reproduce them.
 #pragma once
 
 #include <functional>
@@ -10,11 +11,12 @@
 
 namespace meseta::planning {
 
-// Is called with a problem that does not end a check.
+// A callback that reports a problem which does not stop the check.
 using Warn = std::function<void(const std::string& message)>;
 
-// Shrinks the scenarios of the first few failures, for at most a minute each, and writes them to
-// the plan's folder. Errors about that go to `warn`.
+// Returns a description of each failure of the campaign. For the first few failures, it also
+// shrinks the scenario for at most one minute each, and writes the result to the folder `plan.out`.
+// Errors while writing are passed to `warn`.
 [[nodiscard]] std::vector<Verdict::Failure> explain_failures(const CheckPlan& plan,
                                                              const Campaign& campaign,
                                                              const Warn& warn);

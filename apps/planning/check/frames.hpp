@@ -1,4 +1,5 @@
-// Frames: encoded values in a pipe. Each frame begins with its size, in four bytes.
+// This file sends encoded values through a pipe as frames. A frame is a four-byte size followed by
+// that many bytes of payload.
 #pragma once
 
 #include <cstdint>
@@ -12,18 +13,23 @@
 
 namespace meseta::planning {
 
-// The largest size of a frame.
+// The maximum size of a frame's payload.
 inline constexpr std::size_t kFrameBytesMax = std::size_t{1} << 30U;
-// Both ends are the same program, so all fields are sent. Scenarios have some that kEncoding lacks.
+// The encoding version for frames. Both ends of the pipe run the same program, so the highest
+// version is used and all fields are sent. The usual version, kEncoding, would omit some fields of
+// a scenario.
 inline constexpr std::uint32_t kFrameEncoding = UINT32_MAX;
 
-// Waits while the pipe is full. False: the other end is closed.
+// Writes all bytes to `file`, and blocks while the pipe is full. Returns false if a write fails,
+// for example because the other end is closed.
 [[nodiscard]] bool write_all(int file, std::string_view bytes);
 
-// Waits for a whole frame. None: the other end is closed, or sent an invalid size.
+// Blocks until a whole frame has arrived, and returns its payload. Returns nullopt if the other end
+// is closed or has sent an invalid size.
 [[nodiscard]] std::optional<std::string> read_frame(int file);
 
-// The content of the frame at the beginning of these bytes, if it is complete.
+// Returns the payload of the frame at the beginning of `bytes`, or nullopt if the frame is not
+// complete yet.
 [[nodiscard]] std::optional<std::string_view> whole_frame(std::string_view bytes);
 
 template <class... T>

@@ -37,7 +37,8 @@ class Side {
  private:
   std::string name_;
   HistoryReader reader_;
-  Bodies bodies_;  // Outlives event_, whose body is in it.
+  // This holds the body of event_, so it must be declared before event_ to outlive it.
+  Bodies bodies_;
   std::optional<HistoryEvent> event_;
   std::uint64_t number_ = 0;
 };

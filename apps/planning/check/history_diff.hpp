@@ -1,4 +1,4 @@
-// history_diff: finds the first event in which two histories differ.
+// history_diff() finds the first event at which two recorded histories differ.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,17 @@ namespace meseta::planning {
 
 struct HistoryDiff {
   bool same = true;
-  std::string text;  // The difference, or that there is none. Ends with a line feed.
+  // A description of the difference, or a statement that there is none. It ends with a line feed.
+  std::string text;
 };
 
 struct DiffSide {
-  std::string name;  // Used in the text.
+  std::string name;  // The name by which HistoryDiff::text refers to this history.
   std::string_view bytes;
 };
 
-// Compares up to event `until`. Refused if one of the two is not a history, or is damaged before
-// the first difference.
+// Compares the first `until` events of two histories. Returns an error if one of the inputs is not
+// a history file, or is damaged before the first difference.
 [[nodiscard]] Result<HistoryDiff> history_diff(const DiffSide& left, const DiffSide& right,
                                                std::uint64_t until);
 

@@ -11,7 +11,8 @@ namespace meseta::planning {
 
 namespace {
 
-// XML has no way to write most control characters, U+FFFE and U+FFFF.
+// Escapes text for XML. Control characters, U+FFFE and U+FFFF are replaced, because XML cannot
+// represent most of them.
 std::string xml_text(const std::string& text) {
   std::string xml;
   std::istringstream lines(text);
@@ -80,7 +81,8 @@ std::string seed_name(std::uint64_t seed) { return "seed " + std::to_string(seed
 JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign, const Verdict& verdict,
                           const Result<void>& ran) {
   JUnitSuite suite{.name = verdict.scenario, .output = goals_text(verdict)};
-  // Only a campaign that has ended has no gaps between its seeds.
+  // List passed seeds individually only if the campaign ran to its end. Otherwise the finished
+  // seeds may not be consecutive.
   const std::uint64_t listed = ran ? std::min(verdict.seeds, kJUnitPassesMax) : 0;
   for (std::uint64_t i = 0; i < listed; ++i) {
     const std::uint64_t seed = plan.campaign.first_seed + i;

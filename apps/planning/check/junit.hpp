@@ -1,5 +1,5 @@
-// JUnitSuite is the result of `meseta check` in the XML that CI services read: a case for each
-// seed.
+// JUnitSuite is the result of `meseta check` in the JUnit XML format that CI services read. Each
+// seed is one test case.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,11 @@
 
 namespace meseta::planning {
 
-// Further seeds that have passed share one case.
+// The maximum number of passed seeds that get their own test case. All further passed seeds share
+// one test case.
 inline constexpr std::uint64_t kJUnitPassesMax = 10'000;
 
-// The texts can have any bytes.
+// A suite of test cases. Its strings may contain arbitrary bytes, because junit_xml() escapes them.
 struct JUnitSuite {
   enum class Outcome : std::uint8_t { Passed, Failure, Error, Skipped };
   struct Case {
@@ -33,15 +34,17 @@ struct JUnitSuite {
   Duration took;
 
   void add_other_passes(std::uint64_t count);
-  // For --require-coverage.
+  // Adds the test case for --require-coverage. The case fails if some kind of fault never occurred
+  // or some probe was never reached.
   void add_coverage(const Verdict& verdict);
-  // Why the check as a whole has no result. Empty: nothing is added.
+  // Adds an error case that says why the check as a whole has no result. Does nothing if `why` is
+  // empty.
   void add_error(const std::string& why);
 };
 
 [[nodiscard]] std::string seed_name(std::uint64_t seed);
 
-// `ran` is the result of Campaign::run().
+// Builds the test suite for a campaign. `ran` is the result of Campaign::run().
 [[nodiscard]] JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign,
                                         const Verdict& verdict, const Result<void>& ran);
 

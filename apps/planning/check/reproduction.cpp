@@ -22,14 +22,16 @@ void anchor_path(YamlNode* path, const std::filesystem::path& file) {
   path->text = shortened_path(std::filesystem::absolute(from / path->text));
 }
 
-// Each item is a path, or has one under this key.
+// Makes the path in each item of `list` absolute. An item is either a path, or a map that has a
+// path under `key`.
 void anchor_items(YamlNode* list, const char* key, const std::filesystem::path& file) {
   if (list == nullptr) return;
   for (YamlNode& item : list->items)
     anchor_path(item.entries.empty() ? &item : item.find(key), file);
 }
 
-// The files of a trace without a folder are beside the scenario.
+// Makes the `dir` of each trace absolute. A trace without `dir` has its files in the folder of the
+// scenario.
 void anchor_traces(YamlNode* list, const std::filesystem::path& file) {
   if (list == nullptr) return;
   for (YamlNode& trace : list->items) {
@@ -47,7 +49,8 @@ void anchor_services(YamlNode* list, const std::filesystem::path& file) {
   }
 }
 
-// The policies that it is compared with are left out.
+// Makes the path of the allocator script absolute, if there is one, and removes `compare_with` from
+// the policy.
 void anchor_policy(YamlNode* policy, const std::filesystem::path& file) {
   if (policy == nullptr) return;
   std::erase_if(policy->entries,

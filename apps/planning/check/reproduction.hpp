@@ -1,4 +1,5 @@
-// A reproduction is a scenario file and the command that repeats a failure with it.
+// This file helps to reproduce a failure of `meseta check`. It builds a scenario file and the
+// command that repeats the failure with that file.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +12,27 @@
 
 namespace meseta::planning {
 
-// The scenario with its overrides and with absolute paths, so that it can be in any folder.
+// Reads the scenario at `path`, applies the overrides and makes all file paths absolute, so that
+// the result can be saved in any folder.
 [[nodiscard]] Result<YamlNode> portable_scenario(const std::string& path,
                                                  const std::vector<std::string>& overrides);
-// Adds the key if the map lacks it.
+// Returns the value of `key` in the map. If the key is missing, it is added with an empty value.
 YamlNode& value_at(YamlNode& map, const std::string& key);
 void set_seed(YamlNode& root, std::uint64_t seed);
-// The lines as a comment in YAML.
+// Returns the lines as a YAML comment, with `#` before each line.
 [[nodiscard]] std::string as_comment(const std::string& lines);
 
 using QuoteWord = std::string (*)(const std::string& word);
 
-// `more` has flags, each after a blank.
+// Returns the `meseta check` command line that runs the scenario at `path` with `seeds`. `more`
+// holds further flags, each preceded by a space.
 [[nodiscard]] std::string check_command_for(const std::string& path, const std::string& more,
                                             const std::string& seeds, QuoteWord quote = shell_word);
-// The flags that change the scenario, except --seeds.
+// Returns the plan's --set and --faults flags, each preceded by a space. Besides --seeds, these are
+// the flags that change the scenario.
 [[nodiscard]] std::string scenario_flags(const CheckPlan& plan, QuoteWord quote = shell_word);
 
-// Runs the only seed of the plan once more, and writes its events to the plan's `history`.
+// Runs the plan's only seed once more, and writes the events of the run to the file `plan.history`.
 [[nodiscard]] Result<void> record_history(const CheckPlan& plan);
 
 }  // namespace meseta::planning

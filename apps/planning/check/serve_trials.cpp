@@ -36,11 +36,13 @@ bool serve(TrialRequest& request, const std::vector<Turn>& turns) {
   return write_frame(STDOUT_FILENO, trials);
 }
 
-// In a child process. If that fails, this process ends as well, which reports the failure.
+// Runs the trials in a child process. Returns false if the child fails. This worker then exits too,
+// which tells the campaign about the failure.
 bool serve_apart(TrialRequest& request, const std::vector<Turn>& turns) {
   const pid_t child = fork();
   if (child == 0) {
-    prctl(PR_SET_PDEATHSIG, SIGKILL);  // If the trial takes too long, the parent is killed.
+    // If the trial takes too long, the worker is killed, and this child must end with it.
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
     _exit(serve(request, turns) ? 0 : 1);
   }
   int status = 0;
@@ -49,11 +51,12 @@ bool serve_apart(TrialRequest& request, const std::vector<Turn>& turns) {
   return child > 0 && status == 0;
 }
 
-// A trial can take minutes, and would go on without anybody to read its result. Returns false if
-// the parent has ended already.
+// Asks the kernel to kill this process when its parent exits. Otherwise a trial could run for
+// minutes with nobody to read its result. Returns false if the parent has already exited.
 bool end_with_parent() {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  pollfd requests{STDIN_FILENO, 0, 0};  // Closed by the end of the parent.
+  // If the parent has exited, its end of this pipe is closed and poll() reports a hangup.
+  pollfd requests{STDIN_FILENO, 0, 0};
   return poll(&requests, 1, 0) == 0;
 }
 

@@ -18,7 +18,7 @@ namespace meseta::planning {
 
 namespace {
 
-// Whether all faults are healed by the end of the scenario's duration.
+// Returns true if every fault is healed by the end of the scenario's duration.
 bool all_heals(const Scenario& scenario) {
   return std::all_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
     const bool at_once = fault_kind(fault.kind).heals == FaultKind::Heals::AtOnce;
@@ -27,8 +27,8 @@ bool all_heals(const Scenario& scenario) {
   });
 }
 
-// What two failures of the same kind have in common: their words without digits, so without names
-// and times.
+// Returns the failure message without the words that contain a digit, such as task names and times.
+// Two failures with the same result count as the same kind of failure.
 std::string nature(const std::string& failure) {
   std::string words;
   for (std::size_t at = 0; at < failure.size();) {
@@ -55,7 +55,8 @@ class Shrinker {
     if (!fails(*root, false)) {
       return refuse("the failure did not occur again: " + culprit_.trial.failures.front());
     }
-    // With fewer agents or tasks a goal would be missed for another reason, so only faults go.
+    // If the failure is only a missed goal, remove nothing but faults. With fewer agents or tasks,
+    // the goal could be missed for an unrelated reason.
     YamlNode& part = culprit_.trial.only_misses_goals ? value_at(*root, "faults") : *root;
     reduce(
         part, [&](const YamlNode&) { return fails(*root, false); },
@@ -66,7 +67,8 @@ class Shrinker {
   }
 
  private:
-  // The scenario as it ran: with overrides, and with the random faults in its list.
+  // Returns the scenario exactly as it ran: the overrides are applied, and the randomly drawn
+  // faults are written into its `faults` list.
   Result<YamlNode> whole_scenario() {
     auto root = portable_scenario(culprit_.path, culprit_.overrides);
     if (!root) return root;
@@ -90,7 +92,8 @@ class Shrinker {
   bool fails(const YamlNode& root, bool told) {
     auto scenario = parse(root);
     if (!scenario || !scenario->duration || !parse_goals(*scenario)) return false;
-    // A fault that is never healed would be another reason for the same failure.
+    // Reject a candidate that leaves a fault unhealed if the original scenario healed all faults.
+    // Such a fault could cause the same failure for a different reason.
     if (heals_ && !all_heals(*scenario)) return false;
     if (!worker_ || worker_->crashed()) {
       auto worker = Worker::start();

@@ -45,7 +45,7 @@ std::string shortfall_lines(const Verdict& verdict) {
   return text.empty() ? "" : "time in which fewer instances ran than were wanted:\n" + text;
 }
 
-// Coverage asks only for what the scenario can have.
+// Returns true if the scenario is able to reach the probe. Only such probes count for coverage.
 bool can_reach(const Scenario& scenario, std::string_view probe) {
   using enum FaultSpec::Kind;
   if (probe.starts_with("volumes:")) return keeps_volumes(scenario);

@@ -22,7 +22,8 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::size_t kErrorsMax = 64 << 10;  // Bytes of the end of stderr that are kept.
+// The number of bytes from the end of a worker's stderr that a failure report includes.
+constexpr std::size_t kErrorsMax = 64 << 10;
 
 struct Pipe {
   std::array<int, 2> ends{-1, -1};
@@ -55,7 +56,7 @@ struct WorkerStreams {
   int errors = -1;
 };
 
-// Starts this program again as a worker. Returns 0, or the number of the error.
+// Executes this program again as a worker. Returns 0 on success, and otherwise an errno value.
 int spawn_worker(const WorkerStreams& streams, pid_t& process) {
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
@@ -74,16 +75,18 @@ int spawn_worker(const WorkerStreams& streams, pid_t& process) {
   return error;
 }
 
-// Makes a copy of this process a worker. Returns 0, or the number of the error.
+// Forks this process to create a worker. Returns 0 on success, and otherwise an errno value.
 int fork_worker(const WorkerStreams& streams, pid_t& process) {
-  std::fflush(nullptr);  // The copy must not write the buffered output of this process again.
+  // Flush first, so that the child does not write this process's buffered output a second time.
+  std::fflush(nullptr);
   process = fork();
   if (process != 0) return process < 0 ? errno : 0;
   dup2(streams.in, STDIN_FILENO);
   dup2(streams.out, STDOUT_FILENO);
   dup2(streams.errors, STDERR_FILENO);
-  // On a new thread, an exception of a policy ends the worker. On this thread a handler of the
-  // caller, such as a test runner, would catch it and go on to run the rest of the program.
+  // Serve the trials on a new thread, so that an exception from a policy terminates the worker. On
+  // this thread, an exception handler of the caller, such as a test runner, would catch the
+  // exception and run the rest of the program in the child.
   std::thread([] { _exit(serve_trials()); }).join();
   _exit(1);
 }
@@ -116,9 +119,10 @@ Worker::Worker(pid_t process, int requests, int answers, int errors)
     : process_(process), requests_(requests), answers_(answers), errors_(errors) {}
 
 Worker::~Worker() {
-  // Forked workers hold copies of the pipes, so they do not notice that the requests have ended.
+  // A forked worker holds a copy of the request pipe's write end. It therefore never sees the end
+  // of its input, and must be killed.
   if (busy() || crashed_ || workers_fork) kill(process_, SIGKILL);
-  close(requests_);  // An idle worker ends then.
+  close(requests_);  // An idle worker exits when its stdin is closed.
   waitpid(process_, nullptr, 0);
   for (const int file : {answers_, errors_}) close(file);
 }
@@ -127,7 +131,7 @@ void Worker::ask(const TrialRequest& request, const std::vector<Turn>& turns, Du
   asked_ = turns.front().seed;
   since_ = Stopwatch();
   max_ = max;
-  // If the worker has crashed, read() reports that.
+  // A write error is ignored here. It means that the worker has crashed, which read() reports.
   static_cast<void>(write_frame(requests_, request, turns));
 }
 
@@ -168,7 +172,7 @@ std::optional<std::vector<Trial>> Worker::take_answers() {
 std::vector<Trial> Worker::fail(const std::string& how) {
   crashed_ = true;
   Trial trial{.seed = asked_.value_or(0), .failures = {how}, .last_events = end_of(errors_)};
-  // The first line names the CHECK that failed.
+  // The first line of the worker's stderr names the CHECK that failed.
   if (!trial.last_events.empty()) {
     trial.failures.front() += ": " + trial.last_events.substr(0, trial.last_events.find('\n'));
   }

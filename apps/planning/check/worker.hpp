@@ -1,9 +1,10 @@
-// Worker: another process of this program, which runs trials one after the other.
+// Worker is a child process of this program that runs trials one after another.
 //
-// A trial that fails a CHECK crashes only its worker. Two workers have different address layouts,
-// so a result that depends on addresses gives two digests.
+// A trial that fails a CHECK crashes only its worker. Two workers have different memory layouts, so
+// a result that depends on memory addresses shows up as two different digests.
 //
-// Requests go to the worker's stdin and answers come from its stdout, as frames (frames.hpp).
+// Requests are written to the worker's stdin and results are read from its stdout, both as frames
+// (see frames.hpp).
 #pragma once
 
 #include <sys/types.h>
@@ -19,10 +20,11 @@
 
 namespace meseta::planning {
 
-// What distinguishes one trial of a request from the others.
+// The parameters that differ between the trials of one request.
 struct Turn {
   std::uint64_t seed = 0;
-  std::optional<Duration> known;  // See TrialRequest.
+  // The simulated duration of the trial, if the trial has run before. See TrialRequest::known.
+  std::optional<Duration> known;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -33,12 +35,13 @@ struct Turn {
 
 class Worker {
  public:
-  // Real time after which a trial counts as hung.
+  // The wall-clock time after which a trial is considered hung.
   static constexpr Duration kTrialMax = minutes(2);
 
-  // By default a worker runs this program again, whose main() must pass its arguments to
-  // run_meseta(). If `forks` is true, later workers are copies of this process instead. They do not
-  // run main(), but they all have the same address layout.
+  // Chooses how workers are started from now on. By default, a worker executes this program again,
+  // so its main() must pass its arguments to run_meseta(). If `forks` is true, workers are forked
+  // from this process instead. Forked workers do not run main(), but they all have the same memory
+  // layout.
   static void start_by_fork(bool forks);
 
   [[nodiscard]] static Result<std::unique_ptr<Worker>> start();
@@ -46,15 +49,17 @@ class Worker {
   Worker& operator=(const Worker&) = delete;
   ~Worker();  // Kills the process if it is busy.
 
-  // Starts trials, one after the other. The worker must not be busy.
+  // Asks the worker to run one trial for each entry of `turns`, in order, and returns without
+  // waiting. The worker must not be busy.
   void ask(const TrialRequest& request, const std::vector<Turn>& turns, Duration max = kTrialMax);
   [[nodiscard]] bool busy() const { return asked_.has_value(); }
-  // Readable when read() should be called.
+  // Returns a file descriptor that becomes readable when read() should be called.
   [[nodiscard]] int descriptor() const { return answers_; }
-  // The results, once all trials have ended. If the process has crashed or takes too long, there is
-  // a single result, a failure of the first trial, and the worker cannot be used again.
+  // Returns the results if all trials have ended, and otherwise nullopt. Does not block. If the
+  // process has crashed or exceeded its time limit, the result is a single failed trial with the
+  // first seed, and the worker cannot be used again.
   std::optional<std::vector<Trial>> read();
-  // The same, but waits for the results.
+  // Blocks until read() has results, and returns them.
   std::vector<Trial> wait();
   [[nodiscard]] bool crashed() const { return crashed_; }
 
@@ -67,15 +72,18 @@ class Worker {
   pid_t process_;
   int requests_;
   int answers_;
-  int errors_;  // A file with all that the process wrote to stderr.
+  // The descriptor of a file that collects everything that the process writes to stderr.
+  int errors_;
   std::string bytes_;
-  std::optional<std::uint64_t> asked_;  // The first seed. Absent: not busy.
+  // The first seed of the current request. It has no value while the worker is idle.
+  std::optional<std::uint64_t> asked_;
   Stopwatch since_;
   Duration max_;
   bool crashed_ = false;
 };
 
-// The main function of the other process. Returns the exit status when its stdin is closed.
+// The main function of a worker process. It serves requests until its stdin is closed, and then
+// returns the exit status.
 int serve_trials();
 
 }  // namespace meseta::planning
