@@ -10,11 +10,13 @@ namespace meseta::planning {
 
 namespace {
 
-// Thirds, tenths and powers of two are whole numbers of these.
+// The number of units into which an agent is divided. It is chosen so that common shares, such as
+// thirds, tenths and powers of one half, are whole numbers of units.
 constexpr std::int64_t kPartsOfAgent = std::int64_t{9'000'000} << 14U;
 constexpr std::int64_t kPricedNanoseconds = kPriceHours * 3'600'000'000'000;
 
-// Rounded half up. Whole months come first, so that the product stays below 2^127.
+// Returns the cost of `ns` nanoseconds at the price `monthly`, rounded half up. Whole months are
+// computed separately, so that the product stays below 2^127.
 Int128 cost_of_time(Int128 monthly, Int128 ns) {
   return ns / kPricedNanoseconds * monthly +
          (ns % kPricedNanoseconds * monthly + kPricedNanoseconds / 2) / kPricedNanoseconds;
@@ -106,7 +108,7 @@ Money MoneyBook::close(Duration end) {
   money.idle = money.total = cost_of_time(money.monthly, end.ns);
   for (const Class& agents : classes_) {
     for (const auto& [role, used] : agents.used) {
-      // Rounding must not make the roles pay more than the total.
+      // Limit the payment, so that rounding cannot make the roles pay more than the total cost.
       const Int128 paid = std::min(cost_of_time(agents.price, used / kPartsOfAgent), money.idle);
       money.roles[role].total += paid;
       money.idle -= paid;

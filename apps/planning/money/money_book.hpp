@@ -1,12 +1,13 @@
-// MoneyBook is what the agents of a run cost, and which role pays for it.
+// MoneyBook computes what the agents of a run cost, and divides that cost among the roles.
 //
-// At each moment, a role pays the largest of the parts of an agent's CPUs, memory and GPUs that its
-// tasks hold there. If these parts of all roles are more than the whole, they shrink in proportion.
+// At each moment, a role pays for its dominant share of an agent: the largest fraction of the
+// agent's CPUs, memory or GPUs that the role's tasks hold. If the shares of all roles add up to
+// more than 100 %, they are scaled down proportionally. For example:
 //
 //     web     CPUs 75 %  memory 10 %     pays 75 / 125
 //     cache   CPUs 10 %  memory 50 %     pays 50 / 125
 //
-// What no role pays is idle. An agent costs the same while it is down.
+// The cost that no role pays is reported as idle. An agent costs the same while it is down.
 #pragma once
 
 #include <cstdint>
@@ -25,16 +26,17 @@
 namespace meseta::planning {
 
 [[nodiscard]] bool has_prices(const Scenario& scenario);
-// What is known without a run: all but the totals. The roles are in the order of their names.
+// Returns the cost figures that are known before the run, which are all figures except the totals.
+// The roles are sorted by name.
 [[nodiscard]] Money money_before_run(const Scenario& scenario);
 
 class MoneyBook {
  public:
-  // The scenario must have prices. The census must outlive this.
+  // The scenario must have prices. `census` must outlive this object.
   MoneyBook(const Scenario& scenario, const Census& census);
 
-  // `sign` is 1 at the launch of the task, and -1 when it releases its resources. Times are since
-  // the start of the run.
+  // Records that a task takes or releases resources on an agent. `sign` is 1 when the task is
+  // launched, and -1 when it releases its resources. `now` is measured from the start of the run.
   void hold(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, int sign,
             Duration now);
   [[nodiscard]] Money close(Duration end);
@@ -43,7 +45,9 @@ class MoneyBook {
   struct Class {
     Usage::Amounts has{};
     std::int64_t price = 0;
-    std::map<std::size_t, Int128> used = {};  // By role: parts of an agent times nanoseconds.
+    // For each role, its share of this class's agents summed over time, in units of kPartsOfAgent
+    // per agent multiplied by nanoseconds.
+    std::map<std::size_t, Int128> used = {};
   };
   struct Holder {
     std::size_t role = 0;

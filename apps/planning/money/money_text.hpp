@@ -1,4 +1,4 @@
-// monthly_text() is a price for people, such as `280.32 EUR a month`.
+// monthly_text() formats a monthly price for display, for example as `280.32 EUR a month`.
 #pragma once
 
 #include <string>

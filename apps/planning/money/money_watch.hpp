@@ -1,4 +1,5 @@
-// MoneyWatch tells a MoneyBook what the tasks of a simulated cluster hold.
+// MoneyWatch observes a simulated cluster, and reports to a MoneyBook when tasks take and release
+// resources.
 #pragma once
 
 #include "backends/sim/checkers/checker.hpp"
@@ -9,7 +10,7 @@ namespace meseta::planning {
 
 class MoneyWatch final : public Checker {
  public:
-  // At the start of the run. The census must outlive this.
+  // Must be constructed at the start of the run. `census` must outlive this object.
   MoneyWatch(const World& world, const Census& census)
       : book_(world.scenario(), census),
         masters_(world.cast().count(Boot::Role::Master)),
