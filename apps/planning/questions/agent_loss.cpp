@@ -17,8 +17,9 @@ bool bounds_a_wait_or_outage(const Goal& goal) {
           path.starts_with("job_waiting.") || path.starts_with("launch_latency."));
 }
 
-// Returns how long a run must go on after a loss. The master must notice the loss, and then a wait
-// or an outage must have the time to exceed what the goals allow.
+// Returns how long a run must continue after agents are lost. The master must first notice the
+// loss. After that, there must be enough time for a wait or an outage to exceed the limit that a
+// goal sets.
 Duration time_to_judge_loss(const RunPlan& plan) {
   Duration allowed;
   for (const Goal& goal : plan.goals) {
@@ -33,12 +34,14 @@ Duration latest_loss_time(Duration length, Duration to_judge) {
 
 Duration loss_time_of_seed(const RunPlan& plan, std::uint64_t seed, Duration to_judge) {
   if (seed % 2 == 1) {
-    // If this run violates an invariant, the run with the loss reports that.
+    // An error is ignored here. If this run violates an invariant, the later run with the loss
+    // reports the violation.
     if (const auto peak = simulated_state(plan, seed, std::nullopt)) return peak->at;
   }
   const Duration length =
       plan.scenario.duration ? *plan.scenario.duration : run_trial(plan, seed).summary.simulated;
-  // Steps of the golden ratio spread any range of seeds evenly over the run.
+  // The factor 619 / 1000 approximates the golden ratio's 0.618, which spreads any range of seeds
+  // evenly over the run.
   constexpr std::uint64_t kParts = 1000;
   const auto part = static_cast<std::int64_t>(seed / 2 % kParts * 619 % kParts);
   const Duration first{length.ns / 20};

@@ -1,8 +1,9 @@
-// AgentLoss is the loss or the drain of some agents in the middle of a run. They never return.
+// AgentLoss is the loss or the drain of some agents in the middle of a run. The agents never
+// return.
 //
-//  1. Unless a time is given, odd seeds lose the agents at the peak of their run, where a loss
-//     usually hurts most. Even seeds lose them at times that are spread over the run.
-//  2. A run is lengthened if it would end before the goals can show the effect of the loss.
+//  1. Unless a time is given, runs with an odd seed lose the agents at the peak of the load, where
+//     a loss usually does the most harm. Even seeds lose them at times spread over the run.
+//  2. A run is extended if it would end before the goals can show the effect of the loss.
 #pragma once
 
 #include <cstdint>
@@ -19,15 +20,18 @@ namespace meseta::planning {
 
 struct AgentLoss {
   FaultSpec::Kind kind = FaultSpec::Kind::Lose;
-  std::vector<std::uint32_t> agents = {};  // Indices among all agents, in increasing order.
-  std::optional<Duration> at = {};         // Without a value, the seed chooses the time.
+  // The indices of the lost agents among all agents of the scenario, in increasing order.
+  std::vector<std::uint32_t> agents = {};
+  // The time of the loss. Without a value, the time is derived from the seed.
+  std::optional<Duration> at = {};
 
-  // Returns the plan with the faults of this loss. If the loss has no time, this can simulate the
-  // plan once to learn its peak or its length.
+  // Returns a copy of `plan` with faults that cause this loss. If `at` has no value, this may
+  // simulate the plan once to find the peak of the load or the length of the run.
   [[nodiscard]] RunPlan added_to(RunPlan plan, std::uint64_t seed) const;
-  // Returns when the loss happens, as in `at 10m, until the end of the run`.
+  // Returns a phrase that says when the loss happens, such as `at 10m, until the end of the run`.
   [[nodiscard]] std::string timing_text() const;
-  // Returns a sentence if runs of the plan are lengthened, and otherwise an empty text.
+  // Returns a sentence for the user if the plan's runs must be extended to show the effect of the
+  // loss. Otherwise returns an empty string.
   [[nodiscard]] std::string lengthening_note(const RunPlan& plan) const;
 };
 

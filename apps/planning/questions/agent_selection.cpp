@@ -144,8 +144,10 @@ void move_faults_off(Scenario& scenario, const std::vector<bool>& removed) {
   std::set<std::string> named;
   for (const FaultSpec& fault : scenario.faults) named.insert(fault.agents);
   std::map<std::string, std::string> moved;
-  std::vector<std::string> homeless;  // Named and removed, and without a successor so far.
-  std::vector<std::string> spare;     // Neither named nor removed, nor a successor.
+  // The removed agents that a fault names and that have no substitute yet.
+  std::vector<std::string> homeless;
+  // The remaining agents that no fault names and that are not yet a substitute.
+  std::vector<std::string> spare;
   const auto pair_off = [&](std::size_t homeless_before, std::size_t spare_before) {
     for (; homeless.size() > homeless_before && spare.size() > spare_before;
          homeless.pop_back(), spare.pop_back()) {

@@ -1,6 +1,6 @@
-// agent_selection.hpp names agents of a scenario, and changes which agents it has.
+// This file selects agents of a scenario by name, class or domain, and removes or adds agents.
 //
-// An agent is its index among all agents, in the order of the classes.
+// An agent is identified by its index among all agents, counted in the order of the agent classes.
 #pragma once
 
 #include <cstdint>
@@ -14,11 +14,13 @@ namespace meseta::planning {
 
 [[nodiscard]] std::uint32_t agent_count(const Scenario& scenario);
 
-// Patterns have the wildcards of the shell. Each result has at least one element. Errors begin with
-// the flag.
+// Returns the indices of the agent classes whose names match `pattern`, which can contain shell
+// wildcards. If no class matches, returns an error that begins with `--class`.
 [[nodiscard]] Result<std::vector<std::uint32_t>> classes_matching(const Scenario& scenario,
                                                                   const std::string& pattern);
-// Returns the agents whose own names or class names match. Errors about `patterns` name `flag`.
+// Returns, for each agent, whether its name or class name matches one of `patterns`, or its domain
+// matches one of `domains`. Shell wildcards are allowed. Returns an error if a pattern matches no
+// agent. For `patterns`, the error message names the command-line flag `flag`.
 [[nodiscard]] Result<std::vector<bool>> agents_matching(const Scenario& scenario,
                                                         const std::vector<std::string>& patterns,
                                                         const std::vector<std::string>& domains,
@@ -27,13 +29,16 @@ namespace meseta::planning {
 [[nodiscard]] std::vector<std::uint32_t> agents_hit_by(const Scenario& scenario,
                                                        const FaultSpec& fault);
 
-// Faults that name one of these agents then name another one, of the same class if possible.
+// Redirects each fault that names an agent in `removed` to a remaining agent, of the same class if
+// possible.
 void move_faults_off(Scenario& scenario, const std::vector<bool>& removed);
 
-// The remaining agents keep their names. Faults that hit no agent afterwards are left out, and jobs
-// that name a missing agent wait.
+// Removes the agents for which `removed` is true. The remaining agents keep their names. Faults
+// that affect no remaining agent are deleted, and trace jobs that name a removed agent become
+// waiting jobs.
 void remove_agents(Scenario& scenario, const std::vector<bool>& removed);
-// The same for the last agents of a class, whose faults move to other agents first.
+// Sets the number of agents of a class. If the class shrinks, its last agents are removed as in
+// remove_agents(), after their faults have been redirected to other agents.
 void resize_class(Scenario& scenario, std::uint32_t of_class, std::uint32_t count);
 
 }  // namespace meseta::planning

@@ -31,8 +31,9 @@ std::string guaranteed_role(const PolicySpec& policy, const std::string& role) {
   return nearest;
 }
 
-// The agents that the master does not offer to the framework. With `spares`, one new agent of each
-// class.
+// Returns, for each agent, whether the master never offers it to the framework. If `spares` is
+// true, the result has one entry per agent class instead, for a new agent of that class. Returns an
+// empty list if nothing is excluded.
 std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec& framework,
                                   bool spares) {
   const PolicySpec& policy = scenario.policy;
@@ -66,7 +67,9 @@ std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec&
   return excluded;
 }
 
-// By service, as the latest change before `at` has it. Only a namespace tells the master.
+// Returns the `at_least` of each service that has one, as set by the latest change up to the time
+// `at`. Services without a namespace are omitted, because the master does not learn their
+// `at_least`.
 std::map<std::string, std::uint32_t> least_instances(const FrameworkSpec& framework, Duration at) {
   std::map<std::string, std::uint32_t> least;
   for (const services::Change& change : framework.changes) {
@@ -78,7 +81,8 @@ std::map<std::string, std::uint32_t> least_instances(const FrameworkSpec& framew
   return least;
 }
 
-// Revocable resources can vanish, and special disks are only for tasks that name them.
+// Returns true if an ordinary task can use the resource. Revocable resources do not count because
+// they can be taken back, and special disks do not count because a task must request them by name.
 bool is_for_any_task(const Resource& entry) {
   return !entry.revocable && !entry.disk && entry.provider.empty();
 }
@@ -126,7 +130,8 @@ std::uint32_t ClusterState::shape_of(Shape shape) {
   return found->second;
 }
 
-// In Kubernetes each pod can preempt, and a namespace has no highest priority.
+// In a cluster imported from Kubernetes, every pod can preempt unless its own rules forbid it, and
+// a namespace does not limit the priority.
 void ClusterState::rank(Shape& shape, const FrameworkSpec* framework,
                         std::optional<Priority> own) const {
   if (!scenario.policy.preemption.enabled) return;
@@ -170,7 +175,8 @@ bool ClusterState::has_rules() const {
          scenario.policy.preemption.enabled;
 }
 
-// A record does not say which cards or reservations a task has, so it takes them as a new one does.
+// A recorded state does not say which GPU cards or reservations a task holds, so they are chosen as
+// they would be for a new task.
 std::optional<Resources> ClusterState::take(std::uint32_t shape, Resources& free) const {
   const DemandShape& needs = shapes[shape].needs;
   const bool plain =
@@ -204,7 +210,8 @@ void ClusterState::seat(Task& task) {
 
 void ClusterState::form_groups() {
   if (!scenario.policy.preemption.enabled) return;
-  // By framework and service. That of a whole framework has no name.
+  // Maps a framework index and a service name to an index in `away_max`. A group that covers a
+  // whole framework has an empty service name.
   std::map<std::pair<std::uint32_t, std::string>, std::uint32_t> groups;
   std::uint32_t framework = 0;
   const auto add = [&](const std::string& name, std::int64_t most) {

@@ -1,4 +1,5 @@
-// ClusterState is a cluster at one instant: its agents, and the tasks that run on them.
+// ClusterState is a snapshot of a cluster at one instant: its agents, and the tasks that run on
+// them.
 #pragma once
 
 #include <cstdint>
@@ -23,80 +24,111 @@ struct ClusterState {
     std::uint32_t of_class = 0;
     Resources total;
     Resources free;
-    bool up = true;              // If not, it has no tasks and does not count.
-    bool offered = true;         // If not, it gets no new tasks.
-    bool spare = false;          // It is not up, and a plan can add it.
-    bool overcommitted = false;  // Its tasks hold more than `total` minus `free`.
+    // True if the agent is up. An agent that is not up has no tasks and is ignored.
+    bool up = true;
+    // True if the agent's resources are offered. Otherwise the agent gets no new tasks.
+    bool offered = true;
+    // True for a hypothetical agent that is not up, but that a plan can add to the cluster.
+    bool spare = false;
+    // True if the agent's tasks need more resources than the agent has. They then hold more than
+    // `total` minus `free`.
+    bool overcommitted = false;
   };
-  // Frameworks that can use the same resources.
+  // A group of frameworks that can use the same resources, because they have the same role and are
+  // excluded from the same agents.
   struct Tenant {
     std::string role;
-    std::vector<bool> excluded;              // By agent. Empty: none is.
-    std::vector<bool> excluded_spares = {};  // The same by class.
+    // For each agent, whether it is never offered to these frameworks. The list is empty if no
+    // agent is excluded.
+    std::vector<bool> excluded;
+    // For each agent class, whether a newly added agent of that class is excluded. The list is
+    // empty if no class is excluded.
+    std::vector<bool> excluded_spares = {};
     RolePriorities priorities = {};
-    std::string guaranteed = {};  // The nearest role with a guarantee: this one, or one above it.
+    // The nearest role that has a quota guarantee, which is `role` itself or one of its ancestors.
+    // It is empty if there is no such role or preemption is disabled.
+    std::string guaranteed = {};
   };
   struct Shape {
     DemandShape needs;
-    std::vector<std::string> models;  // Sorted. Empty: any.
+    // The sorted GPU models that the task accepts. An empty list accepts any model.
+    std::vector<std::string> models;
     std::uint32_t tenant = 0;
-    std::uint32_t kind = 0;  // See rules().
+    std::uint32_t kind = 0;  // The index of the task's placement rules, to be passed to rules().
     Priority priority = 0;
-    bool preempts = false;  // The scenario, its framework and its rules let it end other tasks.
+    // True if the task may preempt other tasks. The scenario, the task's framework and the task's
+    // placement rules must all allow this.
+    bool preempts = false;
   };
   struct Task {
     std::string name;
-    std::uint32_t framework = 0;  // Among all, as in framework_names().
+    // The index of the task's framework in the result of framework_names().
+    std::uint32_t framework = 0;
     std::uint32_t shape = 0;
     std::uint32_t agent = kNowhere;
     Resources held;
-    std::uint32_t home = kNowhere;  // The agent for which a task with `every_agent` waits.
-    std::uint32_t runs_as =
-        kNowhere;  // Its shape until it moves, if `shape` is that of its replacement.
-    std::uint32_t group = kNowhere;  // An index in `away_max`.
+    // For a waiting task with the rule `every_agent`, the one agent on which it must run. It is
+    // kNowhere for other tasks.
+    std::uint32_t home = kNowhere;
+    // If the task will be replaced by a task with different resources when it moves, this is its
+    // current shape and `shape` is the shape of the replacement. Otherwise it is kNowhere.
+    std::uint32_t runs_as = kNowhere;
+    // The index in `away_max` of the group that limits the preemption of this task, or kNowhere.
+    std::uint32_t group = kNowhere;
   };
 
-  // All agents of the scenario, without tasks. The scenario must outlive the state.
+  // Creates a state that has all agents of the scenario and no tasks. The scenario must outlive the
+  // state.
   explicit ClusterState(const Scenario& of);
 
-  // The indices of what is equal, or else of what is added. `framework` can be null: then no agent
-  // is excluded.
+  // tenant_of() and shape_of() return the index of an equal entry in `tenants` or `shapes`, and add
+  // the entry if it does not exist yet. If `framework` is null, the tenant excludes no agent.
   std::uint32_t tenant_of(const FrameworkSpec* framework, const std::string& role);
   std::uint32_t shape_of(Shape shape);
-  // Sets `priority` and `preempts` of a shape that has its tenant and its kind.
+  // Sets `shape.priority` and `shape.preempts`. `shape.tenant` and `shape.kind` must already be
+  // set. `own` is the priority that the task itself requests, if any.
   void rank(Shape& shape, const FrameworkSpec* framework, std::optional<Priority> own) const;
 
-  // Both return the new index.
+  // add_kind() adds a set of placement rules, and add_spare() adds a spare agent of a class. Each
+  // returns the index of the new entry.
   std::uint32_t add_kind(placement::Rules rules);
   std::uint32_t add_spare(std::uint32_t of_class);
 
-  // Kind 0 has no rules. Those of the scenario follow, and then `more_kinds`.
+  // Returns the placement rules with the index `kind`. Index 0 means no rules. The scenario's rules
+  // follow from index 1, and then the entries of `more_kinds`.
   [[nodiscard]] const placement::Rules& rules(std::uint32_t kind) const;
-  // Whether placement rules, budgets or preemption can matter.
+  // Returns true if placement rules, disruption budgets or preemption can affect where tasks are
+  // placed.
   [[nodiscard]] bool has_rules() const;
-  // Subtracts a task from `free`, and returns what it holds. If there is too little, it takes the
-  // rest, and nothing is returned.
+  // Subtracts the resources for one task of the given shape from `free`, and returns them. If
+  // `free` has too little, this subtracts as much as is available and returns nullopt.
   std::optional<Resources> take(std::uint32_t shape, Resources& free) const;
-  // Gives a task its resources on its agent, even if that has too little.
+  // Allocates the task's resources on `task.agent`. If the agent has too little, the task still
+  // runs there, and the agent is marked as overcommitted.
   void seat(Task& task);
-  // Sets the groups of the tasks, from `away_max` of frameworks and `at_least` of services.
+  // Fills `away_max` and each task's `group`, which limit how many tasks can be preempted. The
+  // limits come from the `away_max` of frameworks and the `at_least` of services.
   void form_groups();
 
-  // Whether the agent is of a kind that can run the shape, whatever it has free.
+  // Returns true if the agent is offered to the shape's tenant and has an acceptable GPU model.
+  // Free resources are not checked.
   [[nodiscard]] bool suits(const Shape& shape, std::uint32_t agent) const;
 
   const Scenario& scenario;
-  std::vector<Host> agents;  // In the order of the scenario.
+  std::vector<Host> agents;  // The agents, in the order in which the scenario lists them.
   std::vector<Tenant> tenants;
   std::vector<Shape> shapes;
   std::vector<Task> tasks;
 
-  Duration at;                      // From the start of the run.
-  std::uint64_t waiting = 0;        // Tasks that have no agent.
-  std::uint64_t overcommitted = 0;  // Tasks for which their agent has too little.
-  std::vector<Task> pending;  // The waiting tasks of a recorded state. They are not in `tasks`.
+  Duration at;                // The time of the snapshot, measured from the start of the run.
+  std::uint64_t waiting = 0;  // The number of tasks that are waiting for an agent.
+  // The number of tasks whose agent has too few resources for them.
+  std::uint64_t overcommitted = 0;
+  // The waiting tasks of a recorded state. These tasks are not in `tasks`.
+  std::vector<Task> pending;
   std::vector<placement::Rules> more_kinds;
-  // How many tasks of a group can be preempted before one of them runs again.
+  // For each group of tasks (see Task::group), how many of its tasks can be preempted before one of
+  // them must run again.
   std::vector<std::int64_t> away_max;
 
  private:
@@ -106,10 +138,11 @@ struct ClusterState {
   std::map<std::tuple<std::string, std::vector<bool>, std::vector<bool>>, std::uint32_t>
       tenant_index_;
   std::map<ShapeKey, std::uint32_t> shape_index_;
-  std::map<std::uint32_t, std::uint32_t> spares_;  // Their number, by class.
+  // For each agent class, the number of spare agents that were added.
+  std::map<std::uint32_t, std::uint32_t> spares_;
 };
 
-// The part of `free` that a role can use.
+// Returns the part of `free` that `role` can use.
 [[nodiscard]] inline Resources usable_by(const Resources& free, const std::string& role) {
   return free.simple() ? free : free.allocatable_to(role);
 }

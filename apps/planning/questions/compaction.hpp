@@ -1,10 +1,10 @@
-// Compaction is the smallest part of a cluster that holds its workload, for one random order of the
-// agents.
+// Compaction is the smallest part of a cluster that can run the cluster's workload, for one random
+// order of the agents.
 //
 // The method is the cell compaction of Verma and others, "Large-scale cluster management at Google
 // with Borg" (EuroSys 2015). The workload is placed from scratch on the first n agents of the
-// order, and n is found by bisection. If the whole cluster is too small, copies of it follow in the
-// order. planning/search/compaction.cpp has the code.
+// random order, and n is found by bisection. If the whole cluster is too small, copies of its
+// agents are appended to the order. The implementation is in planning/search/compaction.cpp.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +16,17 @@
 namespace meseta::planning {
 
 struct Compaction {
-  std::uint32_t agents = 0;  // 0: even the largest cluster is too small.
+  // The number of agents that are needed, or 0 if even the largest cluster that was tried is too
+  // small.
+  std::uint32_t agents = 0;
   std::vector<std::uint32_t> by_class;
-  std::uint64_t tasks = 0;     // Without the hopeless ones.
-  std::uint64_t hopeless = 0;  // Tasks that no agent can run.
-  std::uint64_t pending = 0;   // In the present cluster, without the hopeless ones.
+  // The number of tasks in the workload, not counting the tasks in `hopeless`.
+  std::uint64_t tasks = 0;
+  // The number of tasks that no agent can run, even if the agent is empty.
+  std::uint64_t hopeless = 0;
+  // The number of tasks that are pending in the present cluster, not counting the tasks in
+  // `hopeless`.
+  std::uint64_t pending = 0;
   std::uint64_t allowed = 0;
 
   template <class Self, class V>
@@ -35,15 +41,20 @@ struct Compaction {
 };
 
 struct CompactionRules {
-  std::uint64_t pending_per_million = 0;  // Of the tasks.
-  Duration wait;                          // After which a task is pending.
-  std::uint32_t copies_max = 1;           // Of the cluster, with the cluster itself.
+  // The fraction of the tasks that may be pending in a cluster that counts as large enough, in
+  // millionths.
+  std::uint64_t pending_per_million = 0;
+  Duration wait;  // A task counts as pending if it waits longer than this.
+  // The largest cluster to try, as a multiple of the present cluster. A value of 1 adds no agents.
+  std::uint32_t copies_max = 1;
 };
 
-// The frameworks of the scenario place its tasks.
+// Computes the compaction with simulations, in which the scenario's frameworks place their own
+// tasks.
 [[nodiscard]] Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
                                                    const CompactionRules& rules);
-// The running tasks are placed again. As many may be left as are left in the whole cluster.
+// Computes the compaction by placing the running tasks of `state` again from scratch. A smaller
+// cluster may leave as many tasks unplaced as the whole cluster does.
 [[nodiscard]] Compaction compact_recorded(ClusterState state, std::uint64_t seed,
                                           const CompactionRules& rules);
 

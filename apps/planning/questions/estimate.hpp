@@ -1,4 +1,4 @@
-// Estimate is a figure that was measured with each of several seeds.
+// Estimate summarizes a quantity that was measured once for each of several seeds.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +16,16 @@ namespace meseta::planning {
 
 struct Estimate {
   double mean = 0;
-  std::optional<Interval> interval;  // Of the mean, not below 0. None for a single value.
+  // The 95 % confidence interval of the mean, with its lower end limited to 0. There is no interval
+  // for a single value.
+  std::optional<Interval> interval;
   double min = 0;
   double max = 0;
-  // The median, if the seeds are possible outcomes of one event. Texts then give it with the range.
+  // The median. It is set only if the values are possible outcomes of one event, as in
+  // of_outcomes(). text() and words() then show the median and the range instead of the mean.
   std::optional<double> likely = {};
 
-  // There must be a value, and none is negative.
+  // Summarizes `values`, which must not be empty and must not contain a negative number.
   [[nodiscard]] static Estimate of(std::span<const double> values);
   [[nodiscard]] static Estimate of_outcomes(std::vector<double> values);
   template <class Sample, class Get>
@@ -35,18 +38,20 @@ struct Estimate {
   }
 
   [[nodiscard]] bool varies() const { return min < max; }
-  // `1,200`, or `1,200.4 ± 12.5` or `4 (3 to 6)` if it varies.
+  // Formats the estimate as `1,200` if all values are equal. Otherwise the format is `1,200.4 ±
+  // 12.5` for a mean, or `4 (3 to 6)` for a median.
   [[nodiscard]] std::string text() const;
-  // For a sentence: `1 task`, `about 1,200 tasks`, `4 tasks (3 to 6)`.
+  // Formats the estimate with a noun for use in a sentence, such as `1 task`, `about 1,200 tasks`
+  // or `4 tasks (3 to 6)`.
   [[nodiscard]] std::string words(const std::string& noun) const;
   [[nodiscard]] bool is_one() const { return likely ? *likely == 1 : !varies() && mean == 1; }
   [[nodiscard]] PageChart::Point point() const;
   void write(JsonWriter& json) const;
 };
 
-// `58.3 %`
+// Formats a fraction as a percentage, such as `58.3 %`.
 [[nodiscard]] std::string percent_text(double share);
-// With at most six decimals.
+// Writes `value` as a JSON number with at most six decimal places.
 void write_decimal(JsonWriter& json, double value);
 
 }  // namespace meseta::planning

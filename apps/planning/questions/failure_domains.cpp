@@ -15,7 +15,8 @@ namespace {
 
 constexpr const char* kDomainFlag = "--failure-domain";
 
-// `key_of` returns an empty text for agents that are alone.
+// Puts agents with the same key into one failure domain. If `key_of` returns an empty string for a
+// class, each agent of that class forms a domain of its own.
 FailureDomains grouped_by(const Scenario& scenario, const std::string& kind,
                           const std::string& noun,
                           const std::function<std::string(const AgentClass&)>& key_of) {

@@ -17,13 +17,16 @@ struct FailureDomains {
     std::vector<std::uint32_t> agents;
   };
 
-  std::string kind;          // As `--failure-domain` names it.
-  std::string noun;          // For one of them, in a sentence.
-  std::vector<Domain> list;  // In the order of their first agents.
-  std::uint32_t alone = 0;   // Agents that lack the property. Each is a domain of its own.
+  std::string kind;          // The kind of failure domain, as it is written for `--failure-domain`.
+  std::string noun;          // The word for one failure domain in a sentence, such as `zone`.
+  std::vector<Domain> list;  // The failure domains, ordered by the index of their first agent.
+  // The number of agents that lack the domain or attribute by which agents are grouped. Each such
+  // agent forms a failure domain of its own.
+  std::uint32_t alone = 0;
 };
 
-// `kind` is the value of `--failure-domain`. Without: `domain` if there are several, else `agent`.
+// Groups the scenario's agents into failure domains. `kind` is the value of `--failure-domain`. The
+// default is `domain` if the agents are in several domains, and otherwise `agent`.
 [[nodiscard]] Result<FailureDomains> failure_domains(const Scenario& scenario,
                                                      const std::optional<std::string>& kind);
 

@@ -1,4 +1,5 @@
-// first_true() finds where a condition begins to hold, with few tests.
+// first_true() finds the first index at which a condition holds, and tests the condition as few
+// times as possible.
 #pragma once
 
 #include <cstdint>
@@ -11,9 +12,10 @@ namespace meseta::planning {
 
 using IndexTest = std::function<Result<bool>(std::int64_t index)>;
 
-// An index from 0 to `last` that passed the test, while the one before it failed or does not exist.
-// `last` + 1 if the last one failed. The search leaves `guess` in steps that double, and then
-// halves the rest. Without a guess it tests `last`, and then halves. No index is tested twice.
+// Returns an index from 0 to `last` that passes `test` and is either 0 or preceded by an index that
+// fails. Returns `last` + 1 if the index `last` fails. The search moves away from `guess` in
+// doubling steps, and then bisects. Without a guess, it tests `last` and then bisects. No index is
+// tested twice.
 [[nodiscard]] Result<std::int64_t> first_true(std::int64_t last, std::optional<std::int64_t> guess,
                                               const IndexTest& test);
 

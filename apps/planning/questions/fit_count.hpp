@@ -1,4 +1,4 @@
-// FitCount is the number of tasks of one shape that fit into a cluster, and what limits it.
+// FitCount says how many tasks of one shape fit into a cluster, and what limits that number.
 #pragma once
 
 #include <cstdint>
@@ -8,9 +8,10 @@
 namespace meseta::planning {
 
 struct FitCount {
-  // The number of tasks that would fit if nothing else counted.
+  // The number of tasks that would fit if one resource or quota were the only limit.
   struct Bound {
-    std::string name;  // Of a resource, or `quota-limit`, `quota-guarantee` or `max-offer`.
+    // The name of a resource, or one of `quota-limit`, `quota-guarantee` and `max-offer`.
+    std::string name;
     std::uint64_t tasks = 0;
 
     template <class Self, class V>
@@ -21,7 +22,9 @@ struct FitCount {
   };
 
   std::uint64_t tasks = 0;
-  std::string limit;  // The name of the lowest bound or of a rule, or `no-agent` or `too-large`.
+  // What limits the count: the name of the lowest entry in `bounds`, the name of a placement rule,
+  // `no-agent` or `too-large`.
+  std::string limit;
   std::vector<Bound> bounds;
 
   template <class Self, class V>

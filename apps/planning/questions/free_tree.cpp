@@ -47,7 +47,7 @@ std::size_t FreeTree::first_with(const Amounts& needs, std::size_t from) const {
       node *= 2;
       continue;
     }
-    // The highest node that begins right after this one.
+    // Skip this subtree, and continue with the largest subtree that starts directly to its right.
     ++node;
     node >>= static_cast<unsigned>(std::countr_zero(node));
     if (node == 1) return places_;

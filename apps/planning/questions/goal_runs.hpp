@@ -1,4 +1,5 @@
-// GoalRun is what one simulation says about the goals. GoalRuns is the same for several seeds.
+// GoalRun holds the results of the goals in one simulation. GoalRuns holds these results for
+// several seeds.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,9 @@ struct GoalRun {
   struct Value {
     bool met = false;
     Measure measure;
-    std::string reason = {};  // Why the goal is missed. Empty if the measure decides.
+    // The reason why the goal was missed, if the reason is something other than the value in
+    // `measure`. Otherwise it is empty.
+    std::string reason = {};
 
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
@@ -32,13 +35,14 @@ struct GoalRun {
 
   std::uint64_t seed = 0;
   std::vector<Value> goals;
-  std::string violation;     // The first invariant that was violated. Empty: none.
-  Duration job_wait = {};    // The mean.
+  // The message of the first violated invariant, or empty if no invariant was violated.
+  std::string violation;
+  Duration job_wait = {};    // The mean time for which the jobs waited.
   bool same_jobs = false;    // True if each seed replays the same jobs at the same times.
-  std::string warning = {};  // The first warning of the run. Empty if it had none.
+  std::string warning = {};  // The first warning of the run, or empty if the run had no warning.
 
   [[nodiscard]] static GoalRun of(const RunPlan& plan, std::uint64_t seed);
-  // It has met all goals and violated nothing.
+  // Returns true if the run met all goals and violated no invariant.
   [[nodiscard]] bool good() const;
 
   template <class Self, class V>
@@ -55,11 +59,15 @@ struct GoalRun {
 struct GoalRuns {
   std::vector<GoalRun> all;
 
-  // Runs the seeds until more than `misses_max` of them have missed. `jobs` changes no result.
+  // Simulates the seeds and appends their results to `all` in order. Stops early once more than
+  // `misses_max` of these runs have missed. `jobs` is the number of parallel processes, and does
+  // not affect the results.
   [[nodiscard]] Result<void> add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
                                  std::uint64_t misses_max, unsigned jobs,
                                  RunCount* shown = nullptr);
-  // Runs the seeds like the function above, but lets `run_of` choose the plan of each seed.
+  // Calls `run_of` for each seed and appends the results to `all` in order. Stops early once more
+  // than `misses_max` of these runs have missed. This overload lets the caller use a different plan
+  // for each seed.
   [[nodiscard]] Result<void> add(const std::function<GoalRun(std::uint64_t seed)>& run_of,
                                  const std::vector<std::uint64_t>& seeds, std::uint64_t misses_max,
                                  unsigned jobs, RunCount* shown);
@@ -67,30 +75,36 @@ struct GoalRuns {
 
   [[nodiscard]] std::uint64_t good() const;
   [[nodiscard]] std::uint64_t met(std::size_t goal) const;
-  // Durations are in seconds. None if no run has measured it.
+  // Returns the statistics of the value that was measured for the goal, with durations in seconds.
+  // Returns nullopt if no run has measured the value.
   [[nodiscard]] std::optional<Estimate> value(std::size_t goal) const;
-  // Returns the mean with its unit and its confidence interval.
+  // Returns the goal's mean measured value as text, with its unit and its confidence interval.
   [[nodiscard]] std::string value_text(std::size_t goal) const;
-  // Returns only the mean with its unit.
+  // Returns the goal's mean measured value as text, with its unit but without a confidence
+  // interval.
   [[nodiscard]] std::string mean_text(std::size_t goal) const;
-  // `19 of 20`
+  // Returns a text such as `19 of 20`, where the second number is the number of runs.
   [[nodiscard]] std::string of_all(std::uint64_t some) const;
-  // Returns false if the runs replay the same jobs and hardly differ. They then count as one
-  // observation, however many they are.
+  // Returns true if the runs are different enough to give a confidence interval. Runs that replay
+  // the same jobs and have nearly the same results count as a single observation, so they give no
+  // interval.
   [[nodiscard]] bool gives_confidence() const;
-  // The share of good runs, with its confidence interval if there is one. There must be a run.
+  // Returns the fraction of the runs that are good, with its confidence interval if there is one.
+  // There must be at least one run.
   [[nodiscard]] PageChart::Point share() const;
-  // Returns a text such as `75.1 % to 99.9 %`. Without confidence, the range is 0 % to 100 %.
+  // Returns the confidence interval for the chance of a good run, such as `75.1 % to 99.9 %`. If
+  // gives_confidence() is false, the interval is 0 % to 100 %.
   [[nodiscard]] std::string share_interval() const;
-  // Returns the sentence about the chance that another seed meets the goals, or sentences that
-  // claim no confidence. There must be a run.
+  // Returns a sentence about the chance that another seed meets the goals. If gives_confidence() is
+  // false, the text says that no confidence is claimed. There must be at least one run.
   [[nodiscard]] std::string confidence_text() const;
-  // Returns a clause such as `some jobs are too large for the cluster` if a run has missed the goal
-  // for another reason than its figure. Otherwise the result is empty.
+  // Returns a clause such as `some jobs are too large for the cluster` if a run missed the goal for
+  // a reason other than its measured value. Otherwise returns an empty string.
   [[nodiscard]] std::string miss_reason(std::size_t goal) const;
-  // Empty if no run has violated an invariant.
+  // Returns a sentence about the first run that violated an invariant, or an empty string if there
+  // is no such run.
   [[nodiscard]] std::string violation_note() const;
-  // Adds keys to the open object.
+  // Adds the results of the runs to the JSON object that is currently open.
   void write(JsonWriter& json, const std::vector<Goal>& goals) const;
 };
 

@@ -7,7 +7,8 @@
 
 namespace meseta::planning {
 
-// The name of a task is that of its job, with numbers of the task and of the attempt.
+// A task's name is the name of its job, followed by suffixes for the task number and the attempt.
+// The suffixes are removed one by one until the name of a job remains.
 const TraceJob* LaunchTerms::job_of(const FrameworkSpec& framework, std::string_view task) {
   const auto [found, added] = jobs_.try_emplace(&framework);
   auto& jobs = found->second;

@@ -1,5 +1,5 @@
-// LaunchTerms is what a scenario says about a launched task, and the launch does not: its rules,
-// and the models of cards that it would accept.
+// LaunchTerms looks up two properties of a launched task that the launch message does not carry,
+// but the scenario does: the task's placement rules, and the GPU models that it accepts.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +16,11 @@ namespace meseta::planning {
 
 class LaunchTerms {
  public:
-  // The state gets the kinds of services. It must have its time.
+  // `state.at` must already be set. complete() adds the placement rules of services to `state`.
   explicit LaunchTerms(ClusterState& state) : state_(state), kinds_(state.scenario) {}
 
-  // Sets `kind`, and `models` if the shape has cards.
+  // Sets `shape.kind` to the task's placement rules. If the shape needs GPU cards, also sets
+  // `shape.models`.
   void complete(ClusterState::Shape& shape, const FrameworkSpec& framework, const Text& task,
                 std::uint32_t agent);
 
@@ -31,7 +32,8 @@ class LaunchTerms {
   ClusterState& state_;
   KindNames kinds_;
   std::map<const FrameworkSpec*, std::unordered_map<std::string_view, const TraceJob*>> jobs_;
-  // By service, and by the agent that has its data.
+  // Maps a service name and the agent that holds the instance's data to the index of the instance's
+  // placement rules. The agent is kNowhere for an instance that is not bound to an agent.
   std::map<std::pair<std::string, std::uint32_t>, std::uint32_t> services_;
 };
 

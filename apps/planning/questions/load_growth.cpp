@@ -50,7 +50,8 @@ class LoadGrower {
     return static_cast<std::uint64_t>((Int128{count} * factor_ + kOne - 1) / kOne);
   }
 
-  // `copies` is the number of frameworks that have this count each.
+  // Increases `count` and records the change in `parts_`. `copies` is the number of identical
+  // frameworks that each have `count` units of work.
   void grow(std::uint32_t& count, const std::string& name, const char* unit, std::uint64_t copies) {
     parts_.push_back({name, unit, count * copies, grown(count) * copies});
     count = static_cast<std::uint32_t>(grown(count));
@@ -104,7 +105,7 @@ class LoadGrower {
       return refuse("--growth: a trace is scaled as a whole, but its task " + trace.jobs[job].name +
                     " runs on every agent; add --skip-goals to pack the recorded tasks");
     }
-    // Several frameworks can share a trace.
+    // Several frameworks can share a trace, which must be scaled only once.
     if (!scaled_.insert(load.trace).second || trace.jobs.empty()) return {};
     const std::int64_t before = trace.scale_milli.value_or(1000);
     const auto after = static_cast<std::int64_t>(grown(static_cast<std::uint64_t>(before)));

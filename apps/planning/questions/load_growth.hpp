@@ -1,8 +1,9 @@
-// Load growth makes the work of a scenario larger over the same time.
+// grow_load() increases the amount of work that a scenario submits in the same period of time.
 //
 // Services get more instances, and batches get more tasks at shorter intervals. Traces are scaled,
-// and stages get more tasks. These numbers are rounded up, except the jobs of a trace. What runs on
-// every agent follows the size of the cluster instead. Goals and quotas stay as they are.
+// and stages get more tasks. These numbers are rounded up, except for the number of jobs in a
+// trace. Tasks that run on every agent do not grow, because their number follows the size of the
+// cluster. Goals and quotas stay unchanged.
 #pragma once
 
 #include <cstdint>
@@ -15,12 +16,13 @@
 
 namespace meseta::planning {
 
-// The placement rules of a scenario that make a task run on every agent.
+// EveryAgentRules knows which of a scenario's named placement rules make a task run on every agent.
 class EveryAgentRules {
  public:
   explicit EveryAgentRules(const Scenario& scenario);
 
-  // Returns true for a task of the framework that names `rules`, which can be empty.
+  // Returns true if a task with the placement rules named `rules` runs on every agent. If `rules`
+  // is empty, the framework's default rules are used.
   [[nodiscard]] bool apply_to(const FrameworkSpec& framework, const std::string& rules) const {
     return names_.contains(rules.empty() ? framework.rules : rules);
   }
@@ -32,13 +34,16 @@ class EveryAgentRules {
 // One part of the work, with its size before and after the growth.
 struct LoadPart {
   std::string name;
-  std::string unit;  // For example `instance`. It is empty if the size of the part is unknown.
+  // What `before` and `after` count, such as `instance`. The string is empty if the size of this
+  // part is unknown.
+  std::string unit;
   std::uint64_t before = 0;
   std::uint64_t after = 0;
 };
 
-// Grows the scenario by `per_million` millionths, and returns all parts of its work. It refuses a
-// growth beyond the limits of scenarios, and then leaves the scenario partly changed.
+// Increases the scenario's load by `per_million` millionths, and returns the size of each part of
+// the load. Returns an error if the result would exceed the limits for scenarios. The scenario is
+// then left partly changed.
 [[nodiscard]] Result<std::vector<LoadPart>> grow_load(Scenario& scenario,
                                                       std::uint64_t per_million);
 

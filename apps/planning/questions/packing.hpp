@@ -1,12 +1,13 @@
-// Packing is a state of a cluster from which agents are removed, so that their tasks need others.
+// Packing removes agents from a cluster state, and places their tasks on the remaining agents.
 //
-// Resources, quotas and placement rules hold, and no task is preempted. Each result is a valid
-// placement, but a task without a place is no proof that none exists. The cost of a removal depends
-// on its agents and tasks, not on the size of the cluster.
+// The placement respects resources, quotas and placement rules, and preempts no task. Every result
+// is a valid placement, but an unplaced task does not prove that no complete placement exists. The
+// cost of a removal depends on the number of removed agents and their tasks, not on the size of the
+// cluster.
 //
-// Packing and RoomCounter serve only programs that use the installed headers. Meseta's own code
-// uses Arrangement and CopyCounter. These are not installed, so planning/moves/packing.cpp has the
-// code.
+// Packing and RoomCounter exist only for programs that use the installed headers. Meseta's own code
+// uses Arrangement and CopyCounter. The headers of those two classes are not installed, so the
+// implementation is in planning/moves/packing.cpp.
 #pragma once
 
 #include <cstdint>
@@ -32,25 +33,26 @@ class Packing {
   struct Move {
     std::uint32_t task = 0;
     std::uint32_t agent = kNowhere;
-    std::string_view why;  // It has no agent: `no-cpus`, `quota-limit` and so on.
+    // If the task could not be placed, the reason, such as `no-cpus` or `quota-limit`.
+    std::string_view why;
   };
   struct Moves {
     std::vector<Move> all;
     std::uint64_t unplaced = 0;
   };
 
-  // The state must outlive the packing, and must not change.
+  // `state` must outlive the packing, and must not change while the packing exists.
   explicit Packing(const ClusterState& state);
   Packing(const Packing& other);
   Packing& operator=(const Packing&) = delete;
   ~Packing();
 
-  // Begins with the state, whatever was removed before. Places the tasks of these agents, and those
-  // that have no agent. The second order is not tried if the first leaves at most `tolerated`
-  // tasks.
+  // Removes `agents`, and places their tasks and all tasks that have no agent. Each call starts
+  // again from the original state. If the first order of the tasks leaves more than `tolerated`
+  // tasks unplaced, a second order is tried.
   Moves remove(std::span<const std::uint32_t> agents, std::uint64_t tolerated = 0);
 
-  // The agents that were removed or got tasks.
+  // Returns the agents that the latest remove() removed or gave new tasks.
   [[nodiscard]] std::span<const std::uint32_t> changed() const { return changed_; }
   [[nodiscard]] bool open(std::uint32_t agent) const;
   [[nodiscard]] const Resources& free(std::uint32_t agent) const;
@@ -63,16 +65,18 @@ class Packing {
   std::unique_ptr<Arrangement> cluster_;
   std::vector<std::uint32_t> unplaced_;
   std::vector<std::uint32_t> changed_;
-  std::optional<std::pair<std::vector<std::uint32_t>, std::uint64_t>> latest_;  // Of remove().
+  // The arguments of the latest call of remove(), which the copy constructor repeats.
+  std::optional<std::pair<std::vector<std::uint32_t>, std::uint64_t>> latest_;
 };
 
-// Counts the tasks of one shape that fit into a packing.
+// RoomCounter counts how many more tasks of one shape fit into a Packing.
 class RoomCounter {
  public:
-  // Nothing must have been removed from the packing. Both must outlive the counter.
+  // Must be called before any agent is removed from `packing`. `state` and `packing` must outlive
+  // the counter.
   RoomCounter(const ClusterState& state, const Packing& packing, std::uint32_t shape);
 
-  // After the latest removal.
+  // Returns how many tasks fit after the latest call of Packing::remove().
   [[nodiscard]] FitCount room() const;
 
  private:

@@ -12,7 +12,8 @@ namespace meseta::planning {
 
 namespace {
 
-// A task that is withdrawn sooner may not have seen an offer, however large the cluster is.
+// A task that is withdrawn within this time does not count as pending, because even in a very large
+// cluster it might not have received an offer yet.
 constexpr Duration kWithdrawalGrace = seconds(1);
 
 bool waits_in_vain(const Census::Wait& wait) {
@@ -86,11 +87,13 @@ Result<PendingRun> count_pending(const Scenario& scenario, const PendingOptions&
   census.world = &world;
   const CrashReport crash(options.again, world.dispatcher());
   world.assemble();
-  // Then no task is submitted but those of the whole cluster.
+  // Without faults, preemption and custom policies, this run submits no more tasks than the run on
+  // the whole cluster did.
   const bool predictable =
       scenario.faults.empty() && !scenario.policy.preemption.enabled &&
       std::ranges::all_of(scenario.frameworks, [](const auto& one) { return one.policy.empty(); });
-  // Most of a run with pending tasks is spent on offers that they decline.
+  // Check the count at doubling intervals and stop as early as possible. A run with pending tasks
+  // is slow, because it spends most of its time on offers that the frameworks decline.
   for (Duration at = seconds(1);; at = std::max(at + at, options.wait + seconds(1))) {
     world.run_until(options.whole == nullptr || at > days(3650) ? kTimeMax : world.start() + at);
     if (const std::vector<std::string> violations = world.violations(); !violations.empty()) {

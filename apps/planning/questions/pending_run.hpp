@@ -1,8 +1,10 @@
-// PendingRun is a simulation that counts the tasks for which a cluster is too small.
+// PendingRun is the result of a simulation that counts the pending tasks, which are the tasks for
+// which the cluster is too small.
 //
-// A task is pending if it is launched after more than `wait`, if it is withdrawn after more than a
-// second, or if it still waits at the end, for more than `wait` or half of the run. Of a framework
-// that does not report waits, the tasks that only the whole cluster serves are pending.
+// A task counts as pending if it is launched after waiting longer than `wait`, or if it is
+// withdrawn after waiting more than a second. A task that is still waiting at the end counts if it
+// has waited longer than `wait` or half of the run. If a framework does not report its waits, its
+// pending tasks are those that run or finish in the whole cluster but not in this one.
 #pragma once
 
 #include <cstdint>
@@ -17,20 +19,23 @@ namespace meseta::planning {
 struct PendingRun {
   std::uint64_t submitted = 0;
   std::uint64_t pending = 0;
-  std::uint64_t hopeless = 0;         // Pending tasks that no class of agents can run.
-  std::vector<std::uint64_t> served;  // By framework: tasks that run or have finished.
+  std::uint64_t hopeless = 0;  // The number of pending tasks that no agent class can run.
+  // For each framework, the number of its tasks that are running or have finished.
+  std::vector<std::uint64_t> served;
 };
 
 struct PendingOptions {
   Duration wait;
-  std::string again;  // For errors.
-  // With the run of the same seed on the whole cluster, this one ends as soon as it is clear
-  // whether more than `allowed` tasks are pending. Only that is valid then.
+  std::string again;  // The command that repeats this run, for use in error messages.
+  // The result of the same seed on the whole cluster, or null. If it is given, the run stops as
+  // soon as it is clear whether more than `allowed` tasks are pending. The result can then only be
+  // used for that comparison.
   const PendingRun* whole = nullptr;
   std::uint64_t allowed = UINT64_MAX;
 };
 
-// Refused if the run violates an invariant.
+// Simulates the scenario and counts its pending tasks. Returns an error if the run violates an
+// invariant.
 [[nodiscard]] Result<PendingRun> count_pending(const Scenario& scenario,
                                                const PendingOptions& options);
 

@@ -1,5 +1,5 @@
-// Question is what all commands of `meseta plan` are given: a scenario, seeds, and where the answer
-// goes.
+// Question holds the input that all `meseta plan` commands share: the scenario, the seeds, and the
+// output options.
 #pragma once
 
 #include <cstdint>
@@ -18,22 +18,25 @@
 namespace meseta::planning {
 
 struct Question {
-  std::string command;  // All of its command line that the answer depends on.
+  std::string command;  // The command line, reduced to the parts on which the answer depends.
   std::vector<std::string> overrides;
   RunPlan plan;
   Seeds seeds;
   unsigned jobs = 1;
   bool json = false;
   std::optional<std::string> out;
-  std::shared_ptr<RunCount> shown = {};  // Null: it shows no progress.
-  bool seeds_given = false;              // If not, `seeds` are the default.
-  bool goals_lowered = false;            // By the error of a replay.
+  std::shared_ptr<RunCount> shown = {};  // The progress display, or null if no progress is shown.
+  // True if the user has chosen `seeds`, and false if they are the default.
+  bool seeds_given = false;
+  // True if the limits of the wait goals have been reduced by the error of a trace replay.
+  bool goals_lowered = false;
 };
 
-// Adds goals of the command line to those of the scenario.
+// Parses the goals given with `--goal`, and appends them to `plan.goals`.
 [[nodiscard]] Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals);
 
-// Results come back from their processes as bytes.
+// Serializes a result, so that a child process can return it as bytes. unpacked_as() is the
+// inverse.
 template <class T>
 [[nodiscard]] std::string packed(const T& value) {
   std::string bytes;
@@ -50,7 +53,8 @@ template <class T>
   return value;
 }
 
-// The result of each seed, in their order.
+// Calls `work` for each seed of the question in parallel child processes, and returns the results
+// in the order of the seeds.
 template <class T>
 [[nodiscard]] Result<std::vector<T>> for_each_seed(
     const Question& question, const std::function<Result<T>(std::uint64_t seed)>& work) {

@@ -25,13 +25,16 @@ ClusterState::Shape shape_of_job(const TraceJob& job, std::uint32_t tenant) {
   return shape;
 }
 
-// Jobs can have millions of tasks. Those beyond this number are only counted.
+// The maximum number of waiting tasks that are stored in ClusterState::pending. Jobs can have
+// millions of tasks, so further waiting tasks are only counted.
 constexpr std::size_t kPendingTasksMax = 200'000;
 
-// The last job with each hash of its amounts. It saves most searches for a shape.
+// A small hash cache from a job's resource amounts to the index of its shape. It avoids most of the
+// slower calls of ClusterState::shape_of().
 class RecentShapes {
  public:
-  // kNowhere if it is unknown. The caller then sets it.
+  // Returns a reference to the cached shape index of the job. If the value is kNowhere, the shape
+  // is not cached, and the caller stores the index through the reference.
   std::uint32_t& of(const TraceJob& job, std::uint32_t framework) {
     if (!job.models.empty() || !job.resources.empty() || !job.rules.empty())
       return other_ = kNowhere;
@@ -58,7 +61,8 @@ class RecentShapes {
   std::uint32_t other_ = kNowhere;
 };
 
-// The jobs of a framework are scattered over the trace.
+// Loads the job `jobs[order[at]]` into the CPU cache ahead of its use. This helps because the jobs
+// of one framework are scattered over the trace.
 void prefetch_job(const std::vector<TraceJob>& jobs, const std::vector<std::uint32_t>& order,
                   std::size_t at) {
   if (at >= order.size()) return;
@@ -143,7 +147,8 @@ ClusterState recorded_state(const Scenario& scenario) {
         state.rank(made, &spec, job.priority);
         return made;
       };
-      // Shapes of running tasks are numbered first, so waiting tasks do not change their order.
+      // The shapes of waiting tasks are collected in `later` and get their indices at the end, so
+      // that waiting tasks do not affect the order of the running tasks' shapes.
       auto shape = static_cast<std::uint32_t>(later.size());
       if (waits) {
         later.push_back(make());

@@ -1,4 +1,5 @@
-// recorded_state() is the state of a cluster as a trace of the format `tasks` has recorded it.
+// recorded_state() builds the state of a cluster from a trace in the format `tasks`, which records
+// the agent on which each task runs.
 #pragma once
 
 #include <string>
@@ -8,13 +9,16 @@
 
 namespace meseta::planning {
 
-// Whether a task of the scenario names its agent, or there is nothing to simulate.
+// Returns true if the scenario has no frameworks, or if a job of a trace names its agent and no
+// trace is scaled or used as a model.
 [[nodiscard]] bool has_recorded_state(const Scenario& scenario);
 
-// Jobs that are submitted at the start and name no agent of the scenario count as waiting.
+// Returns the cluster state that the scenario's traces record. A job counts as waiting if it is
+// submitted at time zero and does not name an agent of the scenario.
 [[nodiscard]] ClusterState recorded_state(const Scenario& scenario);
 
-// The frameworks that have a load other than a trace. Their tasks are not in the recorded state.
+// Returns the names of the frameworks whose load is not a trace. The recorded state does not
+// contain their tasks.
 [[nodiscard]] std::vector<std::string> unrecorded_frameworks(const Scenario& scenario);
 
 }  // namespace meseta::planning

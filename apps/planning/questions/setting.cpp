@@ -54,7 +54,8 @@ Result<void> Setting::read_name(const Options& options) {
   for (const std::uint32_t one : *classes) {
     present_ = std::max(present_, scenario.cluster[one].count);
   }
-  // `--set` cannot change a class that comes from a trace. Such a class has names.
+  // An override cannot change a class that comes from a trace, so such a class must be resized
+  // directly. It is recognized by its list of agent names.
   const auto is_listed = [&](auto one) { return !scenario.cluster[one].agent_names.empty(); };
   if (!path || std::ranges::any_of(*classes, is_listed)) classes_ = *std::move(classes);
   return {};

@@ -1,7 +1,8 @@
-// Setting is what `meseta plan size` varies: the number of agents of classes, or a value of the
-// scenario.
+// Setting is the parameter that `meseta plan size` varies: the number of agents in some classes, or
+// another value of the scenario.
 //
-// Its values have indices. The higher the index, the easier the goals are assumed to be.
+// The possible values are identified by indices. The search assumes that a higher index makes the
+// goals easier to meet.
 #pragma once
 
 #include <cstdint>
@@ -21,21 +22,24 @@ namespace meseta::planning {
 
 class Setting {
  public:
-  // As the user has written them. Errors name the flags.
+  // The values of the command-line flags, exactly as the user has written them. Errors about these
+  // values name the flag.
   struct Options {
     std::optional<std::string> of_class;
-    std::optional<std::string> path;  // `--setting`
+    std::optional<std::string> path;  // The value of `--setting`.
     std::optional<std::string> min;
     std::optional<std::string> max;
     std::optional<std::string> step;
     bool largest = false;
-    std::vector<std::string> goals;  // Beside those of the scenario.
+    // The goals given with `--goal`, which apply in addition to the scenario's goals.
+    std::vector<std::string> goals;
   };
 
-  // The question must outlive the setting.
+  // Parses and validates the options. `question` must outlive the setting.
   [[nodiscard]] static Result<Setting> read(const Question& question, const Options& options);
 
-  // Only programs that link `cli` have these two (cli/plan/setting_flags.cpp).
+  // flags() and this overload of read() are defined in cli/plan/setting_flags.cpp, so only programs
+  // that link the `cli` library can call them.
   [[nodiscard]] static std::vector<cli::Flag> flags();
   [[nodiscard]] static Result<Setting> read(const Question& question, const cli::Flags& flags);
 
@@ -44,16 +48,18 @@ class Setting {
     return range_.at(largest_ ? range_.last() - index : index);
   }
   [[nodiscard]] std::string text(std::int64_t index) const { return range_.text(value(index)); }
-  // The index of what the scenario has. Known only for agents.
+  // Returns the index of the scenario's current value, as a starting point for the search. Returns
+  // nullopt unless the setting is a number of agents.
   [[nodiscard]] std::optional<std::int64_t> guess() const;
   [[nodiscard]] bool largest() const { return largest_; }
   [[nodiscard]] bool counts_agents() const { return counts_agents_; }
-  // `cluster.rack.count`
+  // Returns the path of the setting, such as `cluster.rack.count`.
   [[nodiscard]] const std::string& name() const { return name_; }
-  // `cluster.rack.count=14`
+  // Returns the setting with the value at `index`, such as `cluster.rack.count=14`.
   [[nodiscard]] std::string assignment(std::int64_t index) const;
 
-  // Refused if the scenario is invalid with this value.
+  // Returns the plan for a run with the value at `index`. Returns an error if that value makes the
+  // scenario invalid.
   [[nodiscard]] Result<RunPlan> plan(std::int64_t index) const;
 
  private:
@@ -63,12 +69,16 @@ class Setting {
   [[nodiscard]] Result<void> read_range(const Options& options);
 
   const Question* question_;
-  std::vector<std::string> goals_;  // Of the command line.
+  std::vector<std::string> goals_;  // The goals that were given on the command line.
   std::string name_;
-  std::string form_ = "{}";             // Of the value.
-  std::vector<std::uint32_t> classes_;  // Empty: it is set like `--set`.
+  // The template for the value's text, in which `{}` stands for the number.
+  std::string form_ = "{}";
+  // The indices of the agent classes to resize. If the list is empty, the value is applied as an
+  // override, like `--set`.
+  std::vector<std::uint32_t> classes_;
   bool counts_agents_ = false;
-  std::uint32_t present_ = 0;  // The agents of the largest class that it may be about.
+  // The current number of agents in the largest class that the setting matches.
+  std::uint32_t present_ = 0;
   bool largest_ = false;
   ValueRange range_;
 };

@@ -16,7 +16,8 @@ namespace meseta::planning {
 
 namespace {
 
-// Follows the tasks that agents run, and keeps those that have ended since the peak.
+// RunningTasks tracks the tasks that run on the agents, and the peak of the load. It also keeps the
+// tasks that ran at the peak and have ended since, so that the state at the peak can be rebuilt.
 class RunningTasks final : public Checker {
  public:
   struct Launch {
@@ -50,7 +51,7 @@ class RunningTasks final : public Checker {
     if (node && node.mapped().number <= peak_launches_) ended_.push_back(std::move(node.mapped()));
   }
 
-  // Takes the present for the peak.
+  // Records the current moment as the peak of the load.
   void mark(Time now, double load = 0) {
     peak_load_ = load;
     peak_launches_ = launches_;
@@ -59,7 +60,7 @@ class RunningTasks final : public Checker {
     ended_.clear();
   }
 
-  // In the order of their launches.
+  // Returns the tasks that were running at the peak, in the order in which they were launched.
   [[nodiscard]] std::vector<Launch> at_peak() const {
     std::vector<Launch> tasks = ended_;
     for (const auto& of_agent : live_) {
@@ -83,7 +84,8 @@ class RunningTasks final : public Checker {
 
   const Census& census_;
   std::uint32_t masters_;
-  std::vector<std::map<std::pair<FrameworkId, Text>, Launch>> live_;  // By agent.
+  // For each agent, the tasks that are running on it now.
+  std::vector<std::map<std::pair<FrameworkId, Text>, Launch>> live_;
   std::vector<Launch> ended_;
   Quantities total_;
   Quantities used_;
@@ -94,7 +96,7 @@ class RunningTasks final : public Checker {
 
 using LaunchOwners = std::map<FrameworkId, std::pair<std::uint32_t, const FrameworkSpec*>>;
 
-// An instance of a service moves with its sidecars, so they are one task.
+// Merges each service instance and its sidecars into one task, because they always move together.
 void join_sidecars(std::vector<RunningTasks::Launch>& launches, const LaunchOwners& frameworks) {
   std::map<Text, RunningTasks::Launch*> instances;
   for (RunningTasks::Launch& launch : launches) {
@@ -142,7 +144,8 @@ void add_launches(std::vector<RunningTasks::Launch> launches, const World& world
     terms.complete(shape, *spec, launch.name, launch.agent);
     state.rank(shape, spec, launch.priority);
     if (shape.needs.cards > 0 && held.gpus().milli % shape.needs.cards != 0) shape.needs.cards = 0;
-    // A service reserves for its data, which the agents of the state do not show.
+    // A service reserves resources for its persistent data, and the agents in `state` do not show
+    // these reservations. So `host.free` may not contain what the task holds.
     const bool foreign = !host.free.contains(held);
     host.overcommitted = host.overcommitted || foreign;
     host.free.subtract_saturating(foreign && spec->runs_services() ? shape.needs.resources : held);

@@ -1,4 +1,4 @@
-// simulated_state() is the state of a cluster at one time of a simulation.
+// simulated_state() returns the state of a cluster at one moment of a simulation.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +10,10 @@
 
 namespace meseta::planning {
 
-// Without `at`: the peak of a run without faults. That is the first instant with the largest sum of
-// the used shares of CPUs, memory and GPUs. Refused if the run violates an invariant. The plan must
-// outlive the state.
+// Simulates the plan and returns the cluster state at the time `at`. If `at` has no value, the
+// state is taken at the peak of a run without faults. The peak is the first instant at which the
+// sum of the utilizations of CPUs, memory and GPUs is highest. Returns an error if the run violates
+// an invariant. `plan` must outlive the state.
 [[nodiscard]] Result<ClusterState> simulated_state(const RunPlan& plan, std::uint64_t seed,
                                                    std::optional<Duration> at);
 

@@ -17,7 +17,8 @@ SizeSearch::SizeSearch(const Question& question, const Setting& setting, std::ui
 Result<std::optional<std::int64_t>> SizeSearch::run() {
   const std::int64_t last = setting_.range().last();
   const std::uint64_t seeds = order_.size();
-  // A wrong bound or step is reported before the first run.
+  // Validate the first, second and last values now, so that an invalid --min, --max or --step is
+  // reported before any simulation runs.
   for (const std::int64_t index : {last, std::int64_t{0}, std::min<std::int64_t>(1, last)}) {
     if (setting_.counts_agents()) break;
     TRY(setting_.plan(index));
@@ -48,7 +49,8 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
 
   auto plan = setting_.plan(index);
   if (!plan) {
-    // With too few agents, a fault can name one that does not exist.
+    // With too few agents, the scenario can be invalid because a fault names an agent that does not
+    // exist. If a larger size has run, this counts as a miss and not as an error.
     const bool larger_ran = std::any_of(tried_.upper_bound(index), tried_.end(),
                                         [](const auto& one) { return one.second.agents > 0; });
     if (!setting_.counts_agents() || !larger_ran) return tl::unexpected(plan.error());

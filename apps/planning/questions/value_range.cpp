@@ -13,7 +13,7 @@ namespace {
 
 using Kind = ValueRange::Kind;
 
-// Keeps sums of two values, and of two indices, within 64 bits.
+// The largest accepted value. It keeps the sum of two values, or of two indices, within 64 bits.
 constexpr std::int64_t kRangeValueMax = std::int64_t{1} << 61U;
 constexpr std::int64_t kSpanStepsMin = 20;
 
@@ -25,7 +25,9 @@ std::optional<std::int64_t> parse_of_kind(Kind kind, const std::string& text) {
   return value <= kRangeValueMax ? value : std::nullopt;
 }
 
-// The largest round step that hits both bounds. `1.0` asks for tenths, like `1.5`.
+// Returns the default step, which is the largest round number that divides both ends of the range.
+// The written precision also counts: both `1.0` and `1.5` select steps of 0.1. For durations, the
+// step must also divide the range into at least kSpanStepsMin steps.
 std::int64_t standard_step(const ValueRange& range, const ValueRange::Texts& texts) {
   const std::int64_t common = std::gcd(range.min, range.max);
   if (range.kind == Kind::Span) {

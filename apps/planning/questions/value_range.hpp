@@ -1,4 +1,4 @@
-// ValueRange is the values of a setting that `meseta plan size` can try, in equal steps.
+// ValueRange is the evenly spaced values of a setting that `meseta plan size` can try.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,8 @@
 namespace meseta::planning {
 
 struct ValueRange {
-  // Values are in thousandths, nanoseconds or millionths.
+  // The type of the values. A Number is stored in thousandths, a Span (a duration) in nanoseconds,
+  // and a Share (a percentage) in millionths.
   enum class Kind : std::uint8_t { Number, Span, Share };
 
   Kind kind = Kind::Number;
@@ -19,19 +20,20 @@ struct ValueRange {
   std::int64_t step = 1;
 
   struct Texts {
-    std::optional<std::string> min;  // Without: one step.
+    std::optional<std::string> min;  // The lowest value. The default is one step.
     std::string max;
-    std::optional<std::string> step;  // Without: by the precision of the bounds.
+    // The distance between values. The default depends on the precision of `min` and `max`.
+    std::optional<std::string> step;
   };
-  // Errors begin with --min, --max or --step.
+  // Parses the range. Each error message begins with the flag at fault: --min, --max or --step.
   [[nodiscard]] static Result<ValueRange> parse(const Texts& texts);
 
-  // The index of `max`. The last step can be shorter than the others.
+  // Returns the index of `max`. The last step can be shorter than the other steps.
   [[nodiscard]] std::int64_t last() const;
   [[nodiscard]] std::int64_t at(std::int64_t index) const;
-  // As a scenario has it.
+  // Formats `value` as it would be written in a scenario file.
   [[nodiscard]] std::string text(std::int64_t value) const;
-  // Durations are in seconds, shares are parts of 1.
+  // Converts `value` to a plain number: a duration to seconds, and a percentage to a fraction of 1.
   [[nodiscard]] double number(std::int64_t value) const;
 };
 
