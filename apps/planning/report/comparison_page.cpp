@@ -32,7 +32,8 @@ std::optional<double> spread_seconds(const Spread& spread, Duration Spread::*whi
   return static_cast<double>((spread.*which).ns) / 1e9;
 }
 
-// A bar for each run in each step. `value` takes a summary and the index of a step.
+// Fills `chart` with one bar per run for each entry of `chart.steps`. `value(summary, step)`
+// returns the height of a bar.
 template <class Value>
 PageChart policy_bars(Runs runs, PageChart chart, Value value) {
   chart.kind = PageChart::Kind::Bars;
@@ -51,7 +52,8 @@ bool any_uses_gpus(Runs runs) {
   });
 }
 
-// Of all tasks, and of each framework if there are a few.
+// Returns a bar chart of one wait statistic for all tasks together, and also for each framework if
+// there are 2 to kChartedFrameworksMax frameworks.
 PageChart policy_waits(Runs runs, const std::string& title, Duration Spread::*which) {
   PageChart chart{.title = title, .unit = PageChart::Unit::Seconds, .steps = {"All"}};
   const std::vector<FrameworkSummary>& frameworks = runs.front().summary.frameworks_detail;
@@ -128,7 +130,8 @@ FigurePage::Table policy_goals_table(Runs runs) {
   return table;
 }
 
-// Names all policies that share the lowest value.
+// Returns a headline with the lowest `value` among the runs, and the names of all policies that
+// reach this value.
 template <class Value>
 FigurePage::Headline lowest_headline(Runs runs, const std::string& label, Value value) {
   Duration lowest = value(runs.front().summary);
@@ -140,7 +143,7 @@ FigurePage::Headline lowest_headline(Runs runs, const std::string& label, Value 
   return {label, to_text(lowest), names};
 }
 
-// `good` are the runs that meet the goals, here and below.
+// Returns the headlines of the page. `good` is the subset of `runs` that meets the goals.
 std::vector<FigurePage::Headline> policy_headlines(Runs runs, Runs good) {
   using Of = const Summary&;
   std::vector<FigurePage::Headline> headlines{
@@ -191,7 +194,8 @@ FigurePage::Table policy_money_table(Runs runs) {
   return table;
 }
 
-// With `jobs`, all waits are those of jobs.
+// Builds the headlines, charts and tables that compare the runs. If `jobs` is true, they show the
+// waits of jobs instead of the waits of tasks.
 FigurePage policy_figures(std::vector<ComparedRun> runs, bool jobs) {
   std::vector<ComparedRun> good;
   for (ComparedRun& run : runs) {

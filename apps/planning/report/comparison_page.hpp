@@ -1,4 +1,5 @@
-// ComparisonPage is report.html for one scenario that ran with several allocation policies.
+// ComparisonPage builds report.html for a scenario that was run once with each of several
+// allocation policies.
 #pragma once
 
 #include <span>
@@ -12,17 +13,20 @@ namespace meseta::planning {
 
 class ComparisonPage {
  public:
-  // `folder` has the files of this run, and is beside the page.
+  // Adds one run to the page. `folder` is the name of the folder with the run's files, which is in
+  // the same directory as the page.
   void add(const std::string& folder, const Recording& recording);
 
-  // `runs` are in the order of add(), and there is at least one.
+  // Returns the page as HTML. `runs` must not be empty, and must be in the order of the calls of
+  // add().
   [[nodiscard]] std::string html(std::span<const ComparedRun> runs,
                                  const std::string& command) const;
 
  private:
   std::vector<std::string> folders_;
-  std::vector<std::string> courses_;  // Page JSON, like faults_.
-  std::string faults_;                // Of the longest run.
+  // For each run, the time series of the whole cluster as JSON for the page.
+  std::vector<std::string> courses_;
+  std::string faults_;  // The faults of the longest run as JSON for the page.
   Duration longest_{-1};
   bool only_jobs_ = false;
 };

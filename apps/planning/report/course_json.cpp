@@ -31,7 +31,8 @@ std::string column_of(const Items& items, double scale, Value value) {
   return page_column(values, scale);
 }
 
-// null if the cluster has none of it.
+// Returns the series `used` as fractions of `total`, or JSON null if the cluster has none of the
+// resource.
 std::string part_json(const std::vector<double>& used, std::int64_t total) {
   if (total == 0) return "null";
   return column_of(used, kFractionScale,
@@ -59,13 +60,15 @@ std::string shares_json(const Shares& shares, const std::vector<Shares::Line>& l
   });
 }
 
-// By framework: the line of the framework and that of its role.
+// For each framework, the index of the chart line that includes the framework, and the index of the
+// chart line that includes its role.
 struct LinePlaces {
   std::vector<std::uint32_t> framework;
   std::vector<std::uint32_t> role;
 };
 
-// In the order of their lengths, so that the page finds percentiles without sorting.
+// Returns the sampled waits as JSON. They are sorted by length, so that the page can find
+// percentiles without sorting.
 std::string waits_json(const WaitSample& sample, const LinePlaces& places) {
   struct Entry {
     WaitSample::Wait wait;
@@ -112,7 +115,8 @@ std::string heat_map_json(const Recording& recording) {
                             {"gpus", cells(Usage::Gpus)}});
 }
 
-// A task has a bar for each span of its CPUs.
+// Returns the bars of the Gantt chart as JSON. A task gets one bar for each contiguous range of its
+// CPUs.
 std::string gantt_bars_json(const std::vector<TaskRecord>& tasks) {
   std::vector<std::pair<std::size_t, CpuSpan>> bars;
   for (std::size_t i = 0; i < tasks.size(); ++i) {
@@ -167,7 +171,8 @@ std::string gantt_json(const Recording& recording, const LinePlaces& places) {
        {"bars", gantt_bars_json(tasks)}});
 }
 
-// The first and the last index of each run of neighbours.
+// Returns the agent indices as a JSON list of [first, last] pairs, one for each range of
+// consecutive indices.
 std::string agent_ranges_json(const std::vector<std::uint32_t>& agents) {
   std::vector<std::array<std::uint32_t, 2>> ranges;
   for (const std::uint32_t agent : agents) {
@@ -179,7 +184,8 @@ std::string agent_ranges_json(const std::vector<std::uint32_t>& agents) {
   });
 }
 
-// What the real cluster did within the time of the run, or null.
+// Returns the time series of the real cluster according to its job log, limited to the duration of
+// the run. Returns JSON null if there are no recorded jobs.
 std::string recorded_course_json(const Recording& recording, const LinePlaces& places) {
   const RunLayout& layout = recording.layout();
   const Duration end = recording.end();

@@ -9,7 +9,7 @@ namespace {
 std::int64_t cpu_floor(std::int64_t milli) { return milli / kCpuMilli * kCpuMilli; }
 std::int64_t cpu_ceiling(std::int64_t milli) { return cpu_floor(milli + kCpuMilli - 1); }
 
-// Joins it with the spans that it touches.
+// Inserts `span` into the sorted list `spans`, and merges it with any adjacent ranges.
 template <class Spans>
 void insert_span(Spans& spans, CpuSpan span) {
   auto next = std::partition_point(spans.begin(), spans.end(),

@@ -1,11 +1,11 @@
-// CpuSlots says which CPUs of one agent each task is drawn on. Agents only count CPUs, but Batsim's
-// format and a Gantt chart need places.
+// CpuSlots assigns specific CPU numbers to the tasks of one agent, for display only. Agents only
+// count CPUs, but Batsim's file format and the Gantt chart need to know which CPUs a task uses.
 //
 //     CPU     0         1         2         3
 //           [aaaaaaaaa][bbb cc   ][aaaaaaaaa][         ]     a has 2 CPUs, b 0.3 and c 0.2
 //
-// Tasks never overlap. A task gets whole CPUs in a row, and its fraction on one CPU, as far as
-// these are free.
+// Tasks never overlap. Where the free CPUs allow it, a task gets its whole CPUs next to each other,
+// and its fractional part on a single CPU.
 #pragma once
 
 #include <boost/container/small_vector.hpp>
@@ -14,7 +14,7 @@
 
 namespace meseta::planning {
 
-// In thousandths of a CPU, without `end`.
+// The half-open range [begin, end) of an agent's CPUs, in thousandths of a CPU.
 struct CpuSpan {
   std::int64_t begin = 0;
   std::int64_t end = 0;
@@ -29,16 +29,19 @@ class CpuSlots {
  public:
   explicit CpuSlots(std::int64_t milli) : free_{{0, milli}} {}
 
-  // In ascending order. Less than `milli` if less is free.
+  // Takes `milli` thousandths of a CPU, and returns the ranges in ascending order. If less is free,
+  // returns all that is free.
   [[nodiscard]] CpuSpans take(std::int64_t milli);
   void release(const CpuSpans& spans);
 
  private:
-  // Takes from each free span the part that `choose` returns, until `wanted` is 0.
+  // Goes through the free ranges and moves the part that `choose` selects from each into `taken`.
+  // Reduces `wanted` by the amount taken, and stops when `wanted` is 0.
   template <class Choose>
   void cut(std::int64_t& wanted, CpuSpans& taken, Choose choose);
 
-  std::vector<CpuSpan> free_;  // Ascending, with gaps between them.
+  // The free ranges in ascending order. Adjacent ranges are always merged.
+  std::vector<CpuSpan> free_;
 };
 
 }  // namespace meseta::planning

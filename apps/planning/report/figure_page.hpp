@@ -1,4 +1,5 @@
-// FigurePage is the answer of `meseta plan` or `meseta sweep` as one HTML file that needs no other.
+// FigurePage presents the answer of `meseta plan` or `meseta sweep` as one self-contained HTML
+// file.
 #pragma once
 
 #include <cstdint>
@@ -12,49 +13,56 @@ struct PageChart {
   enum class Kind : std::uint8_t { Lines, Bars };
   enum class Unit : std::uint8_t { Number, Fraction, Seconds };
 
-  // `low` and `high` are its confidence interval: a band around a line, or whiskers on a bar.
+  // One data point. `low` and `high` are the ends of its confidence interval, which is drawn as a
+  // band around a line or as whiskers on a bar.
   struct Point {
-    std::optional<double> value;  // Without: a gap.
+    // The value of the point. A point without a value leaves a gap in the chart.
+    std::optional<double> value;
     std::optional<double> low;
     std::optional<double> high;
     bool misses_goals = false;
   };
   struct Series {
     std::string name;
-    std::vector<Point> points;  // One for each step.
+    std::vector<Point> points;  // One point for each entry of PageChart::steps.
   };
 
   Kind kind = Kind::Lines;
   std::string title;
   Unit unit = Unit::Number;
   std::string steps_title;
-  std::vector<std::string> steps;  // Along the horizontal axis.
-  std::vector<double> positions;   // Of the steps of lines, increasing. Empty: at equal distances.
+  std::vector<std::string> steps;  // The labels along the horizontal axis.
+  // For a line chart, the horizontal position of each entry of `steps`, in increasing order. If the
+  // list is empty, the entries are evenly spaced.
+  std::vector<double> positions;
   std::vector<Series> series;
-  std::optional<double> goal;  // A horizontal line.
+  std::optional<double> goal;  // The limit that a goal sets, which is drawn as a horizontal line.
 };
 
-// How full each agent is before and after a change. It suits 5 agents and 5,000.
+// AgentPicture shows how full each agent is before and after a change. The picture is readable for
+// 5 agents as well as for 5,000.
 struct AgentPicture {
   enum class Fate : std::uint8_t { Stays, Goes, Comes };
 
   struct Agent {
     std::string name;
-    std::string group;  // Such as its class. Agents of a group stand together.
-    double before = 0;  // The used part of its fullest resource, from 0 to 1, like `after`.
+    // The name of the agent's group, such as its class. Agents of one group are drawn together.
+    std::string group;
+    // `before` and `after` are the utilization of the agent's most used resource, from 0 to 1.
+    double before = 0;
     double after = 0;
     Fate fate = Fate::Stays;
-    std::string note = {};  // Shown under the pointer, such as why it must stay.
+    std::string note = {};  // A tooltip for the agent, such as the reason why it must stay.
   };
 
   std::string title;
-  std::vector<Agent> agents;  // Empty: no picture.
+  std::vector<Agent> agents;  // The agents to draw. If the list is empty, the page has no picture.
   std::string noun = "agent";
 };
 
-// The page shows `answer`, then `doubts` and `assumptions`, the headlines, the pictures, `notes`
-// and the tables. If there are `facts`, these and `summary` follow the answer, and the assumptions
-// come last.
+// The content of a page. The page shows `answer`, `doubts`, `assumptions`, the headlines, the
+// charts and pictures, `notes` and the tables, in this order. If `facts` is not empty, `facts` and
+// `summary` follow the answer, and the assumptions move to the end.
 struct FigurePage {
   struct Headline {
     std::string label;
@@ -67,26 +75,31 @@ struct FigurePage {
   };
   struct Table {
     std::string title;
-    std::vector<std::vector<std::string>> rows;  // The first has the names of the columns.
+    // The rows of the table. The first row holds the names of the columns.
+    std::vector<std::vector<std::string>> rows;
   };
 
   std::string title;
-  std::string command;  // That made the page.
+  std::string command;  // The command line that produced the page.
   std::vector<Headline> headlines;
   std::vector<std::string> notes;
   std::vector<PageChart> charts;
-  std::vector<PageChart> more_charts;  // The reader chooses one at a time.
+  // Additional charts, of which the reader selects one at a time.
+  std::vector<PageChart> more_charts;
   std::vector<Table> tables;
-  std::string answer = {};               // One sentence.
-  std::vector<std::string> doubts = {};  // Why it can be wrong: a sentence, then a list.
+  std::string answer = {};  // The answer in one sentence.
+  // The reasons why the answer can be wrong. The first entry is an introductory sentence, and the
+  // other entries form a list.
+  std::vector<std::string> doubts = {};
   std::vector<std::string> assumptions = {};
   AgentPicture agents = {};
   std::vector<Fact> facts = {};
-  Table summary = {};  // It has no rows if there is no summary.
+  // A short table that follows the facts. It has no rows if the page has no summary.
+  Table summary = {};
 };
 
 std::string figure_page_html(const FigurePage& page);
-// As page JSON, for pages that show more than figures.
+// Returns the page's content as JSON, for use in pages that also have other content.
 std::string figure_page_json(const FigurePage& page);
 
 }  // namespace meseta::planning

@@ -71,7 +71,8 @@ constexpr auto kStatisticWords = std::to_array<Wording>({
     {"p99", "99th percentile of the "},
     {"max", "maximum "},
 });
-// Longer operators come first.
+// The words for comparison operators. Longer operators come first, so that `<=` is matched before
+// `<`.
 constexpr auto kOperatorWords = std::to_array<Wording>({
     {"<=", " is at most "},
     {">=", " is at least "},
@@ -86,7 +87,7 @@ std::string wording_of(std::span<const Wording> known, std::string_view name) {
   return found == known.end() ? "" : std::string(found->words);
 }
 
-// Empty: it is no path.
+// Returns the words for a metric's path, or an empty string if the path is unknown.
 std::string path_in_words(std::string_view path) {
   if (path.starts_with(kRoleMoney))
     return "cost of the role " + std::string(path.substr(kRoleMoney.size()));

@@ -1,4 +1,5 @@
-// Figure words are the names of figures for readers who do not know the paths of goals.
+// This file turns the identifiers of metrics and settings, such as `waiting.mean`, into plain
+// English for readers who do not know the syntax of goals.
 #pragma once
 
 #include <string>
@@ -6,13 +7,16 @@
 
 namespace meseta::planning {
 
-// `mean wait of tasks for web` for `waiting.mean for web`, and the same for a whole goal. A text
-// that does not begin with a path stays as it is.
+// Converts a metric or a whole goal expression to words. For example, `waiting.mean for web`
+// becomes `mean wait of tasks for web`. A text that does not begin with a known metric is returned
+// unchanged.
 [[nodiscard]] std::string figure_phrase(std::string_view figure);
-// The same as a title.
+// Returns figure_phrase(figure) with a capital first letter, for use as a title.
 [[nodiscard]] std::string figure_words(std::string_view figure);
 
-// `agents in gpu` for `cluster.gpu.count`, and `latency of network` for `network.latency`.
+// Converts the path of a scenario setting to words. For example, `cluster.gpu.count` becomes
+// `agents in gpu`, and `network.latency` becomes `latency of network`. `system` names the imported
+// system whose word for an agent is used.
 [[nodiscard]] std::string setting_phrase(std::string_view path, std::string_view system = "");
 
 [[nodiscard]] std::string with_capital(std::string text);

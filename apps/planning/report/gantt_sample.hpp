@@ -1,7 +1,8 @@
-// GanttSample is the tasks that a Gantt chart draws, as a limited number of bars.
+// GanttSample selects the tasks that the Gantt chart draws, so that the number of bars stays
+// limited.
 //
-// If there are too many it keeps every second agent, then every fourth and so on, with all their
-// tasks. Of the last few agents it keeps the tasks that ran longest.
+// If there are too many bars, it keeps only the tasks of every second agent, then of every fourth
+// agent, and so on. When only a few agents are left, it keeps the tasks that ran longest.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,8 @@ namespace meseta::planning {
 class GanttSample {
  public:
   static constexpr std::size_t kBarsMax = 30'000;
-  static constexpr std::uint32_t kAgentsMin = 16;  // So few are not halved.
+  // The set of agents is not halved further once it has at most this many agents.
+  static constexpr std::uint32_t kAgentsMin = 16;
 
   GanttSample(std::size_t agents, std::size_t bars_max = kBarsMax)
       : agents_(agents), bars_max_(bars_max) {}
@@ -22,10 +24,13 @@ class GanttSample {
   void add(const TaskRecord& task);
 
   [[nodiscard]] const std::vector<TaskRecord>& tasks() const { return tasks_; }
-  [[nodiscard]] std::uint64_t seen() const { return seen_; }  // Tasks that have started.
-  // The agents whose index is a multiple of this are kept.
+  // Returns the number of added tasks that had started, including those not kept in the sample.
+  [[nodiscard]] std::uint64_t seen() const { return seen_; }
+  // Returns n if the sample covers every n-th agent, that is, the agents whose index is a multiple
+  // of n.
   [[nodiscard]] std::uint32_t stride() const { return stride_; }
-  // Only tasks that ran longer are all there. Negative: no task was too short.
+  // Returns the running time above which the sample has all tasks of its agents. The result is
+  // negative if no task was dropped for being too short.
   [[nodiscard]] Duration floor() const { return floor_; }
 
  private:

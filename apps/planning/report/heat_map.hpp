@@ -1,5 +1,5 @@
-// HeatMap is how much of its resources each agent uses over time. In a large cluster, neighbouring
-// agents share a row.
+// HeatMap records the resource utilization of each agent over time. In a large cluster, several
+// consecutive agents share one row.
 #pragma once
 
 #include <cstdint>
@@ -23,15 +23,16 @@ class HeatMap {
 
   [[nodiscard]] std::size_t agents_per_row() const { return agents_per_row_; }
   [[nodiscard]] std::size_t rows() const { return capacity_.size(); }
-  // After close().
+  // Returns the timeline that defines the map's columns. Call this only after close().
   [[nodiscard]] const Timeline& timeline() const { return timeline_; }
-  // Row after row, as fractions. -1 in rows without this resource.
+  // Returns the utilization of one resource as fractions, row by row. The cells of a row whose
+  // agents lack the resource are -1.
   [[nodiscard]] std::vector<double> cells(Usage::Name name) const;
 
  private:
   std::size_t agents_per_row_;
-  std::vector<Usage::Amounts> capacity_;  // By row.
-  Timeline timeline_;                     // A gauge for each row and resource.
+  std::vector<Usage::Amounts> capacity_;  // For each row, the total resources of its agents.
+  Timeline timeline_;  // The timeline has one gauge for each combination of a row and a resource.
 };
 
 }  // namespace meseta::planning

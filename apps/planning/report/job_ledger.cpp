@@ -8,7 +8,8 @@ namespace meseta::planning {
 
 namespace {
 
-// A job has the state of its task that says most: a loss explains why the others were killed.
+// Returns true if the state `one` is more informative than `other`. A job gets the most informative
+// state among its tasks. For example, a lost task explains why the other tasks were killed.
 bool says_more(TaskRecord::State one, TaskRecord::State other) {
   using enum TaskRecord::State;
   constexpr std::array kOrder{Preempted, Lost,   Error,  Running,   Starting,

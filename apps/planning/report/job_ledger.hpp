@@ -1,6 +1,7 @@
-// JobLedger joins the records of the tasks of one attempt of a job into one record. That has the
-// sum of their resources, their first start and their last end. Its agent is their first, from
-// which its CPUs are counted.
+// JobLedger merges the records of all tasks in one attempt of a job into a single record. The
+// merged record has the sum of the tasks' resources, their earliest start and their latest end. Its
+// agent is the tasks' agent with the lowest index, and its CPU ranges are relative to that agent's
+// first CPU.
 #pragma once
 
 #include <cstdint>
@@ -17,18 +18,19 @@ namespace meseta::planning {
 
 class JobLedger {
  public:
-  // The layout must outlive this.
+  // `layout` must outlive this object. `closed` is called with each merged record.
   JobLedger(const RunLayout& layout, std::function<void(const TaskRecord&)> closed)
       : layout_(layout), closed_(std::move(closed)) {}
 
-  // The task has ended, and has the position of its job.
+  // Adds a task that has ended. `task.job` must hold the index of the task's job.
   void add(const TaskRecord& task, const TraceJob& job, std::uint32_t attempt);
-  // Hands over the attempts that had only some of the tasks of their job.
+  // Passes the incomplete attempts to the `closed` callback. These are the attempts for which only
+  // some of the job's tasks were added.
   void finish();
 
  private:
   struct Attempt {
-    TaskRecord record;  // Its CPUs are counted through the cluster.
+    TaskRecord record;  // The merged record so far. Its CPU ranges use cluster-wide CPU numbers.
     std::uint32_t tasks = 0;
   };
 
@@ -36,7 +38,7 @@ class JobLedger {
 
   const RunLayout& layout_;
   std::function<void(const TaskRecord&)> closed_;
-  // By framework, job and attempt.
+  // The incomplete attempts, keyed by the framework index, the job index and the attempt number.
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Attempt> open_;
 };
 

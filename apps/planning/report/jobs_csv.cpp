@@ -19,7 +19,8 @@ std::string_view batsim_state(const TaskRecord& task) {
   return task.state == Failed ? "COMPLETED_FAILED" : "COMPLETED_KILLED";
 }
 
-// `0-3 6`. A task without CPUs is on the first one of its agent.
+// Formats CPU ranges as cluster-wide CPU numbers, such as `0-3 6`. A task without CPUs is shown on
+// the first CPU of its agent.
 std::string interval_set(const CpuSpans& spans, std::int64_t first_cpu) {
   if (spans.empty()) return std::to_string(first_cpu);
   std::string text;
@@ -37,7 +38,7 @@ std::string interval_set(const CpuSpans& spans, std::int64_t first_cpu) {
 
 void append_job_field(std::string& line, std::string_view field) { line.append(field) += ','; }
 
-// From starting_time to allocated_resources.
+// Appends the columns from starting_time to allocated_resources.
 void append_job_run(std::string& line, const TaskRecord& task, const RunLayout& layout) {
   if (!task.started) return append_job_field(line, ",,,,,,");
   const Duration ran = task.ended - *task.started;

@@ -1,5 +1,6 @@
-// jobs.csv has a line for each job or task, with the columns of Batsim's file of that name. Its
-// resources are the CPUs of the cluster. docs/reference/results.md describes the columns.
+// This file writes jobs.csv, which has one line for each job or task, with the same columns as
+// Batsim's jobs.csv. What Batsim calls resources are the CPUs of the cluster.
+// docs/reference/results.md describes the columns.
 #pragma once
 
 #include <string>
@@ -17,7 +18,7 @@ inline constexpr std::string_view kJobsCsvHead =
 
 std::string jobs_csv_line(const TaskRecord& task, const RunLayout& layout);
 
-// `cpus:2;mem:1024`, with `gpus` if there are any.
+// Formats resources as in `cpus:2;mem:1024`. `gpus` is appended if the amount is not zero.
 std::string amounts_text(const Usage::Amounts& amounts);
 
 }  // namespace meseta::planning

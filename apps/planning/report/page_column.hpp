@@ -1,8 +1,10 @@
-// A page column is a long list of numbers in few bytes, for apps/web/report/run/column.js.
+// page_column() compresses a long list of numbers for the HTML report.
+// apps/web/report/run/column.js decodes it.
 //
-// Each number is multiplied by `scale` and rounded. Its difference d to the one before becomes 2d
-// if it is positive and -2d - 1 if it is negative. A 0 is followed by the number of further zeros.
-// All these are written with 7 bits in a byte, the lowest first, and then in Base64.
+// Each number is multiplied by `scale` and rounded. Its difference d from the previous number is
+// then zigzag-encoded: 2d if d is not negative, and -2d - 1 otherwise. A 0 is followed by the count
+// of further zeros. These integers are written with 7 bits per byte, lowest bits first, and the
+// bytes are encoded in Base64.
 #pragma once
 
 #include <span>
@@ -10,7 +12,7 @@
 
 namespace meseta::planning {
 
-// Page JSON.
+// Returns a JSON object with the compressed `values`, their number and the scale.
 std::string page_column(std::span<const double> values, double scale);
 
 }  // namespace meseta::planning

@@ -1,5 +1,5 @@
-// Page JSON is JSON that is safe inside a script element: no text of a user can end the element.
-// Each function returns one whole value.
+// The functions in page_json build JSON that is safe to embed in an HTML script element, because no
+// text from a user can close the element. Each function returns one complete JSON value.
 #pragma once
 
 #include <initializer_list>
@@ -13,7 +13,7 @@
 namespace meseta::planning::page_json {
 
 std::string text(std::string_view value);
-// null if it is absent or not finite.
+// Returns the number as JSON, or `null` if it is absent or not finite.
 std::string number(std::optional<double> value);
 std::string object(std::initializer_list<std::pair<std::string_view, std::string_view>> members);
 

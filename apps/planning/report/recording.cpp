@@ -6,7 +6,8 @@ namespace meseta::planning {
 
 namespace {
 
-// More points leave room for fewer tracks.
+// Returns how many frameworks or roles get their own time series (a track). The total number of
+// points is limited, so more points per series allow fewer series.
 std::size_t tracks_for(std::size_t points) {
   constexpr std::size_t kPointsOfAllTracks = 400'000;
   constexpr std::size_t kTracksMax = 200;

@@ -1,5 +1,5 @@
-// Recording is the course of a run as its report shows it. Its size has a bound that does not
-// depend on the length of the run or on the number of tasks.
+// Recording holds the time series and samples that the HTML report of a run shows. Its size has an
+// upper limit that depends neither on the length of the run nor on the number of tasks.
 #pragma once
 
 #include <array>
@@ -19,7 +19,8 @@ namespace meseta::planning {
 
 class Recording {
  public:
-  // The gauges of the whole cluster. Resources and cards are in thousandths.
+  // The quantities that are recorded for the whole cluster. Resources and GPU cards are measured in
+  // thousandths.
   enum Gauge : std::uint8_t {
     Cpus,
     Mem,
@@ -68,7 +69,8 @@ class Recording {
   Shares frameworks_;
   Shares roles_;
   std::map<std::string, std::uint32_t, std::less<>> role_names_;
-  std::vector<std::uint32_t> role_of_;  // By framework, like waiting_.
+  std::vector<std::uint32_t> role_of_;  // For each framework, the index of its role in `roles_`.
+  // For each framework, the number of its tasks that are waiting.
   std::vector<std::uint64_t> waiting_;
   std::array<WaitSample, 3> waits_{WaitSample(), WaitSample(), WaitSample()};
   HeatMap heat_map_;

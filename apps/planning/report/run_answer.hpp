@@ -1,4 +1,5 @@
-// The answer of a run is the top of its page: one sentence, and what that assumes.
+// This file writes the top of a run's HTML report: one sentence that sums up the result, and the
+// assumptions behind the result.
 #pragma once
 
 #include <string>
@@ -12,7 +13,7 @@ namespace meseta::planning {
 [[nodiscard]] std::string run_answer(const Summary& summary, const RunLayout& layout);
 [[nodiscard]] std::vector<std::string> run_assumptions(const Summary& summary,
                                                        const RunLayout& layout);
-// Those of them that do not depend on the policy.
+// Returns the assumptions of a run that do not depend on the allocation policy.
 [[nodiscard]] std::vector<std::string> scenario_assumptions(const Summary& summary);
 
 }  // namespace meseta::planning

@@ -39,7 +39,8 @@ std::vector<RunLayout::Fault> layout_faults(const Scenario& scenario) {
   return faults;
 }
 
-// Empty if a trace is drawn, as its jobs then have other times.
+// Returns the jobs with their recorded times. Returns an empty list if a trace is scaled, shuffled
+// or used as a model, because the simulated jobs then have other times.
 std::vector<RunLayout::RecordedJob> layout_recorded_jobs(const Scenario& scenario) {
   std::vector<RunLayout::RecordedJob> jobs;
   for (const FrameworkSpec& framework : scenario.frameworks) {

@@ -56,7 +56,7 @@ std::string gantt_note(const GanttSample& sample) {
   return note + ". jobs.csv has all.";
 }
 
-// What was aggregated or sampled, by chart.
+// Returns, for each chart, a note that says how its data were aggregated or sampled.
 std::string remarks_json(const Recording& recording) {
   return page_json::object(
       {{"points", page_json::text(points_note(recording.timeline()))},

@@ -1,4 +1,5 @@
-// The run page is report.html: the summary and the course of one run. apps/web/report/run shows it.
+// RunPage is the input for report.html, which shows the summary and the time series of one run. The
+// JavaScript in apps/web/report/run displays the page.
 #pragma once
 
 #include <string>
@@ -12,8 +13,9 @@ namespace meseta::planning {
 struct RunPage {
   const Summary& summary;
   const Recording& recording;
-  std::string command;                // That repeats the run.
-  std::vector<std::string> warnings;  // Besides those of the summary.
+  std::string command;  // The command line that repeats the run.
+  // The warnings to show in addition to the warnings in `summary`.
+  std::vector<std::string> warnings;
 };
 
 std::string run_page_html(const RunPage& page);

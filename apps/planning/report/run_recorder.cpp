@@ -135,7 +135,8 @@ void RunRecorder::handled(const Handled& what, std::span<const Want> wants, Time
 
 void RunRecorder::framework_handled(std::uint32_t framework, const Event& event,
                                     std::span<const Want> wants, Duration now) {
-  // The update comes first: the framework may answer it with a new task of the same name.
+  // Process the status update first, because the framework may respond to it by submitting a new
+  // task with the same name.
   if (event.body.is<UpdateForward>()) {
     const StatusUpdate& status = event.as<UpdateForward>().status;
     const TaskLedger::Key key{.framework = framework, .name = status.task};
@@ -155,7 +156,7 @@ void RunRecorder::framework_handled(std::uint32_t framework, const Event& event,
   recording_.set_waiting(framework, source_.census->of(framework).pending, now);
 }
 
-// The framework is known: it has subscribed before it launched a task.
+// The census always knows the framework, because a framework subscribes before it launches a task.
 TaskLedger::Key RunRecorder::key_of(std::uint32_t agent, FrameworkId framework,
                                     const Text& task) const {
   const std::uint32_t* const index = source_.census->find(framework);
@@ -204,7 +205,8 @@ void RunRecorder::task_closed(const TaskRecord& task) {
   if (trace_) trace_->add_task(task);
 }
 
-// Tasks that start apart hold their CPUs at different times, which one line cannot say.
+// A job gets a single line in jobs.csv only if its tasks start together. Tasks that start
+// separately hold their CPUs at different times, which one line cannot express.
 void RunRecorder::job_closed(const TaskRecord& job) {
   const RunLayout& layout = recording_.layout();
   const JobBook& book = source_.census->jobs().at(job.framework);
@@ -251,7 +253,8 @@ bool RunRecorder::failed() const {
 
 Result<void> RunRecorder::commit() {
   const std::array files{jobs_file_.get(), job_tasks_file_.get(), trace_file_.get()};
-  // A file that has failed comes first: the run was stopped, so the others are not complete.
+  // Report a failed file before committing any other file. The failure has stopped the run, so the
+  // other files are incomplete.
   for (OutputFile* const file : files) {
     if (file != nullptr && file->failed()) return file->commit();
   }

@@ -1,7 +1,8 @@
-// RunRecorder follows each task of a run, for the report, jobs.csv and the trace. It only observes.
+// RunRecorder tracks every task of a run, to produce the HTML report, jobs.csv and the Perfetto
+// trace. It only observes, and does not affect the run.
 //
-// It reads what frameworks do from their events. The backend tells it what agents do. The files
-// are written while the run goes on, and get their names in commit().
+// It learns what frameworks do from their events, and the backend reports to it what agents do. The
+// files are written during the run, but get their final names only in commit().
 #pragma once
 
 #include <cstdint>
@@ -29,10 +30,14 @@ class JobLedger;
 class RunRecorder {
  public:
   struct Options {
-    std::optional<std::string> jobs;   // The path of jobs.csv.
-    std::optional<std::string> trace;  // The path of the trace.
+    // The path of jobs.csv. Without a path, the file is not written.
+    std::optional<std::string> jobs;
+    // The path of the Perfetto trace. Without a path, the file is not written.
+    std::optional<std::string> trace;
     std::size_t points_max = 0;
-    std::optional<std::string> job_tasks = {};  // The path of job_tasks.csv, if jobs start whole.
+    // The path of job_tasks.csv. The file is written only if some framework starts all tasks of a
+    // job together.
+    std::optional<std::string> job_tasks = {};
   };
   struct Source {
     const Census* census = nullptr;
@@ -45,32 +50,38 @@ class RunRecorder {
 
   ~RunRecorder();
 
-  // Before the first event of a framework. The census and the cast are used until finish().
+  // Call this before the first event of any framework. `source.census` and `source.cast` must stay
+  // valid until finish() has returned.
   void begin(const Source& source) { source_ = source; }
-  // `now` is the true time, like all times here.
+  // Records an event that a component has handled, with the actions that it caused. Like all times
+  // in this class, `now` is the backend's true time, not the time on a node's clock.
   void handled(const Handled& what, std::span<const Want> wants, Time now);
   void set(Recording::Gauge gauge, Time now, double level) {
     recording_.set(gauge, since_start(now), level);
   }
 
-  // What the census hears during an event. It gets the time of that event.
+  // The next four functions pass on what the Census is told while an event is handled. The recorder
+  // stores these reports, and later applies them with the time of that event.
   void wished(std::uint32_t framework, const Text& task, Census::Wish wish);
   void waited(Recording::Wait kind, std::uint32_t framework, Duration length);
   void left_unplaced(const Census::Wait& wait);
   void refused(std::uint32_t framework, const TaskInfo& task, TaskState state);
 
-  // What agents do: see TaskLedger.
+  // The next four functions report the steps of a task on its agent. TaskLedger describes these
+  // steps.
   void place(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, Time now);
   void start(std::uint32_t agent, FrameworkId framework, const Text& task, Time at);
   void conclude(std::uint32_t agent, FrameworkId framework, const Text& task, TaskState state,
                 const Ref<PreemptionCause>& cause);
   void release(std::uint32_t agent, FrameworkId framework, const Text& task, Time now);
 
-  // Nothing that happens after this time counts as later than it.
+  // Sets the end of the recording. Anything that happens later is recorded as if it happened at
+  // `end`.
   void end_at(Time end) { end_ = end; }
-  // After the census has heard of the tasks that still wait.
+  // Closes all open records at the time `at`. Call this after the tasks that are still waiting have
+  // been reported to the Census.
   void finish(Time at);
-  [[nodiscard]] bool failed() const;  // A file cannot be written.
+  [[nodiscard]] bool failed() const;  // Returns true if one of the files could not be written.
   [[nodiscard]] Result<void> commit();
 
   [[nodiscard]] const Recording& recording() const { return recording_; }
@@ -78,7 +89,9 @@ class RunRecorder {
  private:
   struct Wished {
     TaskLedger::Key task;
-    std::optional<Census::Wish> wish;  // Without: it was not placed, and had this demand.
+    // Whether the task was submitted or withdrawn. If there is no value, the task was never placed,
+    // and `demand` is the index of its resource demand.
+    std::optional<Census::Wish> wish;
     std::uint32_t demand = 0;
   };
   struct Refused {

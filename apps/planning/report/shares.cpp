@@ -36,7 +36,8 @@ void Shares::wait(std::uint32_t member, double more_tasks, Duration now) {
   timeline_.change(tracks_[track_of(member)].gauges[Waiting], now, more_tasks);
 }
 
-// By track: its part of all shares, plus its part of all waiting.
+// Returns a score for each track: its fraction of the total dominant share, plus its fraction of
+// the total waiting, both summed over the run.
 std::vector<double> Shares::importance() const {
   std::vector<double> importance(tracks_.size());
   for (const Figure figure : {Dominant, Waiting}) {

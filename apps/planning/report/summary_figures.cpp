@@ -20,7 +20,8 @@ constexpr std::size_t kRemovalsMax = 10;
 
 std::string fraction_cell(Fraction part) { return to_text(Measure::fraction(part)); }
 
-// A visitor of model/results/fields.hpp.
+// FigureRows collects one table row for each metric of a summary. It is a visitor for
+// visit_summary() in model/results/fields.hpp.
 struct FigureRows {
   std::vector<std::vector<std::string>> rows{{"Figure", "Meaning", "Value"}};
   std::string group;

@@ -1,11 +1,12 @@
-// TaskLedger joins what frameworks and agents do with a task into one TaskRecord.
+// TaskLedger combines the steps that a task goes through, at its framework and on its agent, into
+// one TaskRecord.
 //
 //     submit --- request --- place --- start --- conclude --- release
 //        |          |
 //        +----------+--- abandon          it never reaches an agent
 //
-// A task can enter at any of the first three steps. It keeps only the tasks that have not ended,
-// and hands each record over once.
+// A task can enter the ledger at any of the first three steps. The ledger stores only tasks that
+// have not ended, and passes each record to Readers::closed exactly once.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +26,9 @@ class TaskLedger {
  public:
   struct Key {
     std::uint32_t framework = 0;
-    std::uint32_t agent = TaskRecord::kNoAgent;  // Tasks on different agents may have one name.
+    // The task's agent, or kNoAgent before the task is placed. It is part of the key because tasks
+    // on different agents can have the same name.
+    std::uint32_t agent = TaskRecord::kNoAgent;
     Text name;
 
     friend bool operator==(const Key&, const Key&) = default;
@@ -37,21 +40,25 @@ class TaskLedger {
 
   TaskLedger(const RunLayout& layout, Readers readers);
 
-  // With keys that have no agent. submit() does nothing if the task is known.
+  // submit(), request() and abandon() record the steps before a task reaches an agent, so their key
+  // must have no agent. If the task is already known, submit() only returns its record.
   TaskRecord& submit(const Key& key, Duration now);
   void request(const Key& key, const TaskInfo& task, Duration now);
   void abandon(const Key& key, TaskRecord::State state, Duration now);
 
-  // With keys that have an agent. A task that is released without a conclusion is lost.
+  // place(), start(), conclude() and release() record the steps on an agent, so their key must name
+  // the agent. A task that is released without a call of conclude() counts as lost.
   void place(const Key& key, const TaskInfo& task, Duration now);
-  void start(const Key& key, Duration at);  // The time may be in the future.
-  // With a cause, the task is preempted.
+  // Records that the task starts running at the time `at`, which may be in the future.
+  void start(const Key& key, Duration at);
+  // Records the task's final state. If `cause` is not null, the final state is Preempted, whatever
+  // `state` says.
   void conclude(const Key& key, TaskRecord::State state, const Ref<PreemptionCause>& cause);
   void release(const Key& key, Duration now);
 
-  // Null: unknown or ended.
+  // Returns the task's record, or null if the task is unknown or has ended.
   [[nodiscard]] TaskRecord* find(const Key& key);
-  // Hands over the tasks that have not ended.
+  // Ends the run, and passes the records of all remaining tasks to Readers::closed.
   void finish(Duration end);
 
  private:
@@ -63,7 +70,8 @@ class TaskLedger {
   struct Agent {
     CpuSlots cpus;
     std::uint32_t lanes = 0;
-    std::vector<std::uint32_t> free_lanes;  // A heap with the lowest on top.
+    // The unused values for TaskRecord::lane, as a min-heap.
+    std::vector<std::uint32_t> free_lanes;
   };
 
   void hand_over(TaskRecord& task, Duration now) const;

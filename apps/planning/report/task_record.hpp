@@ -1,4 +1,4 @@
-// TaskRecord is the life of one task, with times since the start of the run.
+// TaskRecord describes the lifetime of one task. All times are measured from the start of the run.
 #pragma once
 
 #include <array>
@@ -18,15 +18,15 @@ struct TaskRecord {
   static constexpr std::uint32_t kNoAgent = UINT32_MAX;
 
   enum class State : std::uint8_t {
-    Pending,   // Not launched.
-    Starting,  // Launched, and not started.
+    Pending,   // The framework has not launched the task yet.
+    Starting,  // The task was launched, but is not running yet.
     Running,
     Finished,
     Failed,
     Killed,
-    Lost,       // With its agent, or on the way there.
-    Error,      // The master refused it.
-    Withdrawn,  // By its framework, before a launch.
+    Lost,       // The task was lost with its agent, or before it reached the agent.
+    Error,      // The master rejected the task.
+    Withdrawn,  // The framework withdrew the task before launching it.
     Preempted,
   };
   static constexpr std::array<std::string_view, 10> kStateNames{
@@ -34,19 +34,25 @@ struct TaskRecord {
       "killed",  "lost",     "error",   "withdrawn", "preempted"};
 
   Text name;
-  Text role;                 // Empty: that of its framework.
-  Usage::Amounts amounts{};  // 0 if they are not known.
+  Text role;  // The task's role. If it is empty, the task has the role of its framework.
+  Usage::Amounts amounts{};  // The task's resources, or zeros if they are unknown.
   std::uint32_t framework = 0;
   std::uint32_t agent = kNoAgent;
-  std::uint32_t lane = 0;  // No other task on the agent has it at the same time.
+  // The task's row within its agent in the Perfetto trace. No two tasks on an agent use the same
+  // row at the same time.
+  std::uint32_t lane = 0;
   State state = State::Pending;
   Duration submitted;
   std::optional<Duration> started;
-  Duration ended;  // Or the end of the run.
+  // The time at which the task ended, or the end of the run if the task had not ended by then.
+  Duration ended;
   CpuSpans cpus;
-  Ref<PreemptionCause> preemption;        // Null unless it was preempted.
-  std::optional<std::uint32_t> job = {};  // Its position in the framework's log of jobs.
-  std::optional<Duration> estimate = {};  // The running time that its user asked for.
+  // The reason why the task was preempted, or null if it was not preempted.
+  Ref<PreemptionCause> preemption;
+  // The index of the task's job in the framework's job log, if the framework replays parallel jobs.
+  std::optional<std::uint32_t> job = {};
+  // The running time that the job's user requested, if the job log has one.
+  std::optional<Duration> estimate = {};
 
   [[nodiscard]] std::string_view cause_name() const {
     return preemption->loan ? "loan" : "priority";

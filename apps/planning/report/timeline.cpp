@@ -7,7 +7,8 @@ namespace meseta::planning {
 namespace {
 
 Duration first_interval(std::size_t points, std::optional<Duration> length) {
-  constexpr Duration kShortest{125'000};  // Doubles to whole milliseconds.
+  // This is 125 microseconds, so that three doublings give exactly one millisecond.
+  constexpr Duration kShortest{125'000};
   return length ? Duration{(length->ns - 1) / static_cast<std::int64_t>(points) + 1} : kShortest;
 }
 
@@ -38,7 +39,8 @@ void Timeline::join_pairs(Level& gauge) const {
   if (gauge.has_peaks) gauge.peaks.resize(pairs);
 }
 
-// Returns the time, moved into the run.
+// Clamps `at` to the duration of the run, merges intervals until the timeline covers that time, and
+// returns the clamped time.
 Duration Timeline::make_room(Duration at) {
   at = std::max(std::min(at, length_.value_or(at)), Duration{});
   while (index_of(at) >= points_max_) {

@@ -1,9 +1,10 @@
-// Timeline is a set of levels over time, such as the used CPUs, each as its mean in equal
-// intervals.
+// Timeline records a set of values that change over time, such as the number of used CPUs. Each
+// such value is a gauge, and is stored as its mean over each of a series of equal intervals.
 //
-// If the length of the run is not known, the intervals begin short, and two become one whenever
-// there are too many. A change costs the same however long the level has lasted, and changes may
-// come in any order of time. The memory does not depend on their number.
+// If the length of the run is unknown, the intervals start short, and adjacent pairs are merged
+// whenever there are too many. The cost of recording a change does not depend on how long the
+// previous value lasted. Changes may be recorded out of time order. Memory use does not depend on
+// the number of changes.
 #pragma once
 
 #include <cstddef>
@@ -18,22 +19,25 @@ namespace meseta::planning {
 class Timeline {
  public:
   using Gauge = std::size_t;
-  enum class Peaks : std::uint8_t { No, Yes };  // Peaks need changes in the order of time.
+  // Whether a gauge also records its maximum in each interval. If it does, its changes must be
+  // recorded in time order.
+  enum class Peaks : std::uint8_t { No, Yes };
 
-  // There are never more than `points_max` intervals, and exactly so many if `length` is known.
+  // Creates a timeline with at most `points_max` intervals. If the run's `length` is known, it is
+  // divided into `points_max` intervals from the start.
   Timeline(std::size_t points_max, std::optional<Duration> length);
 
-  // A new level, which is 0.
+  // Adds a gauge with the initial value 0, and returns its index.
   Gauge add(Peaks peaks = Peaks::No);
   void change(Gauge gauge, Duration at, double by);
   void set(Gauge gauge, Duration at, double level) {
     change(gauge, at, level - gauges_[gauge].level);
   }
-  // The run ends at this time, which is not before any change. The last interval may be shorter
-  // than the others.
+  // Ends the recording at the time `end`, which must not be earlier than any recorded change. The
+  // last interval may be shorter than the others.
   void close(Duration end);
 
-  // After close().
+  // The following four functions return the results, and may only be called after close().
   [[nodiscard]] Duration interval() const { return interval_; }
   [[nodiscard]] std::size_t points() const { return index_of(end_) + 1; }
   [[nodiscard]] std::vector<double> means(Gauge gauge) const;
@@ -42,16 +46,21 @@ class Timeline {
  private:
   struct Cell {
     double change = 0;
-    double area = 0;  // Sum of each change times the nanoseconds until the interval ends.
+    // The sum, over the changes in this interval, of each change multiplied by the nanoseconds that
+    // remain until the interval ends.
+    double area = 0;
   };
   struct Level {
     bool has_peaks = false;
     double level = 0;
-    std::vector<Cell> cells;    // Up to the last change.
-    std::vector<double> peaks;  // The highest level after a change in each interval.
+    // One cell for each interval, up to the interval of the latest change.
+    std::vector<Cell> cells;
+    // For each interval, the highest value that the gauge had after a change in that interval.
+    std::vector<double> peaks;
   };
 
-  // An interval includes its end.
+  // Returns the index of the interval that contains `at`. A time on a boundary belongs to the
+  // earlier interval.
   [[nodiscard]] std::size_t index_of(Duration at) const {
     return at.ns <= 0 ? 0 : static_cast<std::size_t>((at.ns - 1) / interval_.ns);
   }

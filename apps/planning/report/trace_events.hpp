@@ -1,7 +1,9 @@
-// TraceEvents writes a run in the JSON Trace Event Format, which Perfetto opens.
+// TraceEvents writes a run in the JSON Trace Event Format, which the trace viewer Perfetto can
+// open.
 //
-// An agent is a process, and a task is a slice on one of its threads. Slices on a thread never
-// overlap. The process `cluster` has the counters, and a thread for each fault.
+// Each agent appears as a process, and each task as a slice on one of that process's threads.
+// Slices on a thread never overlap. A process named `cluster` holds the counters, and has one
+// thread for each fault.
 #pragma once
 
 #include <cstdint>
@@ -18,13 +20,13 @@ namespace meseta::planning {
 
 class TraceEvents {
  public:
-  // Both must outlive this.
+  // `sink` and `layout` must outlive this object.
   TraceEvents(Sink& sink, const RunLayout& layout);
 
   void add_task(const TaskRecord& task);
-  // Each value lasts for one interval.
+  // Adds a counter whose value is `values[i]` during the i-th period of length `interval`.
   void add_counter(std::string_view name, std::span<const double> values, Duration interval);
-  // Adds the faults and ends the file.
+  // Writes the faults and completes the file.
   void finish(Duration end);
 
  private:
@@ -33,7 +35,7 @@ class TraceEvents {
     std::uint64_t thread;
   };
 
-  // Writes one event. `more` adds members to it.
+  // Writes one trace event. The callback `more` adds further members to the event's JSON object.
   template <class More>
   void write(std::string_view phase, std::string_view name, Track track, More more);
   void name_track(std::string_view kind, Track track, std::string_view name);
@@ -43,8 +45,10 @@ class TraceEvents {
   const RunLayout& layout_;
   std::string line_;
   bool first_ = true;
-  std::uint64_t next_thread_;                        // Threads and processes share their numbers.
-  std::vector<std::vector<std::uint64_t>> threads_;  // By agent and lane.
+  // The next unused thread id. Threads and processes draw their ids from one range of numbers.
+  std::uint64_t next_thread_;
+  // The thread ids, indexed by agent and then by TaskRecord::lane.
+  std::vector<std::vector<std::uint64_t>> threads_;
 };
 
 }  // namespace meseta::planning

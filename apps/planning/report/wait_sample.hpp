@@ -1,8 +1,9 @@
-// WaitSample is a limited number of the times that tasks waited, from which a page takes
-// percentiles for any part of the run.
+// WaitSample is a random sample of limited size from the waiting times of tasks. The HTML report
+// uses it to compute percentiles for any period of the run.
 //
-// If there are too many, the group with the most keeps a random half. So a small framework keeps
-// all its tasks beside a large one. Each time that is kept stands for weight() times of its group.
+// When the sample grows too large, the group with the most entries discards a random half of them.
+// So a small framework keeps all its waits even if another framework is large. Each wait in the
+// sample represents weight() waits of its group.
 #pragma once
 
 #include <cstdint>
@@ -20,10 +21,13 @@ class WaitSample {
     Duration since;
     Duration length;
     std::uint32_t framework = 0;
-    std::uint32_t lot = 0;  // Random.
+    // A random number that decides whether this wait stays in the sample. See Group::lot_max.
+    std::uint32_t lot = 0;
   };
   struct Group {
     std::uint64_t seen = 0;
+    // Waits whose `lot` is above this limit are discarded. Halving the limit halves the group's
+    // sample.
     std::uint32_t lot_max = UINT32_MAX;
     std::vector<Wait> waits;
 
