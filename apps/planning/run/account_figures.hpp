@@ -1,11 +1,13 @@
-// Account figures are the waits of jobs by account, by QOS, and by the limit that held them back.
+// This file computes the waits of jobs grouped by Slurm account, by quality of service (QOS), and
+// by the limit that delayed the jobs.
 #pragma once
 
 #include "planning/run/run_outcome.hpp"
 
 namespace meseta::planning {
 
-// `summary` must have its recorded figures.
+// Fills `summary.accounts`, `summary.qos` and `summary.limits`. `summary.recorded` must already be
+// filled.
 void fill_account_figures(const EndedRun& run, const Census& census, Summary& summary);
 
 }  // namespace meseta::planning

@@ -1,4 +1,4 @@
-// Backend is a way to run a scenario: simulated, or with real tasks.
+// Backend is a way to run a scenario: either in the simulator or with real tasks.
 #pragma once
 
 #include <string>
@@ -19,10 +19,11 @@ namespace meseta::planning {
 
 struct Backend {
   std::string name;
-  // Runs the scenario and writes the histories.
+  // Runs the scenario, and records its events in `histories`.
   Result<RunOutcome> (*run)(const RunPlan& plan, const cli::RunOptions& options,
                             RunHistories& histories, Progress& progress);
-  // Removes what the backend does not support from a scenario. Null: it supports everything.
+  // Removes the parts that this backend does not support from the scenario, and returns a list of
+  // them. It is null if the backend supports everything.
   std::vector<Unsupported> (*strip)(Scenario& scenario) = nullptr;
 };
 

@@ -61,7 +61,8 @@ void CardWatch::boot(NodeId node, const Boot& boot) {
 }
 
 void CardWatch::launch(NodeId node, const RunTask& run) {
-  // An executor is not resized if a task is killed before it has got it.
+  // For a custom executor, count only the executor's own cards here. A task's cards are added by
+  // resize(), which never happens if the task is killed before the executor receives it.
   const Ref<ExecutorInfo>& executor = run.task->executor;
   Cards cards = (executor && executor->custom ? executor->resources : *run.task->resources).cards();
   if (cards.empty()) return;
@@ -70,7 +71,7 @@ void CardWatch::launch(NodeId node, const RunTask& run) {
   agent.tasks[{run.framework, run.task->name}] = {.cards = std::move(cards)};
 }
 
-// A custom executor has the cards of the tasks that it has got.
+// Updates the cards of a custom executor, which holds the cards of all tasks that it has received.
 void CardWatch::resize(Agent& agent, const RunTask& run) {
   const TaskId executor{run.framework, run.task->name};
   end(agent, executor);

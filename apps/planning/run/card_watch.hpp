@@ -1,9 +1,9 @@
-// CardWatch: records the use of GPU cards, from the launches and ends of tasks that it observes.
+// CardWatch records the use of GPU cards by observing when tasks are launched and when they end.
 //
-// A task holds its cards from its launch to its end. Card seconds count from the start of the task.
-// The cards of an agent that crashed are free when it boots again. With `detail: placement`
-// agents have no such events, so it is told as a checker, and frees the cards of a lost agent at
-// once.
+// A task holds its cards from its launch to its end, but its GPU seconds count only from when it
+// starts running. The cards of a crashed agent become free when the agent boots again. With
+// `detail: placement`, agents produce no such events. CardWatch then gets its input through the
+// Checker interface, and frees the cards of a lost agent immediately.
 #pragma once
 
 #include <cstdint>
@@ -19,13 +19,13 @@ namespace meseta::planning {
 
 class CardWatch final : public Observer, public Checker {
  public:
-  // `cards`: the number of cards of each agent, by its index in Boot.
+  // `cards` holds the number of GPU cards of each agent, indexed by Boot::index.
   CardWatch(Time start, const std::vector<std::uint32_t>& cards);
 
-  // Call it before the first event. The time is that of the world, as the clocks of nodes may
-  // differ.
+  // Makes the watch take all times from `world`, because the clocks of individual nodes can differ.
+  // Call this before the first event.
   void use_clock_of(const World& world) { world_ = &world; }
-  // Moves the start to a later time. No task was launched so far.
+  // Moves the start of the measurement to a later time. No task may have been launched yet.
   void start_at(Time now) { book_.start_at(now); }
 
   void handled(const Handled& what, std::span<const Want> wants) override;
@@ -39,7 +39,8 @@ class CardWatch final : public Observer, public Checker {
  private:
   struct Held {
     Cards cards;
-    Time started = kTimeMax;  // kTimeMax: not started.
+    // The time at which the task started running, or kTimeMax if it has not started.
+    Time started = kTimeMax;
   };
   struct Agent {
     bool known = false;
@@ -55,8 +56,9 @@ class CardWatch final : public Observer, public Checker {
 
   CardBook book_;
   const World* world_ = nullptr;
-  std::vector<Agent> agents_;           // By node.
-  std::vector<std::uint32_t> node_of_;  // The last node of each agent; UINT32_MAX: none yet.
+  std::vector<Agent> agents_;  // The agents, indexed by node id.
+  // For each agent, the node id from its latest boot, or UINT32_MAX if it has not booted yet.
+  std::vector<std::uint32_t> node_of_;
 };
 
 }  // namespace meseta::planning

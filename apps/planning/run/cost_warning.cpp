@@ -12,10 +12,11 @@ namespace meseta::planning {
 
 namespace {
 
-// Less than this is a burst, as at the start of each run.
+// The master counts as saturated if a message waits at least this long. A shorter wait is only a
+// burst, such as the burst at the start of every run.
 constexpr Duration kSaturationMin = seconds(1);
 
-// Work of a master, and the type of message that made the most of it.
+// The total processing time of a master, and the message type that contributed the most time.
 struct MasterWork {
   Int128 all = 0;
   Int128 most = 0;
@@ -52,8 +53,10 @@ std::string saturation_warning(const MasterLoad& load) {
          "; set costs.profile=none for a master without this limit";
 }
 
-// The direct simulation does not count the messages in an inbox. But a session can only have
-// reached its limit if a message has waited as long as so many of the cheapest messages take.
+// Returns a warning if a session may have exceeded `costs.inbox_per_session_max` unnoticed. With
+// `detail: placement`, the simulator does not count the messages in an inbox. However, a session
+// can only have reached its limit if some message waited as long as it takes to process that many
+// of the cheapest messages.
 std::string session_limit_warning(const Scenario& scenario, const MasterLoad& load) {
   const CostSpec& costs = scenario.costs;
   if (scenario.detail != Scenario::Detail::Placement || !limits_sessions(costs)) return {};
@@ -74,7 +77,8 @@ std::string session_limit_warning(const Scenario& scenario, const MasterLoad& lo
 std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
   MasterWork work;
   for (const CostSpec::OfMaster& cost : default_cost_profile()) {
-    // The counts include the registrations before the run.
+    // Agent registrations are skipped because their count includes the registrations made before
+    // the run began.
     if (has_cost(scenario, cost.type) || cost.type == RegisterAgent::kName) continue;
     for (const MessageCount& message : summary.messages) {
       if (message.type != cost.type) continue;

@@ -1,7 +1,9 @@
-// cost_warning() says that the master was the limit of a run, or that a real one would have been.
+// cost_warning() warns if the master was the bottleneck of a run, or if a real master would have
+// been.
 //
-// With a profile, the master was saturated if a message waited a second for it. Without one, the
-// default profile gives an estimate for the messages that the scenario gives no costs.
+// If the scenario has a cost profile, the master counts as saturated when a message had to wait at
+// least one second for it. Without a profile, the default profile is used to estimate the cost of
+// the messages for which the scenario specifies none.
 #pragma once
 
 #include <string>
@@ -12,7 +14,7 @@
 
 namespace meseta::planning {
 
-// Empty if there is nothing to say.
+// Returns the warning, or an empty string if there is nothing to warn about.
 [[nodiscard]] std::string cost_warning(const Scenario& scenario, const Summary& summary,
                                        const MasterLoad& load);
 

@@ -12,25 +12,29 @@ namespace {
 
 constexpr std::array kFatal{SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT};
 
-// Not all of this is allowed in a signal handler. At worst the process ends without the report.
+// The handler for fatal signals. Not all of its calls are async-signal-safe, but at worst the
+// process ends without printing the report.
 void report_signal(int signal) {
-  const CheckHook hook = install_check_hook({});  // A failed CHECK has called it already.
+  // Take the hook and remove it. If a failed CHECK raised this signal, the CHECK has already
+  // printed the report, and the hook is empty.
+  const CheckHook hook = install_check_hook({});
   if (hook.call != nullptr) {
     std::fprintf(stderr, "signal %d (%s)\n", signal, strsignal(signal));
     hook.call(hook.context);
     std::fflush(stderr);
   }
-  std::raise(signal);  // The handler is gone, so this ends the process.
+  std::raise(signal);  // SA_RESETHAND has removed this handler, so the signal now ends the process.
 }
 
-// A policy that recurses for ever leaves no room on the normal stack.
+// Installs the handler for fatal signals. The handler runs on a separate stack, because infinite
+// recursion in a policy leaves no space on the normal stack.
 void report_signals() {
   static std::array<char, 1 << 18> stack;
   const stack_t other{.ss_sp = stack.data(), .ss_flags = 0, .ss_size = stack.size()};
   sigaltstack(&other, nullptr);
   for (const int signal : kFatal) {
     struct sigaction action {};
-    // A sanitizer has handlers of its own.
+    // Keep an existing handler, such as that of a sanitizer.
     if (sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) continue;
     action.sa_handler = report_signal;
     action.sa_flags = static_cast<int>(SA_ONSTACK | SA_RESETHAND | SA_NODEFER);

@@ -1,5 +1,5 @@
-// CrashReport: while it exists, a failed CHECK and a signal that ends the process also print the
-// run and the last events. So a mistake in a custom policy shows what led to it.
+// While a CrashReport exists, a failed CHECK or a fatal signal also prints the command of the run
+// and its last events. This shows what led to a crash, for example in a custom policy.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace meseta::planning {
 
 class CrashReport {
  public:
-  // `again`: the command that repeats the run. The dispatcher must outlive the report.
+  // `again` is the command line that repeats the run. `dispatcher` must outlive this object.
   CrashReport(std::string again, const Dispatcher& dispatcher);
   CrashReport(const CrashReport&) = delete;
   CrashReport& operator=(const CrashReport&) = delete;

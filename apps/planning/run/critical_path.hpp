@@ -1,4 +1,5 @@
-// The critical path is the least time in which any cluster runs the jobs that wait for each other.
+// This file computes the critical path of jobs that depend on each other. Its length is the
+// shortest time in which any cluster, however large, can run these jobs.
 #pragma once
 
 #include "model/results/summary.hpp"
@@ -6,7 +7,8 @@
 
 namespace meseta::planning {
 
-// Also warns of jobs that were never released. The summary must have its simulated time.
+// Fills `summary.critical_path`, and adds a warning if jobs were never submitted because a job that
+// they depend on did not end. `summary.simulated` must already be set.
 void fill_critical_path(const Census& census, Summary& summary);
 
 }  // namespace meseta::planning

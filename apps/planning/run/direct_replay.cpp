@@ -7,7 +7,8 @@ namespace meseta::planning {
 
 namespace {
 
-// One step can have several events, so the run may go on for a few after the last.
+// EventLimit stops the simulation at a given event, and saves the digest at that point. The digest
+// must be saved because one simulation step can produce several events, so a few more can follow.
 class EventLimit final : public Observer {
  public:
   explicit EventLimit(std::uint64_t last) : last_(last) {}

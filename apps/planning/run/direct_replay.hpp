@@ -1,4 +1,5 @@
-// replay_directly() is the replay of a direct simulation: a second run of its scenario.
+// replay_directly() replays a run that had `detail: placement`. It does so by simulating the
+// scenario a second time.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +17,9 @@ struct DirectReplay {
   Digest digest;
 };
 
-// Stops after event `until`. `again` is the command that a failed check prints.
+// Simulates the scenario, and returns the number of events and their digest. If `until` has a
+// value, the run stops after that event. `again` is the command line that is printed if a CHECK
+// fails.
 [[nodiscard]] DirectReplay replay_directly(const Scenario& scenario,
                                            std::optional<std::uint64_t> until,
                                            const std::string& again, Progress& progress);

@@ -14,7 +14,8 @@ Fraction ratio(Int128 part, Int128 whole) {
   return fraction_of(static_cast<Uint128>(part), static_cast<Uint128>(whole));
 }
 
-// What ended in the part, and what there was at its end.
+// Returns the task counts for the period between two snapshots. Cumulative counts, such as
+// `finished`, become differences. Current counts, such as `running`, are taken from `last`.
 TaskCounts between(const TaskCounts& first, const TaskCounts& last) {
   TaskCounts tasks = last;
   for (const auto count :

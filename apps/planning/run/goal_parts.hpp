@@ -1,11 +1,12 @@
-// GoalParts: the figures of parts of a run, for goals with `from` or `to`.
+// GoalParts measures the goals that have `from` or `to`, and therefore apply only to a part (a time
+// window) of the run.
 //
 //     run    |----------------------------------------->
 //     part            from |=============| to
 //     tasks      |--------------|     |----------|        both waited in the part, until its end
 //
-// Counts, resources and outages are differences between the two ends of the part. They do not
-// change if the run goes on for longer.
+// Counts, resource use and outages are computed as the difference between the totals at the two
+// ends of the part. So they do not depend on how long the run continues afterwards.
 #pragma once
 
 #include <cstdint>
@@ -25,29 +26,39 @@ namespace meseta::planning {
 
 class GoalParts {
  public:
-  // `frameworks` are the names from goal_subjects(). A service has its index among them.
+  // `frameworks` is the result of goal_subjects(). It also contains the names of services, and a
+  // service is identified by its index in this list, like a framework.
   GoalParts(std::span<const Goal> goals, std::span<const std::string> frameworks);
 
-  // What has been counted since the start of the run, of one framework or of all.
+  // The totals from the start of the run until some moment, for one framework or for all
+  // frameworks.
   struct Totals {
     TaskCounts tasks;
-    Usage::Integrals used{};  // For one framework: its dominant share, in place of the first.
+    // The used resources, integrated over time. For a single framework, the first entry holds its
+    // dominant share instead.
+    Usage::Integrals used{};
     Usage::Integrals capacity{};
-    Int128 missing = 0;  // Of the instances of services, in nanoseconds.
+    // The total time for which service instances were not running, in nanoseconds.
+    Int128 missing = 0;
     std::uint64_t instances = 0;
     Preemptions preemptions = {};
-    Int128 wanted = 0;            // The time in which instances should have run, like `missing`.
-    bool wanted_unknown = false;  // As in Outage.
+    // The total time for which service instances should have been running, in nanoseconds.
+    Int128 wanted = 0;
+    // True if `wanted` is not known, as for a service with `instances: all`. See
+    // Outage::wanted_unknown.
+    bool wanted_unknown = false;
   };
   using Count = std::function<Totals(std::optional<std::uint32_t> framework)>;
 
-  // All times are from the start of the run. note() must be called at these, in order.
+  // Returns the times at which a part begins or ends, in ascending order. The caller must call
+  // note() at each of these times. All times in this class are measured from the start of the run.
   [[nodiscard]] std::vector<Duration> times() const;
   void note(Duration now, const Count& count);
-  // The run has ended.
+  // Closes the parts that are still open when the run ends.
   void finish(Duration end, const Count& count);
 
-  // A task waited, or took to launch, from `since` until `until`.
+  // waited() records that a task waited from `since` until `until`. launched() records a task's
+  // launch latency in the same way.
   void waited(std::uint32_t framework, Duration since, Duration until) {
     add(&Part::waiting, framework, since, until);
   }
@@ -55,7 +66,8 @@ class GoalParts {
     add(&Part::launch, framework, since, until);
   }
 
-  // The result of a goal about a part. It is missed if the run ended before the part.
+  // Returns the result of the goal with this index, which must have `from` or `to`. The goal is
+  // missed if the run ended before its part began.
   [[nodiscard]] GoalResult result(std::size_t goal);
 
  private:
@@ -71,7 +83,8 @@ class GoalParts {
   void add(Quantiles Part::*times, std::uint32_t framework, Duration since, Duration until);
   [[nodiscard]] static Summary summary_of(Part& part);
 
-  std::vector<Part> parts_;  // By goal. Goals about the whole run have none of the figures.
+  // One entry for each goal. The entries of goals about the whole run collect no data.
+  std::vector<Part> parts_;
 };
 
 }  // namespace meseta::planning

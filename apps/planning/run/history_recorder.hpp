@@ -1,5 +1,5 @@
-// HistoryRecorder: an observer that writes the history of a run to a file, unless the run is too
-// long.
+// HistoryRecorder is an observer that writes the events of a run to a history file, unless the run
+// has too many events.
 #pragma once
 
 #include <memory>
@@ -15,18 +15,19 @@ class HistoryRecorder final : public Observer {
  public:
   static constexpr std::uint64_t kUnbounded = UINT64_MAX;
 
-  // A run of `events_max` or more events leaves no file.
+  // Creates a recorder that writes to `path`. If the run has `events_max` or more events, no file
+  // is produced.
   [[nodiscard]] static Result<std::unique_ptr<HistoryRecorder>> create(const std::string& path,
                                                                        const HistoryHead& head,
                                                                        std::uint64_t events_max);
 
   void handled(const Handled& what, std::span<const Want> wants) override;
 
-  // An error occurred while writing. There will be no file.
+  // Returns true if a write has failed. No file is produced in that case.
   [[nodiscard]] bool failed() const { return file_ && file_->failed(); }
 
-  // Completes the history with the digest of the run. False: the run was too long, so there is no
-  // file.
+  // Appends the digest of the run and completes the file. Returns false if no file was produced
+  // because the run had too many events.
   [[nodiscard]] Result<bool> finish(const Dispatcher& dispatcher);
 
  private:
@@ -35,7 +36,8 @@ class HistoryRecorder final : public Observer {
       : file_(std::move(file)), recorder_(std::in_place, *file_, head), events_max_(events_max) {}
 
   std::unique_ptr<OutputFile> file_;
-  std::optional<Recorder> recorder_;  // Writes to file_.
+  // The recorder that writes to file_. It has no value once the recording has ended.
+  std::optional<Recorder> recorder_;
   std::uint64_t events_max_;
 };
 

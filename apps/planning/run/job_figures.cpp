@@ -9,7 +9,8 @@ namespace meseta::planning {
 
 namespace {
 
-// In a slowdown, shorter jobs count as so long, as is usual in the literature.
+// When the slowdown is computed, a job that runs for less than this time counts as running for this
+// time. This is the usual bounded slowdown of the scheduling literature.
 constexpr Duration kSlowdownBound = seconds(10);
 
 class JobFigures {
@@ -43,7 +44,8 @@ class JobFigures {
  private:
   JobSummary made_;
   Quantiles waiting_;
-  Quantiles slowdown_;  // A nanosecond stands for a thousandth.
+  // The slowdowns, stored as durations in which one nanosecond represents 0.001.
+  Quantiles slowdown_;
 };
 
 }  // namespace

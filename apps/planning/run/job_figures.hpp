@@ -1,4 +1,4 @@
-// job_figures.hpp makes the figures of a summary that are about the jobs of traces.
+// This file computes the metrics of a run's summary that describe the jobs of traces.
 #pragma once
 
 #include "engine/base/time.hpp"
@@ -7,7 +7,8 @@
 
 namespace meseta::planning {
 
-// A job that still waits counts with its time until `end`. The summary must have its frameworks.
+// Fills the job metrics of the whole run and of each framework. A job that is still waiting counts
+// with its wait until `end`. `summary.frameworks_detail` must already list the frameworks.
 void fill_job_figures(const Census& census, Time end, Summary& summary);
 
 }  // namespace meseta::planning

@@ -34,7 +34,8 @@ class EmptyCluster {
   }
 
   const std::vector<AgentClass>& classes_;
-  std::vector<NodeCapacity> rooms_;  // Of the classes that were needed so far.
+  // The capacity of one agent of each class. Entries are added when a class is first examined.
+  std::vector<NodeCapacity> rooms_;
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
-// A job is too large if it would not fit into the empty cluster. Its wait is only the rest of the
-// run, which says nothing about the other jobs.
+// This file finds the jobs that are too large, which means that they would not fit even into the
+// empty cluster. Such a job simply waits until the run ends, so its wait says nothing about the
+// waits of other jobs.
 #pragma once
 
 #include "model/results/summary.hpp"
@@ -8,7 +9,8 @@
 
 namespace meseta::planning {
 
-// At the end of a run: marks those that wait in their books, and warns of them.
+// Marks the waiting jobs that are too large in the census, and adds a warning about them to
+// `summary`. Call this at the end of a run.
 void mark_large_jobs(const Scenario& scenario, Census& census, Summary& summary);
 
 }  // namespace meseta::planning

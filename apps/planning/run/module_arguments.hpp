@@ -1,4 +1,5 @@
-// Module arguments are the flags with which another process loads the same modules as this one.
+// This file stores the command-line flags that make another process load the same modules as this
+// process.
 #pragma once
 
 #include <string>

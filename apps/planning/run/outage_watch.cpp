@@ -28,7 +28,8 @@ std::optional<OutageWatch::Instance> OutageWatch::find(const Run& run) const {
   if (!run.starts || framework == nullptr || service_of_[*framework] == SIZE_MAX) return {};
   const std::size_t service = service_of_[*framework];
   const auto name = parse_number_name(run.task.name);
-  // A framework that misbehaves launches other tasks, too.
+  // Ignore tasks that are not instances of the service. A misbehaving framework can launch such
+  // tasks.
   if (!name || name->task >= outages_.instances(service)) return {};
   return Instance{service, name->task};
 }

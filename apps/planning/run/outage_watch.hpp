@@ -1,5 +1,6 @@
-// OutageWatch is the record of when the tasks of a framework run that has a `service` or a policy
-// with WantsTasks. It observes the launches and ends of tasks.
+// OutageWatch measures the outages of frameworks that say how many tasks they want, either with
+// `service` or with a policy that implements WantsTasks. It observes when their tasks are launched
+// and when they end.
 #pragma once
 
 #include <cstdint>
@@ -18,17 +19,20 @@ namespace meseta::planning {
 
 class OutageWatch final : public Checker {
  public:
-  // The census and the cast must outlive this. Without a cast, no custom policy is measured.
+  // `census` and `cast` must outlive this object. If `cast` is null, frameworks with a custom
+  // policy are not measured.
   OutageWatch(const Scenario& scenario, const Census& census, Time start,
               const ScenarioComponents* cast = nullptr);
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
 
-  // Without instances if the framework does not say how many tasks it wants.
+  // Returns the framework's outages until `end`. The result has zero instances if the framework
+  // does not say how many tasks it wants.
   [[nodiscard]] Outage of(std::uint32_t framework, Time end) const;
   [[nodiscard]] std::uint32_t instances(std::uint32_t framework) const;
-  // Sum of the times without an instance until now, in nanoseconds.
+  // Returns the total time until `now` for which instances of the framework's service were not
+  // running, in nanoseconds.
   [[nodiscard]] Int128 missing(std::uint32_t framework, Time now) const;
 
  private:
@@ -38,17 +42,22 @@ class OutageWatch final : public Checker {
   };
   [[nodiscard]] std::optional<Instance> find(const Run& run) const;
 
-  // Returns the number of tasks that the framework's custom policy wants, or 0.
+  // Returns the number of tasks that the framework's custom policy wants, or 0 if it has no such
+  // policy.
   [[nodiscard]] std::uint32_t wanted_by_policy(std::uint32_t framework) const;
-  // Returns null unless the task starts, and belongs to a policy that wants tasks.
+  // Returns the counter of running tasks for the task's framework. Returns null if the task never
+  // starts running, or if its framework has no custom policy that wants tasks.
   [[nodiscard]] Headcount* headcount_of(const Run& run);
 
   const Census& census_;
-  const ScenarioComponents* cast_ = nullptr;  // Null if the scenario has no custom policy.
+  // The components of the run, or null if the scenario has no custom policy.
+  const ScenarioComponents* cast_ = nullptr;
   Time start_;
-  std::map<std::uint32_t, Headcount> headcounts_;  // By framework.
+  // The counters of running tasks for custom policies, keyed by framework index.
+  std::map<std::uint32_t, Headcount> headcounts_;
   Outages outages_;
-  std::vector<std::size_t> service_of_;  // By framework. SIZE_MAX: it has no service.
+  // For each framework, the index of its service in `outages_`, or SIZE_MAX if it has no service.
+  std::vector<std::size_t> service_of_;
 };
 
 }  // namespace meseta::planning

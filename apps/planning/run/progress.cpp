@@ -13,7 +13,8 @@ namespace {
 
 constexpr Duration kInterval = milliseconds(200);
 
-// Setting up takes a large part of the first moments, so they say little about the rest.
+// The remaining time is not used for hints until the run has lasted this long. The first moments
+// are mostly setup, and say little about the speed of the rest.
 constexpr Duration kJudgedAfter = seconds(2);
 constexpr Duration kLongRun = seconds(10);
 constexpr Duration kLogPauseMin = seconds(30);
@@ -23,8 +24,8 @@ std::uint64_t all_tasks(const ProgressState& state) {
   return std::max(state.tasks, state.tasks_planned);
 }
 
-// The part that is done, in millionths. A run ends after its duration, or has little to do after
-// its last task.
+// Returns the completed fraction of the run, in millionths. Both the simulated time and the ended
+// tasks count, because a run stops at its `duration` and has little left to do after its last task.
 std::int64_t millionths_done(const ProgressState& state) {
   const std::int64_t of_tasks = fraction_of(state.tasks_ended, all_tasks(state)).millionths;
   if (!state.duration || *state.duration <= Duration{}) return of_tasks;
@@ -34,7 +35,8 @@ std::int64_t millionths_done(const ProgressState& state) {
   return state.tasks_planned > 0 ? std::max(of_time, of_tasks) : of_time;
 }
 
-// In whole seconds. No value before anything is done.
+// Returns the estimated remaining wall-clock time, in whole seconds. Returns nullopt if there is no
+// progress yet.
 std::optional<Duration> time_left(const ProgressState& state, Duration elapsed) {
   const std::int64_t done = std::min<std::int64_t>(millionths_done(state), 1'000'000);
   if (done <= 0) return std::nullopt;
@@ -46,7 +48,7 @@ std::optional<Duration> time_left(const ProgressState& state, Duration elapsed) 
 
 std::string progress_text(const ProgressState& state, Duration elapsed) {
   std::string text;
-  // It comes first, as a narrow terminal loses the end.
+  // The remaining time comes first, because a narrow terminal cuts off the end of the line.
   const std::int64_t done = millionths_done(state);
   if (const auto left = time_left(state, elapsed); left && done < 1'000'000) {
     text = std::to_string(done / 10'000) + " %, " + to_text(*left) + " left: ";
@@ -64,7 +66,8 @@ std::string progress_text(const ProgressState& state, Duration elapsed) {
   return text;
 }
 
-// While few tasks have ended the time left is too long, so a launched one counts as half done.
+// The remaining time is overestimated while few tasks have ended. To compensate, a task that is
+// launched but has not ended counts as half done here.
 bool deserves_hints(const ProgressState& state, Duration elapsed) {
   ProgressState ahead = state;
   if (state.tasks_planned > 0) {

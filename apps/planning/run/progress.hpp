@@ -1,5 +1,5 @@
-// Progress is what a long run says on stderr: one line on a terminal, which it rewrites. In a pipe
-// or a log it can print a new line from time to time.
+// Progress reports the progress of a long run on stderr. On a terminal, it keeps rewriting a single
+// line. If stderr is a pipe or a log file, it can print a new line from time to time instead.
 #pragma once
 
 #include <cstdint>
@@ -15,40 +15,45 @@ namespace meseta::planning {
 
 struct ProgressState {
   Duration simulated;
-  bool real = false;                 // The time is real, not simulated.
+  bool real = false;  // True if `simulated` is wall-clock time, as in a run with real tasks.
   std::optional<Duration> duration;  // The duration of the whole run, if it is known.
   std::uint64_t events = 0;
   std::uint64_t tasks_ended = 0;
   std::uint64_t tasks = 0;  // The number of tasks submitted so far.
   std::uint64_t tasks_launched = 0;
   std::uint64_t offers = 0;
-  std::uint64_t tasks_planned = 0;  // Those of the whole run. 0: unknown.
+  // The expected number of tasks in the whole run, or 0 if it is unknown.
+  std::uint64_t tasks_planned = 0;
 };
 
+// Returns the progress line, for example:
 // `25 %, 12 s left: 1h 5m simulated, 1,200,000 events (3,000,000/s), 500 of 2,000 tasks ended`
 std::string progress_text(const ProgressState& state, Duration elapsed);
 
-// Whether the run has lasted long enough to be judged, and it would pay to begin it again.
+// Returns true if hints about faster settings should be shown. The run must have lasted long enough
+// to estimate its remaining time, and that time must be long enough to make a restart worthwhile.
 [[nodiscard]] bool deserves_hints(const ProgressState& state, Duration elapsed);
 
-// When a log gets its next line, after one at this time. The first follows the time 0.
+// Returns when to print the next progress line to a log, if the previous line was printed at
+// `elapsed`. Pass 0 to get the time of the first line.
 [[nodiscard]] Duration next_log_line(Duration elapsed);
 
 class Progress {
  public:
   using Hints = std::function<std::vector<std::string>(const ProgressState&)>;
 
-  // Without a terminal nothing is printed, except after the next two functions.
+  // If `terminal` is false, nothing is printed unless also_in_logs() or follow() is called.
   Progress(bool terminal, std::size_t width) : terminal_(terminal), width_(width) {}
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
   ~Progress() { clear(); }
 
   void also_in_logs() { next_line_ = next_log_line({}); }
-  // While the run deserves hints, it prints those that `hints` returns. That can be null.
+  // Sets the expected number of tasks, and a callback that returns hints about faster settings. The
+  // hints are printed whenever deserves_hints() is true. `hints` may be null.
   void follow(std::uint64_t tasks_planned, Hints hints);
 
-  // Whether it is time for the next show().
+  // Returns true if it is time to call show() again.
   [[nodiscard]] bool due() const {
     return (terminal_ || next_line_ || hints_) && watch_.elapsed() >= next_;
   }
@@ -60,9 +65,12 @@ class Progress {
   bool terminal_;
   std::size_t width_;
   Stopwatch watch_;
-  Duration next_ = milliseconds(500);  // A short run needs no progress.
+  // The elapsed time at which the next update is due. The initial delay keeps short runs silent.
+  Duration next_ = milliseconds(500);
   bool shown_ = false;
-  std::optional<Duration> next_line_;  // In a log.
+  // The elapsed time at which the next line is printed to a log. It has no value unless
+  // also_in_logs() was called.
+  std::optional<Duration> next_line_;
   std::uint64_t tasks_planned_ = 0;
   Hints hints_;
 };

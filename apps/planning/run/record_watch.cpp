@@ -32,13 +32,16 @@ void RecordWatch::see(const Handled& what, std::span<const Want> wants) {
     recorder_.set(Recording::Cards, now, static_cast<double>(cards_->held_milli()));
     recorder_.set(Recording::Fragmented, now, static_cast<double>(cards_->fragmented_milli()));
   }
-  // The world goes on for a moment after the last task. That must not stretch the time axis.
+  // The simulation continues briefly after the last task has ended. Exclude that time, so that it
+  // does not stretch the time axis of the charts.
   const bool over = !world_.scenario().duration && census_.over() && now > world_.start();
   over_since_ = over ? std::min(over_since_, now) : kTimeMax;
   recorder_.end_at(over_since_);
 }
 
-// An agent can vanish without an event. Then it did so with the last fault.
+// Records a change in the number of agents that are up. A fault can take an agent down without
+// causing an event. So if a fault began or healed since the previous event, the change is recorded
+// at the time of that fault.
 void RecordWatch::count_agents(Time now) {
   const Time before = std::exchange(counted_, now);
   if (world_.agents_up() == agents_up_) return;

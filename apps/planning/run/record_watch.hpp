@@ -1,4 +1,4 @@
-// RecordWatch tells a RunRecorder what happens in a simulated cluster.
+// RecordWatch observes a simulated cluster and reports what happens to a RunRecorder.
 #pragma once
 
 #include <cstdint>
@@ -15,12 +15,12 @@ namespace meseta::planning {
 
 class RecordWatch final : public Checker {
  public:
-  // At the start of the run. All must outlive this. `cards` is null if the cluster has none,
-  // `victims` without preemption.
+  // Must be constructed at the start of the run. All arguments must outlive this object. `cards` is
+  // null if the cluster has no GPU cards, and `victims` is null if preemption is disabled.
   RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
               const CardBook* cards, const VictimWatch* victims);
 
-  // After each event.
+  // Must be called after each event, with the actions that the event caused.
   void see(const Handled& what, std::span<const Want> wants);
 
   void launched(const Run& run, Time now) override;
@@ -40,7 +40,8 @@ class RecordWatch final : public Checker {
   std::uint32_t agents_up_;
   Time counted_;
   Time over_since_ = kTimeMax;
-  std::vector<Time> fault_times_;  // When a fault begins or heals, ascending.
+  // The times at which a fault begins or heals, in ascending order.
+  std::vector<Time> fault_times_;
 };
 
 }  // namespace meseta::planning

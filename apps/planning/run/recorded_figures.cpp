@@ -9,12 +9,13 @@ namespace meseta::planning {
 
 namespace {
 
-// The jobs as they ran in reality, or in the simulation. Times count from the start of the trace.
+// ComparedSide accumulates one side of the comparison: the jobs as they ran in the real cluster, or
+// as they ran in the simulation. Times are measured from the start of the trace.
 class ComparedSide {
  public:
   explicit ComparedSide(Duration horizon) : horizon_(horizon) {}
 
-  // Without `start` it has not run.
+  // Adds a job. `start` has no value if the job never ran.
   void add(const TraceJob& job, Duration waited, std::optional<Duration> start) {
     waiting_.add(std::min(waited, std::max(horizon_ - job.submit, Duration{})));
     first_ = std::min(first_, job.submit);
@@ -50,7 +51,8 @@ class ComparedSide {
   Int128 gpus_ = 0;
 };
 
-// Drawn jobs are copies, at other times than those of their waits.
+// Returns true if `job` points into one of the scenario's original traces. Jobs that are drawn at
+// random from a trace are copies with other submission times, so their recorded waits do not apply.
 bool is_as_recorded(const TraceJob* job, const Scenario& scenario) {
   return std::any_of(scenario.traces.begin(), scenario.traces.end(), [&](const TraceSpec& trace) {
     const std::less<> before;

@@ -48,8 +48,8 @@ MeasuredReplay replay_of_outcome(const RunOutcome& outcome) {
   return made;
 }
 
-// An override such as `traces.jobs=FILE` replaces the log, and the error of one log says nothing
-// about another.
+// Returns true if an override such as `traces.jobs=FILE` has replaced the job log of the scenario
+// file. The replay error of one log says nothing about another log.
 bool has_other_log(const Scenario& given, const Scenario& file) {
   const auto same_waits = [](const TraceSpec& one, const TraceSpec& other) {
     return std::ranges::equal(one.jobs, other.jobs, {}, &TraceJob::recorded_wait,
@@ -60,7 +60,8 @@ bool has_other_log(const Scenario& given, const Scenario& file) {
 
 }  // namespace
 
-// Errors of accounts in opposite directions must not cancel.
+// The error is at least the weighted mean of the absolute errors per account, so that errors in
+// opposite directions do not cancel out.
 ReplayError replay_error_of(const Summary& summary) {
   const RecordedFigures& all = summary.recorded;
   if (all.jobs == 0) return {};
@@ -86,7 +87,8 @@ MeasuredReplay measure_replay(const std::string& path, const Scenario& given) {
     trace.use = TraceSpec::Use::Recorded;
     trace.scale_milli.reset();
   }
-  // The error is that of the runs which it is shown with, so it has their detail if it can.
+  // Use the same `detail` as `given` if possible, because the error is shown next to the results of
+  // those runs.
   if (!needs_full_detail(scenario)) scenario.detail = given.detail;
   Progress silent(false, 0);
   Simulation simulation(scenario, {.lists_all_waits = false}, silent);

@@ -1,5 +1,6 @@
-// The replay error of a log is how far its scenario, as the file has it, is from the recorded
-// waits. A smaller effect of a change says nothing about the real cluster.
+// This file measures the replay error of a job log: how far the waits in a simulation of the
+// unmodified scenario file are from the recorded waits. If a change has a smaller effect than this
+// error, the simulation says nothing about its effect on the real cluster.
 #pragma once
 
 #include <map>
@@ -10,7 +11,8 @@
 
 namespace meseta::planning {
 
-// By figures such as `job_waiting.p99` and `job_waiting.mean for account guests`.
+// The replay error of each wait metric, keyed by names such as `job_waiting.p99` and
+// `job_waiting.mean for account guests`.
 using WaitErrors = std::map<std::string, ReplayError>;
 
 struct MeasuredReplay {
@@ -18,19 +20,23 @@ struct MeasuredReplay {
   WaitErrors waits;
 };
 
-// `summary` is that of a run without changes.
+// Returns how far the simulated mean wait is from the recorded mean wait. `summary` must come from
+// a run of the unmodified scenario.
 [[nodiscard]] ReplayError replay_error_of(const Summary& summary);
-// Simulates the file without overrides. `given` is the scenario with them. It is simulated instead
-// if it has another log than the file, or if the file is invalid alone. Nothing is measured without
+// Simulates the scenario file at `path` without overrides, and returns its replay errors. `given`
+// is the scenario with the overrides. `given` is simulated instead if it uses another job log than
+// the file, or if the file is invalid without the overrides. The result is empty if there are no
 // recorded waits.
 [[nodiscard]] MeasuredReplay measure_replay(const std::string& path, const Scenario& given);
 
 [[nodiscard]] std::string wait_of_account(const std::string& account);
-// Null if the figure is no recorded wait. Tasks have the error of their jobs, and a part of a run
-// has that of the whole.
+// Returns the replay error for the metric `figure`, or null if the metric is not a wait that has
+// recorded values. A metric about tasks uses the error for jobs, and a metric about a part of the
+// run uses the error for the whole run.
 [[nodiscard]] const ReplayError* error_of_wait(const WaitErrors& errors, std::string figure);
-// `No recommendation: ...` if the replay is off by more than this change of the figure. Otherwise
-// empty.
+// Returns a sentence that begins with `No recommendation:` if the replay's error is larger than
+// `effect`, which is the simulated change in the metric `figure`. Otherwise returns an empty
+// string.
 [[nodiscard]] std::string doubt_of_effect(const std::string& figure, const ReplayError& replay,
                                           Duration effect);
 

@@ -1,5 +1,6 @@
-// RunHistories: the files to which a run writes its events: the one of --history and, unless the
-// run is too long, history.bin in the folder of --out.
+// RunHistories writes the events of a run to up to two history files: the file given with
+// --history, and history.bin in the folder given with --out. history.bin is omitted if the run is
+// too long.
 #pragma once
 
 #include <cstdint>
@@ -14,16 +15,16 @@
 
 namespace meseta::planning {
 
-// Runs with so many events or more write no history.bin.
+// A run with at least this many events writes no history.bin.
 inline constexpr std::uint64_t kOutHistoryEventsMax = 5'000'000;
 
 class RunHistories final : public Observer {
  public:
-  // The folder must exist.
+  // Opens the history files that `plan` requests. The folder `plan.out` must already exist.
   [[nodiscard]] static Result<std::unique_ptr<RunHistories>> create(
       const RunPlan& plan, std::uint64_t out_events_max = kOutHistoryEventsMax);
 
-  // Called once, as soon as a file cannot be written.
+  // Sets a callback that is called once, as soon as a write to one of the files fails.
   void on_failure(std::function<void()> failure) { failure_ = std::move(failure); }
 
   [[nodiscard]] bool any() const { return !recorders_.empty(); }

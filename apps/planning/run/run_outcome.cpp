@@ -17,7 +17,8 @@ namespace meseta::planning {
 
 namespace {
 
-// The agent classes of the scenario, then `others` that only waits refer to.
+// Returns the names of the scenario's agent classes, followed by `others` generated names for
+// classes that occur only in the recorded reasons for waits.
 std::vector<std::string> class_names(const Scenario& scenario, std::size_t others) {
   std::vector<std::string> names;
   for (const AgentClass& agents : scenario.cluster) names.push_back(agents.name);
@@ -41,7 +42,8 @@ void add_waiting_of(const LoadFollower& policy, std::uint32_t framework, Time en
   }
 }
 
-// The census gets a wait when it ends. These tasks still wait.
+// Adds the tasks that are still waiting or starting at the end of the run to `tally`. The tally
+// would miss them otherwise, because a wait is normally reported only when it ends.
 void add_waiting(const EndedRun& run, Tally& tally) {
   for (std::uint32_t i = 0; i < run.frameworks.size(); ++i) {
     if (const auto* const policy = dynamic_cast<const LoadFollower*>(run.cast.policy(i))) {

@@ -1,4 +1,4 @@
-// RunOutcome: the results of a run, in the same form for each backend.
+// RunOutcome holds the results of a run, in the same form for every backend.
 #pragma once
 
 #include <map>
@@ -17,15 +17,20 @@
 namespace meseta::planning {
 
 struct RunOutcome {
-  Summary summary;  // Without goals and memory usage.
+  // The summary of the run. The caller adds the results of the goals and the memory usage.
+  Summary summary;
   std::vector<RunPoint> points;
   Capacity capacity;
-  std::vector<GoalResult> goals;  // By goal, for those about a part of the run.
-  bool interrupted = false;       // A signal stopped the run early.
-  std::map<std::uint32_t, RecordedFigures> recorded = {};  // By framework, if several have jobs.
+  // One entry for each goal. Only the entries of goals about a part of the run (with `from` or
+  // `to`) are meaningful.
+  std::vector<GoalResult> goals;
+  bool interrupted = false;  // True if a signal stopped the run early.
+  // The comparison with the real cluster's job log, keyed by framework index. It is filled only if
+  // several frameworks have jobs.
+  std::map<std::uint32_t, RecordedFigures> recorded = {};
 };
 
-// What a backend knows of a run that has ended.
+// The data about a finished run that a backend passes to outcome_of().
 struct EndedRun {
   std::string backend;
   const Scenario& scenario;
@@ -33,14 +38,17 @@ struct EndedRun {
   const Loop& loop;
   const Usage& usage;
   const Series& series;
-  MasterStats master;                   // The sum over all masters.
-  std::vector<FrameworkId> frameworks;  // By index.
+  MasterStats master;                   // The statistics of all masters, added together.
+  std::vector<FrameworkId> frameworks;  // The id of each framework, in the order of the scenario.
   Time begin;
   Time end;
-  Time now;  // The backend may have continued for a short time after `end`.
+  // The backend's current time. It can be slightly later than `end`, because the backend may
+  // continue briefly after the run has ended.
+  Time now;
 };
 
-// Without the wall time. Adds the tasks that still wait to the tally.
+// Builds the outcome of a run, except for the wall-clock time. As a side effect, the tasks that are
+// still waiting are added to `tally`.
 [[nodiscard]] RunOutcome outcome_of(const EndedRun& run, Tally& tally);
 
 // Adds the result of each goal to the summary.

@@ -20,7 +20,8 @@ namespace {
 constexpr const char* kEndsBeforeFrom =
     "the run ends before the time after 'from'; expected an earlier one";
 
-// Whether the goal is in quotes. Then its text begins one column later.
+// Returns true if the goal is written in quotes in the file. Its text then begins one column after
+// `goal.column`.
 bool is_quoted(const std::string& path, const GoalSpec& goal) {
   std::ifstream file(path);
   std::string line;
@@ -45,7 +46,8 @@ RunPlan with_policy(RunPlan plan, const std::string& allocator) {
   plan.compare_with.clear();
   plan.changed = true;
   if (plan.out) plan.configuration = encode_scenario(plan.scenario);
-  // A page that others see should not have the whole path of a script.
+  // Make the path of a policy script relative, because the command appears in a report that other
+  // people may read.
   std::error_code ignored;
   const std::filesystem::path path(allocator);
   const std::string name =
@@ -99,7 +101,8 @@ std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {
 
 namespace {
 
-// Returns why a goal about an external framework cannot be measured, or an empty text.
+// Returns the reason why a goal about an external framework cannot be measured, or an empty string
+// if it can be measured.
 std::string why_unserved(const Goal& goal, const Scenario& scenario) {
   if (scenario.duration && goal.from >= *scenario.duration) return kEndsBeforeFrom;
   if (!is_about_outages(goal) || scenario.external.wants > 0) return "";

@@ -12,7 +12,8 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
   using Kind = services::Change::Kind;
   for (const services::Change& change : scenario.frameworks.back().changes) {
     for (const services::ServiceSpec& spec : change.stack.services) {
-      // An instance that goes with its agent is no outage of `instances: all`.
+      // A service with `instances: all` has no fixed number of instances, so losing an instance
+      // together with its agent is not an outage.
       const std::uint32_t wanted = spec.terms.everywhere ? 0 : spec.terms.instances;
       if (spec.terms.everywhere) everywhere_.insert(spec.name);
       if (!spec.terms.job) (headcounts_[spec.name] = {}).want(start, wanted);
@@ -25,7 +26,8 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
   }
 }
 
-// Null for a task that serves no client.
+// Returns the instance counter of the task's service. Returns null for a task that does not serve
+// clients, such as a sidecar, an unhealthy instance or a task of another framework.
 Headcount* ServiceWatch::headcount_of(const Run& run) {
   const std::uint32_t* const framework = census_.find(run.framework);
   if (!run.starts || framework == nullptr || *framework != framework_) return nullptr;

@@ -1,5 +1,5 @@
-// ServiceWatch: records how many instances of each service of a services file run, from the
-// launches and ends of tasks that it observes.
+// ServiceWatch records how many instances of each service in a services file are running, by
+// observing when tasks are launched and when they end.
 #pragma once
 
 #include <cstdint>
@@ -21,18 +21,21 @@ namespace meseta::planning {
 
 class ServiceWatch final : public Checker {
  public:
-  // The scenario's last framework must be that of its services. The census must outlive this.
+  // The scenario's last framework must be the framework that runs its services. `census` must
+  // outlive this object.
   ServiceWatch(const Scenario& scenario, const Census& census, Time start);
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
 
   [[nodiscard]] std::uint32_t framework() const { return framework_; }
-  // In the order of their names. `state` is that at `end`; null if the framework has never run.
+  // Returns a summary of each service, sorted by name. `state` is the state of the services at the
+  // time `end`, or null if their framework has never run.
   [[nodiscard]] std::vector<ServiceSummary> summaries(const services::State* state, Time end) const;
-  // Returns the outage of one service. A service with `instances: all` has none here.
+  // Returns the outages of one service until `end`. For a service with `instances: all`, this
+  // reports no outage.
   [[nodiscard]] Outage outage_of(const std::string& name, Time end) const;
-  // Of all services together, until `end`.
+  // Returns the outages of all services together, until `end`.
   [[nodiscard]] Outage outage(Time end) const;
   [[nodiscard]] Int128 missing(Time end) const { return outage(end).missing_ns; }
 
@@ -44,8 +47,9 @@ class ServiceWatch final : public Checker {
   const Census& census_;
   std::uint32_t framework_;
   Time start_;
-  std::set<std::string> everywhere_;             // The services with `instances: all`.
-  std::map<std::string, Headcount> headcounts_;  // By service.
+  std::set<std::string> everywhere_;  // The names of the services with `instances: all`.
+  // The counter of running instances for each service, keyed by its name.
+  std::map<std::string, Headcount> headcounts_;
 };
 
 }  // namespace meseta::planning

@@ -16,7 +16,8 @@ namespace meseta::planning {
 
 namespace {
 
-// The number of cards of each agent, in the scenario's order. Empty: no agent has any.
+// Returns the number of GPU cards of each agent, in the scenario's order. Returns an empty list if
+// no agent has a card.
 std::vector<std::uint32_t> cards_by_agent(const Scenario& scenario) {
   std::vector<std::uint32_t> cards;
   bool any = false;
@@ -97,7 +98,8 @@ void Simulation::note(Duration time) {
 void Simulation::run() {
   world_.assemble();
   for (const Duration time : begin()) {
-    // What happens at this time belongs to the part that begins.
+    // Stop one nanosecond early, so that events at exactly `time` count for the goal's time window
+    // that begins then.
     world_.run_until(world_.start() + time - Duration{1});
     if (world_.over()) break;
     note(time);
@@ -151,7 +153,7 @@ World::Options Simulation::options(Progress& progress, const Options& given) {
                          .host = given.host};
   options.joins_tasks =
       recorder_ == nullptr && given.checker == nullptr && !cards_ && !has_prices(scenario_);
-  // An observer costs a call for each event, so there is one only if necessary.
+  // An observer costs a function call for every event, so install one only if it is needed.
   options.observer = observer_;
   if (cards_ && !light()) {
     options.observer = observer_ == nullptr ? cards_.get() : static_cast<Observer*>(this);
@@ -174,7 +176,8 @@ void Simulation::handled(const Handled& what, std::span<const Want> wants) {
   if (cards_ && !light()) cards_->handled(what, wants);
   if (victims_) victims_->see(what.event, world_.now());
   if (victims_ && light()) {
-    // The arrival of a kill is no event.
+    // With `detail: placement`, the arrival of a kill message is not an event, so look at the
+    // messages when they are sent.
     for (const Want& want : wants) victims_->see({want.body, want.session, {}}, world_.now());
   }
   if (observer_ != nullptr) observer_->handled(what, wants);
@@ -195,7 +198,8 @@ void Simulation::show(Progress& progress, Time now, std::uint64_t events) const 
                  .offers = world_.master_stats().offers_made});
 }
 
-// A framework whose process is down does not hear that it was removed.
+// Marks in the summary the frameworks that the master removed while their process was down. Such a
+// framework never learns of its removal, so the leader's state is checked instead.
 void Simulation::add_removals(Summary& summary) const {
   const Master* const leader = world_.leader();
   if (leader == nullptr || !leader->leading()) return;
@@ -234,7 +238,8 @@ void Simulation::fill_more(Summary& summary) const {
   }
   const std::string warning = cost_warning(scenario_, summary, world_.master_load());
   if (!warning.empty()) summary.warnings.push_back(warning);
-  // A job of a trace runs for ten years at most. If it starts this late, its end can overflow.
+  // A job of a trace runs for at most ten years. If a job starts within ten years of the clock's
+  // limit, its end time can overflow.
   if (world_.end() > kTimeMax - days(3'660)) {
     summary.warnings.emplace_back(
         "the simulated clock ends after 292 years, and this run came so close that its results "
@@ -281,7 +286,8 @@ RunOutcome Simulation::outcome() {
 
 RunOutcome Simulation::interim_outcome() {
   CHECK(recorder_ == nullptr);
-  // outcome() closes the open waits and periods in these two.
+  // outcome() closes the open waits in tally_ and the open time windows in parts_, so both are
+  // saved and restored.
   Tally tally = tally_;
   GoalParts parts = parts_;
   RunOutcome interim = outcome();

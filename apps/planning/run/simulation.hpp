@@ -1,4 +1,4 @@
-// Simulation: runs a scenario with backends/sim and collects the results.
+// Simulation runs a scenario on the simulator in backends/sim, and collects the results.
 #pragma once
 
 #include <memory>
@@ -25,7 +25,8 @@ class Views;
 
 namespace meseta::planning {
 
-// The start time of correct simulated clocks. A replay needs the same one.
+// The time at which simulated clocks start, unless they are skewed. A replay must use the same
+// start time.
 inline constexpr Time kSimulationStart{};
 
 class MoneyWatch;
@@ -35,15 +36,18 @@ class Simulation final : private Observer {
  public:
   struct Options {
     Observer* observer = nullptr;
-    Checker* checker = nullptr;  // In addition to the checkers of every run.
+    // An optional checker that runs in addition to the standard checkers.
+    Checker* checker = nullptr;
     std::span<const Goal> goals = {};
-    RunRecorder* recorder = nullptr;  // It is finished by outcome().
-    WorldHost* host = nullptr;        // See WorldOptions.
+    // An optional recorder for the report. outcome() calls its finish().
+    RunRecorder* recorder = nullptr;
+    WorldHost* host = nullptr;  // An optional host that drives the simulation. See WorldOptions.
     Time start = kSimulationStart;
-    // Runs all checkers, and requires that master, agents and frameworks agree at the end. The
-    // scenario must have full detail.
+    // If true, all checkers run, and the master, agents and frameworks must agree about the state
+    // at the end. The scenario must have `detail: full`.
     bool all_checks = false;
-    // If it is false, the summary lacks most waits of placed tasks, which only waits.csv shows.
+    // If false, the summary omits most waits of tasks that were eventually placed. Only waits.csv
+    // needs these waits.
     bool lists_all_waits = true;
   };
 
@@ -52,18 +56,20 @@ class Simulation final : private Observer {
   ~Simulation() override;
 
   void run();
-  // Instead of run(), for a host: the run has begun. Returns the times of it at which a part of a
-  // goal begins or ends. Call note() just before each.
+  // A WorldHost that drives the simulation itself calls this instead of run(), once the run has
+  // begun. Returns the times, measured from the start, at which the time window of a goal begins or
+  // ends. The host must call note() just before each of these times.
   [[nodiscard]] std::vector<Duration> begin();
   void note(Duration time);
-  // Stops the run at once. There are no valid results then.
+  // Stops the run immediately. The results are not valid afterwards.
   void stop() { world_.stop(); }
 
   [[nodiscard]] const Dispatcher& dispatcher() const { return world_.dispatcher(); }
 
-  // After the run.
+  // Returns the results. Call this after the run has ended.
   [[nodiscard]] RunOutcome outcome();
-  // Returns the outcome as if the run ended now, and lets the run continue. It needs no recorder.
+  // Returns the results as if the run ended now, and lets the run continue. Options::recorder must
+  // be null.
   [[nodiscard]] RunOutcome interim_outcome();
 
  private:
@@ -78,26 +84,31 @@ class Simulation final : private Observer {
   const Scenario& scenario_;
   Observer* observer_;
   RunRecorder* recorder_;
-  GoalParts parts_;  // Of the goals.
+  GoalParts parts_;  // The measurements for goals that apply only to a time window.
   std::size_t goals_;
   Tally tally_;
-  std::unique_ptr<CardWatch> cards_;      // Null: the cluster has no GPU cards.
-  std::unique_ptr<VictimWatch> victims_;  // Null without preemption.
+  // The record of GPU use, or null if the cluster has no GPU cards.
+  std::unique_ptr<CardWatch> cards_;
+  // The record of preempted tasks, or null if preemption is disabled.
+  std::unique_ptr<VictimWatch> victims_;
   std::optional<Stopwatch> failing_over_;
-  Duration failover_wall_;  // The real time that the last failover took.
+  Duration failover_wall_;  // The wall-clock time that the latest master failover took.
   World world_;
   WithheldWatch withheld_;
-  std::optional<OutageWatch> outages_;  // From the start of the run.
+  std::optional<OutageWatch> outages_;  // The record of outages. It is created when the run begins.
   std::optional<ServiceWatch> services_;
   std::unique_ptr<RecordWatch> record_;
-  std::unique_ptr<MoneyWatch> money_;  // Null without prices.
-  std::unique_ptr<Views> views_;       // Null without Options::all_checks.
+  // The record of costs, or null if the scenario has no prices.
+  std::unique_ptr<MoneyWatch> money_;
+  // Checks that all components agree at the end. It is null unless Options::all_checks is set.
+  std::unique_ptr<Views> views_;
 };
 
-// Creates the components for a replay.
+// ReplayCast creates the masters, agents and frameworks of a scenario, to replay a history file
+// with them.
 class ReplayCast {
  public:
-  explicit ReplayCast(const Scenario& scenario);  // The scenario must outlive it.
+  explicit ReplayCast(const Scenario& scenario);  // `scenario` must outlive this object.
 
   [[nodiscard]] ComponentFactory& factory() { return cast_; }
 

@@ -10,14 +10,14 @@ namespace meseta::planning {
 
 namespace {
 
-// So many offers take about as long as one task in full detail.
+// Simulating this many offers takes about as long as simulating one task with `detail: full`.
 constexpr std::uint64_t kOffersLikeTask = 30;
-// Fewer take a fraction of a second.
+// Fewer offers than this are simulated in a fraction of a second, and need no hint.
 constexpr std::uint64_t kCostlyOffersMin = 1'000'000;
 
 struct PlannedLoad {
   std::uint64_t tasks = 0;
-  std::uint64_t arrivals = 0;  // The different times at which they are submitted.
+  std::uint64_t arrivals = 0;  // The number of distinct times at which tasks are submitted.
   bool ends = false;
 };
 
@@ -42,7 +42,7 @@ PlannedLoad planned_replay(const TraceSpec& trace, const TraceLoad& load) {
   return planned;
 }
 
-// Of each of the `count` frameworks.
+// Returns the estimated load of a single framework. The caller multiplies it by `framework.count`.
 PlannedLoad planned_load(const Scenario& scenario, const FrameworkSpec& framework) {
   if (framework.trace) {
     return planned_replay(scenario.traces[framework.trace->trace], *framework.trace);
@@ -55,7 +55,9 @@ PlannedLoad planned_load(const Scenario& scenario, const FrameworkSpec& framewor
           .ends = batch.hang_per_million == 0};
 }
 
-// The offers are not counted by framework, so the setting must hold for all that get them.
+// Returns true if `offers: on_demand` can be set for all frameworks, and at least one does not have
+// it yet. Offers are not counted per framework, so the hint is only useful if it applies to every
+// framework.
 bool all_can_ask_on_demand(const Scenario& scenario) {
   bool any = false;
   for (const FrameworkSpec& framework : scenario.frameworks) {
@@ -77,7 +79,8 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
         "changes the waits, as the master then chooses the agents" +
         std::string(scenario.policy.preemption.enabled ? ", and can preempt for all" : ""));
   }
-  // Less detail saves no offers, unless the only framework keeps them.
+  // `detail: placement` does not reduce the number of offers, unless the only framework holds on to
+  // its offers in order to start whole jobs.
   const bool keeps = framework_count(scenario) == 1 && starts_jobs_whole(scenario.frameworks[0]);
   const bool helps = !mostly_offers || !hints.empty() || keeps;
   if (helps && scenario.detail == Scenario::Detail::Full && !needs_full_detail(scenario) &&
@@ -89,7 +92,8 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
   return hints;
 }
 
-// When tasks arrive, an idle framework revives its offers, and gets one of each agent.
+// The estimate assumes that an idle framework revives its offers whenever tasks arrive, and then
+// gets one offer from each agent.
 std::vector<std::string> speed_hints(const Scenario& scenario) {
   std::uint64_t agents = 0;
   for (const AgentClass& some : scenario.cluster) agents += some.count;

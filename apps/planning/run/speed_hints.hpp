@@ -1,5 +1,5 @@
-// speed_hints() is the settings that would shorten the runs of a scenario much, and what each one
-// changes.
+// speed_hints() suggests settings that would make a scenario's simulation much faster, and says how
+// each setting affects the results.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,19 @@
 namespace meseta::planning {
 
 struct RunWork {
-  std::uint64_t tasks = 0;  // Launched ones.
+  std::uint64_t tasks = 0;  // The number of tasks that were launched.
   std::uint64_t offers = 0;
 };
 
-// One line for each setting that the scenario allows and does not have. The best comes first.
+// Returns one line for each faster setting that the scenario allows but does not use yet, with the
+// most effective first. `work` is what a run has done so far.
 [[nodiscard]] std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work);
-// The same before any run, from an estimate of its work.
+// Returns the hints for a scenario that has not run yet, based on an estimate of its tasks and
+// offers.
 [[nodiscard]] std::vector<std::string> speed_hints(const Scenario& scenario);
 
-// About how many tasks a run submits. 0 if that is not known, or if some never end.
+// Returns roughly how many tasks a run submits. Returns 0 if the number is unknown, or if some
+// tasks never end.
 [[nodiscard]] std::uint64_t planned_tasks(const Scenario& scenario);
 
 }  // namespace meseta::planning

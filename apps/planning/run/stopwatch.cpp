@@ -8,7 +8,8 @@
 namespace meseta::planning {
 
 std::uint64_t peak_rss_bytes() {
-  // getrusage also counts the memory before exec, such as the copy of a large parent process.
+  // Prefer /proc, because getrusage() also counts the memory used before exec, such as the forked
+  // copy of a large parent process.
   std::ifstream status("/proc/self/status");
   for (std::string line; std::getline(status, line);) {
     constexpr std::string_view kKey = "VmHWM:";

@@ -1,5 +1,5 @@
-// The wall time and the memory of a run: the only numbers in a report that differ between two runs
-// of the same seed.
+// This file measures the wall-clock time and the memory use of a run. These are the only results
+// that differ between two runs with the same seed.
 #pragma once
 
 #include <chrono>
@@ -20,7 +20,7 @@ class Stopwatch {
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
 };
 
-// The largest resident memory of this process so far, in bytes.
+// Returns the peak resident memory of this process so far, in bytes.
 std::uint64_t peak_rss_bytes();
 
 }  // namespace meseta::planning

@@ -62,7 +62,8 @@ std::string main_reason(const ClassObstacles& obstacles) {
   if (of(Obstacle::TooLarge) + of(Obstacle::WrongModel) + of(Obstacle::RuledOut) == all) {
     return std::string(to_string(Obstacle::RuledOut));
   }
-  // Agents that can never run the task do not explain why it waited for the others.
+  // Ignore the agents that can never run the task. They do not explain why the task had to wait for
+  // the suitable agents.
   agents[static_cast<std::size_t>(Obstacle::TooLarge)] = 0;
   agents[static_cast<std::size_t>(Obstacle::WrongModel)] = 0;
   agents[static_cast<std::size_t>(Obstacle::RuledOut)] = 0;
@@ -78,7 +79,8 @@ void Tally::withhold(std::uint32_t framework, std::uint32_t demand, std::optiona
   }
 }
 
-// A task that no agent can ever run does not wait for the allocator.
+// Returns the reason for a wait. If the allocator withholds resources, that is the reason, unless
+// no agent can ever run the task.
 std::string Tally::reason(const Wait& wait) const {
   if (wait.main) return std::string(to_string(*wait.main));
   if (victims_ != nullptr && victims_->explains(wait)) return "victims";
@@ -98,7 +100,8 @@ void Tally::on_launch(std::uint32_t framework, Duration waited) {
   if (parts_ != nullptr) parts_->waited(framework, clock_() - waited, clock_());
 }
 
-// A recorder gets single tasks.
+// recorder_ is not notified here, because launches are reported one task at a time whenever there
+// is a recorder.
 void Tally::on_launches(std::uint32_t framework, Duration waited, std::uint32_t tasks) {
   times_.waiting.add(waited, tasks);
   times_of_[framework].waiting.add(waited, tasks);
@@ -155,7 +158,7 @@ void Tally::on_wait(const Wait& wait) {
   const std::string why = reason(wait);
   const auto name_of = [&wait](std::uint32_t nth) {
     if (wait.tasks == 1) return wait.task;
-    // The number of a later attempt comes last.
+    // Insert the task's number before the suffix `~N` of a repeated attempt, which must stay last.
     std::string name = wait.task.str();
     const std::size_t mark = name.find_last_not_of("0123456789");
     const bool again = mark != std::string::npos && mark + 1 < name.size() && name[mark] == '~';
@@ -174,7 +177,8 @@ void Tally::on_wait(const Wait& wait) {
       waits_.skip();
       continue;
     }
-    // The JSON never shows this wait if enough earlier ones stay in every sample that keeps it.
+    // The JSON lists at most kPendingReasonsMax waits. Store no details if that many earlier waits
+    // stay in the sample as long as this wait does, because the JSON can then never list it.
     if (lists_few_ && wait.launched &&
         ++placed_waits_[waits_.halvings_of_next()] > kPendingReasonsMax) {
       waits_.add(nullptr);

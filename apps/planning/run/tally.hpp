@@ -1,7 +1,8 @@
-// Tally: a census that also records how long tasks waited and took to launch, and why they waited.
+// Tally is a Census (a counter of tasks) that also records how long tasks waited, why they waited,
+// and how long they took to launch.
 //
-// A task that was withdrawn, lost or still waits at the end of the run counts with its time until
-// then. Otherwise a run would look better if it placed fewer tasks.
+// A task that is withdrawn, is lost, or is still waiting at the end of the run counts with its wait
+// up to that moment. Otherwise a run would look better if it placed fewer tasks.
 #pragma once
 
 #include <array>
@@ -25,8 +26,8 @@
 
 namespace meseta::planning {
 
-// What the master answers a framework that subscribes again after its removal, and why it removed
-// it.
+// kRefusedLate is the master's error for a framework that subscribes again after it was removed.
+// kTimedOut is the reason for that removal, which the summary shows instead.
 inline constexpr const char* kRefusedLate = master::kFrameworkWasRemoved;
 inline constexpr const char* kTimedOut = "it was disconnected for longer than its failover_timeout";
 
@@ -35,48 +36,56 @@ class VictimWatch;
 
 class Tally final : public Census {
  public:
-  // Number of waits that are recorded one by one. Of more there is a random sample.
+  // The maximum number of waits that are stored individually. If there are more waits, a random
+  // sample is stored.
   static constexpr std::size_t kWaitsMax = 200'000;
 
   explicit Tally(std::uint32_t frameworks)
       : Census(frameworks), times_of_(frameworks), waits_(kWaitsMax) {}
 
-  // At the end of the run: a task still waits, or is launched but not known to be running.
+  // Call these two functions at the end of the run. still_waiting() reports a task that is still
+  // waiting, and still_starting() a task that was launched but is not known to be running.
   void still_waiting(std::uint32_t framework, Duration waited) { on_withdraw(framework, waited); }
   void still_starting(std::uint32_t framework, Duration latency) {
     on_never_start(framework, latency);
   }
 
-  // After those: makes one waiting time of all waits of a task that was preempted.
+  // Merges all waits of each preempted task into a single waiting time. Call this after
+  // still_waiting() and still_starting().
   void join_waits(Time end);
 
-  // Also records the times for parts of the run. `clock`: the time since the start of the run. Both
-  // must outlive this.
+  // From now on, also reports waits and launch latencies to `parts`. `clock` returns the time since
+  // the start of the run. Both must stay valid as long as this object is used.
   void record(GoalParts& parts, std::function<Duration()> clock) {
     parts_ = &parts;
     clock_ = std::move(clock);
   }
 
-  // Also tells the recorder, which must outlive this.
+  // From now on, also reports each task to `recorder`, which must outlive this object.
   void tell(RunRecorder& recorder) {
     recorder_ = &recorder;
     follow_tasks();
   }
 
-  // From now on, of the tasks that were placed, the summary lists only those that its JSON shows.
+  // From now on, stores the individual wait of a task that was placed only if the summary's JSON
+  // might list it.
   void list_few_placed_waits() { lists_few_ = true; }
 
-  // Also asks the watch why tasks waited. It must outlive this.
+  // From now on, also asks `victims` whether a task waited for preempted tasks to end. `victims`
+  // must outlive this object.
   void consult(const VictimWatch& victims) { victims_ = &victims; }
 
-  // Says why the allocator offers too little for a demand at present. None: it withholds nothing.
+  // Records why the allocator currently withholds free resources from one demand of a framework.
+  // Pass nullopt if it withholds nothing.
   void withhold(std::uint32_t framework, std::uint32_t demand, std::optional<Obstacle> why);
 
-  // Sets counts, latencies and waits. The names in frameworks_detail must be set. `class_names`:
-  // the names of the agent classes, by the index that obstacles use.
+  // Fills the task counts, launch latencies and waits of `summary`. The framework names in
+  // `summary.frameworks_detail` must already be set. `class_names` holds the names of the agent
+  // classes, indexed by ClassObstacle::agent_class.
   void fill(Summary& summary, std::span<const std::string> class_names);
 
-  // The number of agent classes in the waits beyond the first `known`.
+  // Returns how many agent classes the stored waits refer to in addition to the first `known`
+  // classes.
   [[nodiscard]] std::size_t other_classes(std::size_t known) const;
 
  private:
@@ -114,18 +123,21 @@ class Tally final : public Census {
     Wait wait;
     std::string reason;
   };
-  Sample<std::shared_ptr<const Told>> waits_;  // An element is null if no summary will list it.
+  // A sample of the individual waits. An element is null if the summary will never list that wait.
+  Sample<std::shared_ptr<const Told>> waits_;
   bool lists_few_ = false;
-  // The waits of placed tasks so far, by Sample::halvings_of_next().
+  // The number of waits of placed tasks so far, indexed by how many halvings of the sample each
+  // wait survives. See Sample::halvings_of_next().
   std::array<std::size_t, 65> placed_waits_{};
-  std::map<std::string, Group> groups_;  // By reason.
+  // The statistics of the waits, keyed by the reason for waiting.
+  std::map<std::string, Group> groups_;
   std::map<std::pair<std::uint32_t, std::uint32_t>, Obstacle> withheld_;
 };
 
 TaskCounts task_counts(const Census::Counts& counts);
 
-// The main reason why a task waited: the obstacle on most agents. `too-large` or `wrong-model` if
-// the task can run on no agent at all.
+// Returns the main reason why a task waited, which is the obstacle that applied to the most agents.
+// Returns `too-large`, `wrong-model` or `ruled-out` if no agent can ever run the task.
 std::string main_reason(const ClassObstacles& obstacles);
 
 }  // namespace meseta::planning

@@ -70,7 +70,8 @@ class Stripper {
   }
 
  private:
-  // A real master needs no profile to have these costs.
+  // Removes the master's cost profile without reporting it as unsupported, because a real master
+  // has these costs anyway.
   void drop_profile() {
     CostSpec& costs = scenario_.costs;
     costs.master.clear();
@@ -124,7 +125,8 @@ class Stripper {
   std::vector<Unsupported> found_;
 };
 
-// The number of tasks of this size that fit into the cluster.
+// Returns how many tasks with the given CPUs and memory fit into the cluster. Both amounts are in
+// thousandths.
 std::uint64_t room_for(const Scenario& scenario, std::int64_t cpus, std::int64_t mem) {
   std::uint64_t room = 0;
   for (const AgentClass& agents : scenario.cluster) {
@@ -137,7 +139,7 @@ std::uint64_t room_for(const Scenario& scenario, std::int64_t cpus, std::int64_t
   return room;
 }
 
-// The largest number of tasks that one framework can run at the same time.
+// Returns the largest number of tasks that one framework can run at the same time.
 std::uint64_t tasks_at_once(const Scenario& scenario, const FrameworkSpec& framework) {
   const auto of = [&](std::uint32_t tasks, const TaskShape& shape) {
     const Resources each = unwrap(parse_resources(shape.resources));

@@ -1,4 +1,4 @@
-// Unsupported: a part of a scenario that the backend `linux` does not support.
+// Unsupported describes a part of a scenario that the `linux` backend does not support.
 #pragma once
 
 #include <string>
@@ -9,16 +9,21 @@
 namespace meseta::planning {
 
 struct Unsupported {
-  std::string part;  // See place_of_part().
+  // The path of the part in the scenario, such as `goals[2]`. place_of_part() finds its location in
+  // the file.
+  std::string part;
   std::string why;
-  std::string expected;  // A valid value. Empty: the part can be left out.
+  // A description of what would be valid instead. It is empty if the part can simply be left out.
+  std::string expected;
 };
 
-// Limits for one computer. Each agent and task needs several processes.
+// The limits for running a scenario with real tasks on one computer, where each agent and each task
+// needs several processes.
 inline constexpr std::uint64_t kRealAgentsMax = 1'000;
 inline constexpr std::uint64_t kRealTasksMax = 4'000;
 
-// Removes the parts that can be left out from the scenario.
+// Returns the parts of the scenario that the `linux` backend does not support. The parts that can
+// be left out are also removed from `scenario`.
 [[nodiscard]] std::vector<Unsupported> strip_for_one_computer(Scenario& scenario);
 
 }  // namespace meseta::planning

@@ -49,7 +49,7 @@ void VictimWatch::ended(const Run& run, TaskState state, Time now) {
   const Ref<PreemptionCause> cause = cause_of({run.framework, run.task.name}, state);
   if (!cause) return;
   const std::uint32_t* const framework = census_.find(run.framework);
-  CHECK(framework != nullptr);  // It has subscribed before it launched a task.
+  CHECK(framework != nullptr);  // A framework subscribes before it launches a task.
   const Usage::Amounts amounts = Usage::amounts_of(*run.task.resources);
   const Duration ran = now - std::min(run.started, now);
   for (Losses* const losses : {&losses_[std::nullopt], &losses_[*framework]}) {
@@ -68,7 +68,7 @@ void VictimWatch::gone(const Run& run, Time now) {
   tasks_.erase(id);
 }
 
-// The frameworks of a scenario name a shape by the number of its demand.
+// A scenario's frameworks use the index of a demand as the name of its shape.
 bool VictimWatch::explains(const Census::Wait& wait) const {
   const auto found = clearings_.find({wait.framework, Text(std::to_string(wait.demand))});
   if (found == clearings_.end()) return false;

@@ -1,12 +1,12 @@
-// VictimWatch is the count of the tasks that preemption ends, and of the work that is lost with
-// them.
+// VictimWatch counts the tasks that are ended by preemption (the victims), and the work that is
+// lost with them.
 //
 //     start              kill            end
 //       |------------------|--- grace ----|
 //       |<----------- lost work --------->|
 //
-// It looks at agents, not at masters. So a kill counts once, however many masters send it, and not
-// at all if it never arrives or if the task ends by itself in its grace period.
+// It observes agents, not masters. So a kill counts once, even if several masters send it. A kill
+// does not count if it never arrives, or if the task ends by itself during its grace period.
 #pragma once
 
 #include <cstdint>
@@ -25,10 +25,11 @@ namespace meseta::planning {
 
 class VictimWatch final : public Checker {
  public:
-  // The census must outlive this.
+  // `census` must outlive this object.
   explicit VictimWatch(const Census& census) : census_(census) {}
 
-  // After each event, with the true time.
+  // Must be called after each event. `now` is the simulator's true time, not the time on a node's
+  // clock.
   void see(const Event& event, Time now);
 
   void launched(const Run& run, Time now) override;
@@ -36,13 +37,17 @@ class VictimWatch final : public Checker {
   void ended(const Run& run, TaskState state, Time now) override;
   void gone(const Run& run, Time now) override;
 
-  // Before gone(): the preemption that has ended a task in this state, or null.
+  // Returns the preemption that caused the task to end in `state`, or null if the task was not
+  // preempted. Call this before gone() is called for the task.
   [[nodiscard]] Ref<PreemptionCause> cause_of(const TaskId& task, TaskState state) const;
-  // Whether victims were leaving for the task's demand during most of a wait that ends now.
+  // Returns true if, for more than half of this wait, tasks preempted for the waiting task's demand
+  // were still shutting down. The wait must end at the current time.
   [[nodiscard]] bool explains(const Census::Wait& wait) const;
-  // So far, of one framework or of all. Without the fractions.
+  // Returns the preemptions so far for one framework, or for all frameworks if `framework` has no
+  // value. The fractions `cpus` and `gpus` of the result are not set.
   [[nodiscard]] Preemptions counted(std::optional<std::uint32_t> framework) const;
-  // The summary must have its duration and its frameworks. `total` is what the cluster has.
+  // Fills the preemption metrics of `summary`, whose `simulated` and `frameworks_detail` must
+  // already be set. `total` is the capacity of the cluster.
   void fill(Summary& summary, const Usage::Amounts& total) const;
 
  private:
@@ -51,12 +56,13 @@ class VictimWatch final : public Checker {
     std::uint64_t for_loans = 0;
     Usage::Integrals work{};
   };
-  // The times in which at least one victim was leaving for a shape.
+  // The periods during which at least one preempted task was shutting down to free capacity for one
+  // shape of demand.
   struct Clearing {
     struct Span {
       Time begin;
       Time end;
-      Duration before;  // The sum of the earlier spans.
+      Duration before;  // The total length of all earlier spans.
     };
     std::vector<Span> spans;
     std::uint32_t victims = 0;
@@ -78,9 +84,14 @@ class VictimWatch final : public Checker {
 
   const Census& census_;
   Time now_;
-  Lookup<TaskId, Victim, TaskHash> tasks_;  // All that agents have. Only victims have a cause.
-  std::map<std::optional<std::uint32_t>, Losses> losses_;         // By framework, and of all.
-  std::map<std::pair<std::uint32_t, Text>, Clearing> clearings_;  // By framework and shape.
+  // All tasks that are currently on agents. Only preempted tasks have a `cause`.
+  Lookup<TaskId, Victim, TaskHash> tasks_;
+  // The preempted tasks and their lost work, keyed by framework index. The key nullopt holds the
+  // total.
+  std::map<std::optional<std::uint32_t>, Losses> losses_;
+  // The periods of preemption, keyed by the framework and the shape for which the tasks were
+  // preempted.
+  std::map<std::pair<std::uint32_t, Text>, Clearing> clearings_;
 };
 
 }  // namespace meseta::planning

@@ -7,7 +7,8 @@ namespace meseta::planning {
 
 namespace {
 
-// The allocator is asked about this time from now, when no refusal of an offer holds any more.
+// The allocator is queried for a time this far in the future, when all filters from declined offers
+// have expired.
 constexpr Duration kRefusalsMax = days(366);
 
 }  // namespace

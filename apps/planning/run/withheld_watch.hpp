@@ -1,7 +1,8 @@
-// WithheldWatch: asks the allocator from time to time why it offers too little for tasks that wait.
+// WithheldWatch periodically asks the allocator why it does not offer enough resources for waiting
+// tasks.
 //
-// A framework sees only what it is offered. That a quota or the largest offer keeps free resources
-// from it, the allocator alone knows.
+// A framework sees only the offers that it gets. Only the allocator knows whether a quota or
+// `max_offer` keeps free resources from the framework.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +17,10 @@ namespace meseta::planning {
 
 class WithheldWatch final : public Checker {
  public:
-  static constexpr std::uint32_t kQuestionsMax = 16;  // At one time.
+  // The maximum number of queries to the allocator in one call of look().
+  static constexpr std::uint32_t kQuestionsMax = 16;
 
-  // Both must outlive this.
+  // `world` and `tally` must outlive this object.
   WithheldWatch(const World& world, Tally& tally) : world_(world), tally_(tally) {}
 
   void look(const Sight& sight) override;
@@ -26,10 +28,12 @@ class WithheldWatch final : public Checker {
  private:
   const World& world_;
   Tally& tally_;
-  std::uint32_t next_ = 0;  // The framework to begin with.
+  // The framework with which the next call of look() begins, so that frameworks take turns.
+  std::uint32_t next_ = 0;
 };
 
-// What the allocator would withhold of free resources from a demand of the framework.
+// Returns the reason why the allocator would withhold free resources from this demand of the
+// framework, or nullopt if it would withhold nothing.
 [[nodiscard]] std::optional<Obstacle> withheld(const Allocator& allocator, FrameworkId framework,
                                                const Demand& demand, Time now);
 

@@ -56,7 +56,7 @@ MaybeNumber mean_of_samples(const Samples& samples) {
   return quotient_of(sum_of_samples(samples), static_cast<double>(samples.size()));
 }
 
-// The smallest value that this percentage of the samples does not exceed.
+// Returns the smallest value that at least `percent` percent of the samples do not exceed.
 MaybeNumber percentile_of(Samples samples, std::size_t percent) {
   if (samples.empty()) return std::nullopt;
   const auto at =
@@ -65,7 +65,7 @@ MaybeNumber percentile_of(Samples samples, std::size_t percent) {
   return *at;
 }
 
-// The standard deviation divided by the mean.
+// Returns the coefficient of variation, which is the standard deviation divided by the mean.
 MaybeNumber variation_of(const Samples& samples) {
   const double mean = mean_of_samples(samples).value_or(0);
   double squares = 0;
@@ -74,7 +74,8 @@ MaybeNumber variation_of(const Samples& samples) {
   return std::sqrt(squares / static_cast<double>(samples.size())) / mean;
 }
 
-// The variance of the number of jobs in a window, divided by its mean.
+// Returns the index of dispersion: the variance of the number of jobs submitted per `window`,
+// divided by the mean of that number.
 MaybeNumber dispersion_of(JobList jobs, Duration window) {
   const std::int64_t windows = jobs.empty() ? 0 : (jobs.back()->submit - jobs[0]->submit) / window;
   if (windows < 2) return std::nullopt;
@@ -87,7 +88,8 @@ MaybeNumber dispersion_of(JobList jobs, Duration window) {
   return variation * variation * mean_of_samples(counts).value_or(0);
 }
 
-// Equal values get the mean of their ranks. The mean of all ranks is 0.
+// Replaces each sample by its rank, shifted so that the mean of all ranks is 0. Equal samples get
+// the mean of their ranks.
 Samples ranks_of(Samples samples) {
   Samples sorted = samples;
   std::sort(sorted.begin(), sorted.end());
@@ -98,7 +100,7 @@ Samples ranks_of(Samples samples) {
   return samples;
 }
 
-// Spearman's, of CPUs and duration.
+// Returns Spearman's rank correlation between the jobs' CPUs and their durations.
 MaybeNumber size_correlation_of(JobList jobs) {
   Samples sizes;
   for (const TraceJob* job : jobs) {
@@ -112,7 +114,7 @@ MaybeNumber size_correlation_of(JobList jobs) {
   return quotient_of(product(a, b), std::sqrt(product(a, a) * product(b, b)));
 }
 
-// The most CPUs that are in use if no job waits.
+// Returns the peak number of CPUs that would be in use if no job had to wait.
 double peak_cpus_of(JobList jobs) {
   std::vector<std::pair<Duration, double>> changes;
   for (const TraceJob* job : jobs) {
@@ -202,7 +204,7 @@ std::vector<WorkloadFigure> workload_figures(JobList jobs, Duration start) {
 
 std::vector<WorkloadFigure> workload_distances(JobList recorded, JobList drawn) {
   using enum WorkloadFigure::Unit;
-  // In whole seconds, as most traces have no finer times.
+  // The gaps are compared in whole seconds, because most traces do not record finer times.
   const auto rounded = [](Samples times) {
     for (double& time : times) time = std::round(time);
     return times;

@@ -1,5 +1,6 @@
-// WorkloadFigures describe jobs without a cluster: when they arrive, how large they are and how
-// long they run. docs/reference/traces.md defines them.
+// This file computes statistics of a list of jobs, independent of any cluster: when the jobs
+// arrive, how large they are and how long they run. docs/reference/traces.md defines the
+// statistics.
 #pragma once
 
 #include <cstdint>
@@ -15,20 +16,22 @@ namespace meseta::planning {
 struct WorkloadFigure {
   enum class Unit : std::uint8_t { Number, Fraction, Seconds };
 
-  std::string key;    // In JSON.
-  std::string label;  // In the table.
+  std::string key;    // The name of the statistic in JSON.
+  std::string label;  // The name of the statistic in the printed table.
   Unit unit = Unit::Number;
-  std::optional<double> value;  // Without: there is nothing to measure.
+  std::optional<double> value;  // The value, or nullopt if there is nothing to measure.
 };
 
-// Ordered by submission.
+// A list of jobs, sorted by submission time.
 using JobList = std::span<const TraceJob* const>;
 
-// Always the same figures in the same order. Days count from `start`, which no job is before.
+// Returns the statistics of `jobs`, always the same statistics in the same order. The hours of a
+// day are counted from `start`, and no job may be submitted before `start`.
 [[nodiscard]] std::vector<WorkloadFigure> workload_figures(JobList jobs, Duration start);
 
-// How much the distributions of gaps, sizes and durations differ, from 0 to 1: the largest
-// difference between the shares of jobs that are below some value (Kolmogorov and Smirnov).
+// Returns how much two job lists differ in the gaps between submissions, in job sizes and in
+// durations. Each value is the Kolmogorov-Smirnov distance, from 0 to 1: the largest difference
+// between the two cumulative distributions.
 [[nodiscard]] std::vector<WorkloadFigure> workload_distances(JobList recorded, JobList drawn);
 
 }  // namespace meseta::planning
