@@ -1,4 +1,4 @@
-// agent_facts.hpp has what a plan asks about an agent, apart from its tasks.
+// This file has helpers with which capacity plans look up properties of an agent.
 #pragma once
 
 #include <string>
@@ -8,11 +8,13 @@
 
 namespace meseta::planning {
 
-// By the labels and taints that Kubernetes gives such nodes.
+// Returns true if the agents have a label or taint with which Kubernetes marks its control plane
+// nodes.
 [[nodiscard]] bool is_control_plane(const AgentClass& agents);
-// Why autoscalers keep its agents. Empty: they do not.
+// Returns the name of the mark that forbids autoscalers to remove these agents, or an empty string
+// if they have no such mark.
 [[nodiscard]] std::string autoscaler_mark(const AgentClass& agents);
-// The used part of its fullest resource.
+// Returns the utilization of an agent's most used resource, as a fraction.
 [[nodiscard]] double fullness_of(const Resources& total, const Quantities& free);
 
 }  // namespace meseta::planning

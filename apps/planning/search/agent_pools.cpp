@@ -8,7 +8,8 @@ AgentPools::AgentPools(const Arrangement& cluster, const Reach& reach) {
   const ClusterState& state = cluster.state();
   const placement::RuleIndex& rules = cluster.rule_index();
   boost::disjoint_sets_with_storage<> pools(state.agents.size());
-  // `first` is the first agent that has been connected with the same thing, or kNowhere.
+  // Merges the pools of `agent` and `first`. `first` is the first agent seen for some rule counter
+  // or group of agents, and is set here if it is still kNowhere.
   const auto connect = [&](std::uint32_t& first, std::uint32_t agent) {
     if (first == kNowhere) first = agent;
     pools.union_set(std::size_t{first}, std::size_t{agent});
@@ -31,7 +32,8 @@ AgentPools::AgentPools(const Arrangement& cluster, const Reach& reach) {
     if (of_group[group] == kNowhere) continue;
     for (const std::uint32_t agent : reach.groups[group].agents) connect(of_group[group], agent);
   }
-  // `places_min` also counts the places of agents on which its tasks cannot run.
+  // A spread rule with `places_min` also counts domains in which its tasks cannot run. If any task
+  // has such a rule, all agents form a single pool.
   for (std::size_t agent = 0; agent < state.agents.size(); ++agent)
     of_agent.push_back(counts_places ? 0 : static_cast<std::uint32_t>(pools.find_set(agent)));
 }

@@ -1,7 +1,9 @@
-// AgentPools divides a cluster into the parts whose tasks cannot affect each other.
+// AgentPools divides the agents of a cluster into pools, such that tasks in different pools cannot
+// affect each other.
 //
-// Two agents are in one pool if a task can run on both, or if a rule of a task on one counts tasks
-// on the other. So a pool from which no agent goes has the same room as before, also after a loss.
+// Two agents are in the same pool if some task can run on both, or if a placement rule of a task on
+// one agent counts tasks on the other agent. So a pool that keeps all its agents has the same
+// capacity as before, even after the loss of a failure domain.
 #pragma once
 
 #include <cstdint>
@@ -12,13 +14,14 @@
 namespace meseta::planning {
 
 struct AgentPools {
-  // All tasks must be on their agents.
+  // Computes the pools. All running tasks must still be on their agents in `cluster`.
   AgentPools(const Arrangement& cluster, const Reach& reach);
 
-  // Returns, by pool, whether it has an agent that `chosen` lacks.
+  // Returns, for each pool, whether it has an agent that is not in `chosen`.
   [[nodiscard]] std::vector<bool> reduced_by(const Selection& chosen) const;
 
-  std::vector<std::uint32_t> of_agent;  // A pool has the number of one of its agents.
+  // For each agent, the id of its pool. A pool's id is the index of one of its agents.
+  std::vector<std::uint32_t> of_agent;
 };
 
 }  // namespace meseta::planning

@@ -1,5 +1,6 @@
-// The architecture of an agent is its label `kubernetes.io/arch`. No rule says whether the image of
-// a task runs on another one.
+// This file keeps plans from moving tasks to another CPU architecture. An agent's architecture is
+// its label `kubernetes.io/arch`. Placement rules do not say whether a task's image also runs on
+// other architectures.
 #pragma once
 
 #include <optional>
@@ -12,12 +13,16 @@ namespace meseta::planning {
 
 using Architectures = std::vector<std::string>;
 
-// Keeps each set of rules away from the architectures on which none of its recorded tasks runs.
-// Returns those on which no task runs at all. No value, and no change, if there is no choice.
+// Adds a constraint to each set of placement rules, so that its tasks avoid the architectures on
+// which none of them runs today. Returns the architectures on which no task runs at all. Returns
+// nullopt and changes nothing if the cluster has only one architecture, or if no task runs on an
+// agent with this label.
 [[nodiscard]] std::optional<Architectures> keep_architectures(Scenario& scenario);
-// Rules that name an architecture, and those for every agent, stay as they are.
+// Adds a constraint against the `avoided` architectures to `rules`. Rules that already name an
+// architecture, and rules with `every_agent`, stay unchanged.
 void avoid_architectures(placement::Rules& rules, const Architectures& avoided);
-// Removes the taint by which an import closes classes of an architecture that the cluster lacks.
+// Allows tasks on agent classes whose architecture the cluster does not have yet, by removing the
+// taint with which the import blocks these classes.
 void open_architectures(Scenario& scenario);
 
 }  // namespace meseta::planning

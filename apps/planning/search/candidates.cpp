@@ -27,7 +27,8 @@ Covering::Row row_of_supply(const Supply& supply, const Candidates& candidates) 
   }
   if (supply.less_a_domain) row.needs += std::max(smallest, largest_fixed);
   if (row.needs <= 0 || row.needs > 1e15) return row;
-  // Whole agents give only multiples of their common divisor.
+  // Whole agents can only supply a multiple of the greatest common divisor of their amounts, so the
+  // requirement can be rounded up to such a multiple.
   std::int64_t unit = 0;
   for (double& gives : row.gives) {
     gives = std::min(gives, row.needs);
@@ -38,7 +39,7 @@ Covering::Row row_of_supply(const Supply& supply, const Candidates& candidates) 
   return row;
 }
 
-// Each mix that meets `strong` meets `weak`.
+// Returns true if every mix that satisfies the constraint `strong` also satisfies `weak`.
 bool row_implies(const Covering::Row& strong, const Covering::Row& weak) {
   return std::ranges::equal(strong.gives, weak.gives,
                             [&](double a, double b) { return a * weak.needs <= b * strong.needs; });

@@ -1,4 +1,5 @@
-// Candidates is the agents among which a search chooses, in columns of similar ones.
+// Candidates holds the agents among which a search chooses. Similar agents are grouped into
+// columns, and each column is one variable of the integer program in `covering`.
 #pragma once
 
 #include <cstdint>
@@ -12,26 +13,31 @@ namespace meseta::planning {
 
 struct Candidates {
   struct Options {
-    Selection fixed;                      // They are in each selection, and cost nothing.
-    std::vector<std::uint32_t> optional;  // Those that are better to have are first.
-    std::vector<std::int64_t> prices;     // By class.
-    bool singly = false;                  // Each agent has its own column.
-    std::uint64_t tolerated = 0;          // See supplies_of().
+    Selection fixed;  // The agents that are part of every selection. Their price is not counted.
+    // The agents that the search may choose or omit, with the preferred agents first.
+    std::vector<std::uint32_t> optional;
+    std::vector<std::int64_t> prices;  // The price of one agent of each class.
+    bool singly = false;               // If true, each optional agent gets a column of its own.
+    // The number of tasks that may be left unplaced. See supplies_of().
+    std::uint64_t tolerated = 0;
   };
 
-  // All of them must be in the cluster.
+  // All fixed and optional agents must currently be present in `cluster`.
   Candidates(const Arrangement& cluster, const Reach& reach, const Survival& survival,
              const Options& options);
 
-  // With the first agents of each column, as far as it has enough.
+  // Returns the fixed agents plus the first `mix[j]` agents of each column j. A column that has
+  // fewer agents contributes all of them.
   [[nodiscard]] Selection selection_of(const Mix& mix) const;
   [[nodiscard]] Mix mix_of(const Selection& chosen) const;
 
   Selection fixed;
   std::vector<std::uint32_t> optional;
   std::vector<std::vector<std::uint32_t>> columns;
-  std::vector<std::uint32_t> column_of;  // By agent, or kNowhere.
-  std::vector<Supply> supplies;          // Those of which the fixed agents have too little.
+  // For each agent, the index of its column, or kNowhere if the agent is not optional.
+  std::vector<std::uint32_t> column_of;
+  // The capacity requirements that the fixed agents alone do not satisfy.
+  std::vector<Supply> supplies;
   Covering covering;
 };
 

@@ -18,10 +18,12 @@ namespace meseta::planning {
 namespace {
 
 constexpr Site kCompactionOrder{"plan.compaction_order"};
-// Runs with copies of the cluster are slow, and seeds differ by more than such a step.
+// When the cluster has to grow, the search uses steps of about 1/128 of its size. Finer steps are
+// not worthwhile, because such large runs are slow and the seeds differ by more than one step.
 constexpr std::uint32_t kCopiedStepsMin = 128;
 
-// The agents of one copy of the cluster.
+// Returns the agent indices in a random order, which is different for each seed and for each copy
+// of the cluster.
 std::vector<std::uint32_t> shuffled_agents(std::uint32_t agents, std::uint64_t seed,
                                            std::uint32_t copy) {
   const Choices choices(seed);
@@ -33,7 +35,8 @@ std::vector<std::uint32_t> shuffled_agents(std::uint32_t agents, std::uint64_t s
   return order;
 }
 
-// Whole copies of the cluster, and a random part of one more.
+// Returns the scenario with `count` agents: as many whole copies of the cluster as fit into
+// `count`, plus a random subset of one more copy.
 Scenario with_first_agents(Scenario scenario, std::uint32_t count) {
   const std::uint32_t present = agent_count(scenario);
   const std::uint32_t whole = count / present;
@@ -55,7 +58,7 @@ Scenario with_first_agents(Scenario scenario, std::uint32_t count) {
   return scenario;
 }
 
-// Tasks that no agent could take even if it were empty.
+// Removes the tasks that no agent could run even if it were empty, and returns their number.
 std::uint64_t drop_hopeless_tasks(ClusterState& state) {
   std::vector<bool> possible(state.shapes.size());
   const auto could_run = [&](std::uint32_t index, std::uint32_t agent) {

@@ -12,8 +12,10 @@ namespace {
 
 constexpr double kSimplexNoise = 1e-10;
 
-// The dual simplex method. The variables are the agents above `least`, and then the surplus of each
-// row. A line gives a basic variable by the others, which are 0, and ends with its value.
+// DualSimplex solves the linear relaxation with the dual simplex method. The variables are the
+// number of agents above `range.least` for each column, followed by the surplus of each constraint.
+// Each entry of `lines_` expresses one basic variable in terms of the non-basic variables, which
+// are 0. The last number of the entry is the basic variable's current value.
 class DualSimplex {
  public:
   DualSimplex(const Covering& covering, const MixRange& range)
@@ -35,7 +37,7 @@ class DualSimplex {
     }
   }
 
-  // False at the end.
+  // Performs one pivot. Returns false if the solution is optimal or no pivot is possible.
   bool step(Effort& effort) {
     std::size_t worst = lines_.size();
     double most = kSimplexNoise;
@@ -73,7 +75,8 @@ class DualSimplex {
     return values;
   }
 
-  // What all that a row needs is worth.
+  // Returns the dual value of each constraint. The constraints are scaled to need 1, so this is the
+  // price of the constraint's whole requirement.
   [[nodiscard]] std::vector<double> duals() const {
     std::vector<double> values(limits_.size() - width_);
     for (std::size_t j = 0; j < width_; ++j) {
@@ -102,12 +105,14 @@ class DualSimplex {
   std::vector<double> prices_;
   std::vector<std::size_t> basic_;
   std::vector<std::size_t> others_;
-  std::vector<double> limits_;  // By variable.
-  std::vector<bool> mirrored_;  // The variable counts down from its limit.
+  std::vector<double> limits_;  // The upper limit of each variable.
+  // For each variable, whether it has been replaced by its distance from its upper limit.
+  std::vector<bool> mirrored_;
 };
 
-// Weak duality holds for any values that are not negative, so errors of the simplex method can only
-// make this bound weaker.
+// Returns a lower bound for the price, and stores the reduced cost of each column in `rest`. By
+// weak duality, the bound is valid for any non-negative dual values, so numerical errors in the
+// simplex method can only make it weaker.
 Int128 bound_by_duals(const Covering& covering, const MixRange& range,
                       const std::vector<double>& duals, std::vector<double>& rest) {
   rest.assign(covering.prices.begin(), covering.prices.end());
@@ -151,7 +156,7 @@ const Covering::Row* Covering::unmet_by(const Mix& mix) const {
 Covering::Relaxed Covering::relax(const MixRange& within, Effort& effort) const {
   effort.spend((rows.size() + 4) * (prices.size() + 8));
   DualSimplex simplex(*this, within);
-  // The limit ends a cycle.
+  // Limit the number of steps, in case the simplex method cycles.
   std::size_t steps = 20 * (rows.size() + prices.size());
   while (steps > 0 && !effort.spent() && simplex.step(effort)) --steps;
   Relaxed relaxed{simplex.agents()};

@@ -1,6 +1,8 @@
-// Covering is conditions that each good mix of agents meets, as an integer linear program.
+// Covering is an integer linear program that states necessary conditions for a mix of agents to
+// hold the tasks.
 //
-// A mix that meets them can still be too small. So their cheapest solution is a lower bound.
+// A mix that satisfies the conditions can still be too small. So the cheapest solution is only a
+// lower bound for the price.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +12,8 @@
 
 namespace meseta::planning {
 
-// Steps that a search may still take. With a clock, the answer would depend on the machine.
+// Effort is the number of steps that a search may still take. Searches count steps instead of time,
+// so that the answer does not depend on the speed of the machine.
 struct Effort {
   std::int64_t left = 0;
 
@@ -18,7 +21,7 @@ struct Effort {
   [[nodiscard]] bool spent() const { return left <= 0; }
 };
 
-// The number of agents of each column.
+// The number of agents for each column. A column is one kind of agent that a search can choose.
 using Mix = std::vector<std::uint32_t>;
 
 struct MixRange {
@@ -27,18 +30,24 @@ struct MixRange {
 };
 
 struct Covering {
+  // One constraint of the program: the chosen agents must together supply at least `needs`.
   struct Row {
-    std::vector<double> gives;  // By an agent of each column. Not negative.
-    double needs = 0;           // Positive.
+    // For each column, the amount that one agent supplies. No amount is negative.
+    std::vector<double> gives;
+    double needs = 0;  // The required total, which must be positive.
 
     [[nodiscard]] double given_by(const Mix& mix) const;
     [[nodiscard]] bool is_met_with(double given) const { return given >= needs * (1 - 1e-10); }
   };
-  // The cheapest mix if agents could be divided.
+  // The solution of the linear relaxation: the cheapest mix if fractional agents were allowed.
   struct Relaxed {
     std::vector<double> mix;
-    Int128 bound = 0;  // It holds even if the effort ended before `mix` was found.
-    std::vector<double> overprices = {};  // What an agent costs above what it gives to the rows.
+    // A lower bound for the price. It is valid even if the effort ran out before the optimal `mix`
+    // was found.
+    Int128 bound = 0;
+    // For each column, the reduced cost: the agent's price minus the value of what it supplies to
+    // the constraints.
+    std::vector<double> overprices = {};
   };
 
   std::vector<std::int64_t> prices;
@@ -46,7 +55,8 @@ struct Covering {
   std::vector<Row> rows = {};
 
   [[nodiscard]] Int128 price_of(const Mix& mix) const;
-  // Null if the mix meets all rows.
+  // Returns the first constraint that the mix violates, or null if the mix satisfies all
+  // constraints.
   [[nodiscard]] const Row* unmet_by(const Mix& mix) const;
   [[nodiscard]] Relaxed relax(const MixRange& within, Effort& effort) const;
 };

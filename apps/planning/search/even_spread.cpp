@@ -48,7 +48,8 @@ std::optional<Mix> EvenSpread::place(const Mix& totals) const {
   const std::vector<Capacity> shares = shares_in(totals);
   Mix placed(offers_.columns.size());
   std::vector<Capacity> of_group(placed.size());
-  // The last entry of these two stands for all columns without a site.
+  // `of_site` and `free` have one extra entry at the end, which stands for all agents without a
+  // site.
   std::vector<Capacity> of_site(offers_.sites.size() + 1);
   Mix free(of_site.size(), UINT32_MAX);
   for (std::size_t s = 0; s < offers_.sites.size(); ++s)
@@ -67,7 +68,8 @@ std::optional<Mix> EvenSpread::place(const Mix& totals) const {
   std::iota(order.begin(), order.end(), 0);
   for (const std::size_t i : order) add(i, std::min(totals[i], offers_.columns[i].count));
 
-  // Classes with few sites choose first. Small agents come last, and even out what is left.
+  // Place the classes with the fewest possible sites first. Among equal classes, place small agents
+  // last, so that they even out the remaining differences.
   std::ranges::stable_sort(order, {}, [&](std::size_t i) {
     return std::pair(columns_[i].size(), -std::ranges::max(shares[i]));
   });
@@ -76,7 +78,8 @@ std::optional<Mix> EvenSpread::place(const Mix& totals) const {
     const auto crowding = [&](const Capacity& present) {
       return std::inner_product(share.begin(), share.end(), present.begin(), 0.0);
     };
-    // A full site comes last. Of equal sites, the one with the most free places comes first.
+    // A site without free places ranks last. Among equally loaded sites, the site with the most
+    // free places ranks first.
     const auto rank = [&](std::uint32_t i) {
       return std::tuple(free[site_of(i)] == 0, crowding(of_group[groups_[i]]),
                         crowding(of_site[site_of(i)]), ~free[site_of(i)]);

@@ -28,7 +28,8 @@ Exhaustion::Exhaustion(Arrangement& cluster, const std::vector<bool>& marked, Pr
   for (std::uint32_t agent = 0; agent < cluster.state().agents.size(); ++agent) {
     if (!cluster.open(agent)) continue;
     open_.push_back(agent);
-    // The arrangement chooses among reservations, as it does among cards.
+    // If an agent has reservations, Arrangement chooses which of them a task uses, as it does for
+    // GPU cards. The other choices are not tried, so the search is incomplete.
     if (!cluster.free(agent).simple() && !cluster.free(agent).reserved().empty())
       proof_.gaps = true;
   }
@@ -79,7 +80,8 @@ bool Exhaustion::extend(Round& round) {
   }
   const Arrangement::Mark mark = cluster_.mark();
   if (round.left.empty() && round.then(round.done)) return true;
-  // Which task a budget lets go first is not varied.
+  // If a disruption budget delays some evictions, only one order of the evictions is tried, so the
+  // search may be incomplete.
   if (!evict_within_budgets(cluster_, round.left, round.done.size()) && !round.any_order)
     proof_.gaps = true;
   if (std::ranges::none_of(round.left, [&](const Move& move) { return is_stranded(move.task); })) {

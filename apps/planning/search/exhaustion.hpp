@@ -1,4 +1,5 @@
-// Exhaustion tries each placement of a few tasks, and each order of them if that can matter.
+// Exhaustion is an exhaustive search for a placement of a few tasks. It tries every assignment to
+// agents, and also every order of the tasks if the order can matter.
 #pragma once
 
 #include <cstdint>
@@ -12,27 +13,31 @@
 
 namespace meseta::planning {
 
-// Whether a task's place can depend on tasks on other agents.
+// Returns true if, under these rules, the agents that a task may use can depend on the tasks on
+// other agents.
 [[nodiscard]] bool looks_beyond_agent(const placement::Rules& rules);
 
 class Exhaustion {
  public:
   static constexpr std::size_t kTasksMax = 40;
 
-  // What all parts of one proof share.
+  // Proof is the state shared by all searches that together try to prove that no placement exists.
   struct Proof {
     Effort effort;
-    bool gaps = false;  // Some placement was not tried.
+    // True if some placement was not tried, so that a failed search proves nothing.
+    bool gaps = false;
 
     [[nodiscard]] bool holds() const { return !gaps && !effort.spent(); }
   };
 
-  // Tasks of one shape are alike if `marked` is equal for them. All must outlive the exhaustion.
+  // Tasks with the same shape are treated as interchangeable only if they have the same value in
+  // `marked`. All arguments must outlive this object.
   Exhaustion(Arrangement& cluster, const std::vector<bool>& marked, Proof& proof);
 
-  // Looks for a placement after which `then` holds, and leaves the cluster so, or else unchanged.
-  // Tasks that have an agent are evicted as soon as their budgets allow. `then` can call place()
-  // again, with another `stage`.
+  // Searches for a placement of `tasks` for which the callback `then` returns true. On success,
+  // returns true and leaves the tasks placed. Otherwise the cluster is unchanged. Tasks that are
+  // still on an agent are evicted as soon as their disruption budgets allow. `then` may call
+  // place() again, with a different `stage`.
   bool place(std::span<const std::uint32_t> tasks, std::uint32_t stage,
              const std::function<bool(const std::vector<Move>&)>& then);
 
@@ -41,7 +46,8 @@ class Exhaustion {
     std::vector<Move> left;
     std::vector<Move> done;
     std::uint32_t stage;
-    bool any_order;  // If not, each order is tried.
+    // True if the order of the tasks does not matter. If false, every order is tried.
+    bool any_order;
     const std::function<bool(const std::vector<Move>&)>& then;
   };
 
@@ -53,7 +59,9 @@ class Exhaustion {
   const std::vector<bool>& marked_;
   Proof& proof_;
   std::vector<std::uint32_t> open_;
-  std::uint64_t hash_ = 0;  // Of the stages and moves so far, whatever their order.
+  // A hash of the stages and moves so far that does not depend on their order. It detects states
+  // that were already searched.
+  std::uint64_t hash_ = 0;
   std::unordered_set<std::uint64_t> seen_;
 };
 

@@ -18,11 +18,13 @@ namespace {
 
 constexpr std::int64_t kFewestBoundSteps = 100'000'000;
 constexpr std::uint32_t kFewestEffortPercent = 2;
-// For the start of a framework, and for messages.
+// The extra time that a task may wait, to allow for the startup of its framework and for message
+// delays.
 constexpr Duration kWaitSlack = seconds(2);
 constexpr Duration kNeverEnds = days(36'500);
 
-// Tasks that no agent can run do not count.
+// Returns a lower bound for the number of agents that the tasks of `state` need, if `tolerated`
+// tasks may stay unplaced. Tasks that no agent can run are ignored.
 std::uint64_t bound_of_agents(const ClusterState& state, std::uint64_t tolerated,
                               std::uint32_t copies) {
   Arrangement cluster(state);
@@ -43,14 +45,16 @@ std::uint64_t bound_of_agents(const ClusterState& state, std::uint64_t tolerated
                                                        covering.price_of(covering.range.most) + 1));
 }
 
-// From when until when tasks surely run, unless they are pending.
+// SureRuns collects the period during which each task must be running, unless the task counts as
+// pending.
 class SureRuns {
  public:
   SureRuns(ClusterState& state, Duration wait)
       : state_(state),
         wait_(wait + kWaitSlack),
         end_(state.scenario.duration.value_or(kNeverEnds)) {
-    // A task that is lost may wait again.
+    // Consider only the time before the first fault, because a task that is lost may have to wait
+    // again.
     for (const FaultSpec& fault : state.scenario.faults) end_ = std::min(end_, fault.at);
     state.tenant_of(nullptr, "*");
   }
@@ -79,7 +83,8 @@ class SureRuns {
     }
   }
 
-  // Gives the state the tasks of the time with the most of a resource.
+  // Replaces the tasks of the state with the tasks that must be running when the demand for the
+  // resource `name` is highest.
   void show_peak(KnownName name) {
     std::vector<std::pair<Duration, Int128>> changes;
     for (const Run& run : runs_) {

@@ -1,4 +1,5 @@
-// fewest_agents.hpp has how few agents can hold a workload if they are chosen, and not drawn.
+// This file estimates the smallest number of agents that can run a workload if the agents are
+// chosen deliberately instead of at random.
 #pragma once
 
 #include <cstdint>
@@ -9,13 +10,15 @@
 namespace meseta::planning {
 
 struct FewestAgents {
-  std::uint64_t bound = 1;  // With fewer, more tasks are pending than the compaction allows.
+  // A lower bound. With fewer agents, more tasks are pending than `meseta plan compact` allows.
+  std::uint64_t bound = 1;
   std::optional<std::uint64_t> enough = {};
 };
 
 [[nodiscard]] FewestAgents fewest_recorded(const ClusterState& state, const Compaction& drawn);
-// It counts the tasks that must run at one time, as they have waited long enough and cannot have
-// ended. It gives no `enough`.
+// Returns a lower bound for the number of agents of a simulated workload, and leaves `enough`
+// unset. The bound counts the tasks that must be running at the same time, because their allowed
+// wait is over and they cannot have ended yet.
 [[nodiscard]] FewestAgents fewest_simulated(const Scenario& scenario, std::uint64_t seed,
                                             const CompactionRules& rules, const Compaction& drawn);
 

@@ -28,7 +28,7 @@ GoalMixSearch::GoalMixSearch(const Offers& offers, MixTrials& trials, Options op
       by_class_(offers.choice_by_class),
       by_column_(offers.choice),
       options_(options) {
-  // A scenario has at least one agent.
+  // Require at least one agent, because a scenario without agents is invalid.
   for (Covering* const choice : {&by_class_, &by_column_})
     choice->rows.push_back({std::vector<double>(choice->prices.size(), 1), 1});
 }
@@ -41,7 +41,7 @@ Result<bool> GoalMixSearch::passes(const Mix& placed) {
   if (!trials_.tried().contains(placed) && (exhausted() || by_column_.unmet_by(placed) != nullptr))
     return false;
   auto good = trials_.screen(placed);
-  // If two mixes have the same price, the one with fewer agents is better.
+  // Between two mixes with the same price, prefer the mix with fewer agents.
   const auto rank = [&](const Mix& mix) {
     return std::pair(by_column_.price_of(mix), std::accumulate(mix.begin(), mix.end(), 0ULL));
   };
@@ -100,7 +100,8 @@ Mix GoalMixSearch::grown(Mix totals, Int128 money) const {
   for (std::size_t i = 0; i < totals.size(); ++i) {
     if (totals[i] < by_class_.range.most[i]) classes.push_back(i);
   }
-  // Equal sums for all classes rule out the most mixes. The second round spends the rest.
+  // The first round divides the money equally among the classes, because a miss then rules out the
+  // most mixes. The second round spends what is left.
   for (std::size_t turn = 0; turn < 2 * classes.size(); ++turn) {
     const std::size_t i = classes[turn % classes.size()];
     const Int128 sum = turn < classes.size() ? money / Int128{classes.size() - turn} : money;
@@ -180,7 +181,8 @@ Result<void> GoalMixSearch::try_cheapest() {
     }
     queue.drop({*placed, allowed ? *placed : by_column_.range.most});
   }
-  // A part of the cheaper mixes proves nothing. It is only tried if no good mix is known.
+  // Trying only some of the cheaper mixes proves nothing. So they are tried only if all of them can
+  // be tried, or if no good mix is known yet.
   const bool worthwhile = untried <= affordable || !found_.mix;
   found_.bound = std::min(queue.bound(), ceiling());
   for (const Mix& placed : open) {
@@ -195,7 +197,8 @@ Result<void> GoalMixSearch::try_cheapest() {
 Result<GoalMixSearch::Found> GoalMixSearch::run() {
   for (const auto step : {&GoalMixSearch::start, &GoalMixSearch::try_largest,
                           &GoalMixSearch::trim_sites, &GoalMixSearch::try_cheapest}) {
-    // The second step could use up any limit, so it leaves a quarter to the others.
+    // try_largest() could use up any number of mixes, so a quarter of the limit is reserved for the
+    // later steps.
     mixes_max_ = options_.mixes_max;
     if (step == &GoalMixSearch::try_largest) mixes_max_ -= mixes_max_ / 4;
     for (const std::optional<Mix> confirmed = found_.mix;; found_.mix = confirmed) {
@@ -205,7 +208,8 @@ Result<GoalMixSearch::Found> GoalMixSearch::run() {
       TRY(good);
       if (*good) break;
     }
-    // A good mix below the assumed bound shows that the assumptions do not hold here.
+    // If a mix meets the goals although a larger mix has missed them, the assumptions behind
+    // `assumed_bound` are false for this scenario.
     if (step != &GoalMixSearch::try_largest && found_.mix &&
         larger_miss(offers_.totals_of(*found_.mix)) != nullptr) {
       found_.assumed_bound = 0;

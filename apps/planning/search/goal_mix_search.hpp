@@ -1,14 +1,18 @@
-// GoalMixSearch looks for the cheapest placed mix that meets the goals.
+// GoalMixSearch searches for the cheapest purchase of agents that meets the goals in simulations. A
+// mix is a number of agents for each class and site, and its totals are the numbers per class (see
+// offers.hpp). A mix is good if it meets the goals.
 //
-//  1. The present totals are doubled until they are good, and each class is tried alone. New agents
-//     are spread evenly over the sites. Each good mix is cut down by bisection, class by class.
-//  2. The largest totals that are cheaper than the best mix are tried. If more agents never hurt
-//     and an even spread is best, a miss rules out all smaller totals too.
-//  3. Single agents are taken out of the best mix, site by site.
-//  4. If the limit on mixes allows it, all cheaper mixes are tried in all sites. That proves the
-//     answer without an assumption.
+//  1. The present totals are doubled until the mix is good, and each class is also tried alone. New
+//     agents are spread evenly over the sites. Each good mix is reduced by bisection, one class at
+//     a time.
+//  2. The largest totals that are cheaper than the best mix are tried. Assuming that more agents
+//     never hurt and that an even spread is best, a miss also rules out all smaller totals.
+//  3. Single agents are removed from the best mix, one site at a time.
+//  4. If Options::mixes_max allows it, all cheaper mixes are tried with all choices of sites. This
+//     proves the answer without any assumption.
 //
-// The steps only screen mixes. A step is repeated until the best mix that it found is confirmed.
+// The steps test mixes only with the quick MixTrials::screen(). A step is repeated until the best
+// mix that it found also passes MixTrials::confirm().
 #pragma once
 
 #include <cstdint>
@@ -25,15 +29,19 @@ class GoalMixSearch {
  public:
   struct Options {
     std::size_t mixes_max = 1;
-    std::uint32_t guess_max = 1;  // The most agents of a class in a mix that is only a guess.
+    // The maximum number of agents per class in a mix that the search tries as a guess.
+    std::uint32_t guess_max = 1;
   };
   struct Found {
-    std::optional<Mix> mix;  // The best confirmed placed mix.
+    // The cheapest mix that met the goals with all seeds and all failure cases, if there is one.
+    std::optional<Mix> mix;
     Int128 bound = 0;
-    Int128 assumed_bound = 0;  // The lower bound under the assumptions of step 2.
+    // A lower bound for the price, assuming that more agents never hurt and that an even spread
+    // over the sites is best.
+    Int128 assumed_bound = 0;
   };
 
-  // The offers and the trials must outlive the search.
+  // `offers` and `trials` must outlive the search.
   GoalMixSearch(const Offers& offers, MixTrials& trials, Options options);
 
   [[nodiscard]] Result<Found> run();
@@ -41,15 +49,19 @@ class GoalMixSearch {
  private:
   [[nodiscard]] bool exhausted() const { return trials_.tried().size() >= mixes_max_; }
   [[nodiscard]] Int128 ceiling() const;
-  // Screens the mix. It also returns false if the limit on mixes does not allow that.
+  // Returns true if the mix passes the quick test of MixTrials::screen(). Returns false without a
+  // test if the mix is new and the maximum number of mixes has been tried.
   [[nodiscard]] Result<bool> passes(const Mix& placed);
-  // Screens the even spread of the totals. It returns false if the free places do not hold them.
+  // Spreads `totals` evenly over the sites, and returns true if that mix passes the quick test.
+  // Returns false if the sites do not have enough free places.
   [[nodiscard]] Result<bool> passes_if_spread(const Mix& totals);
   [[nodiscard]] Result<void> cut_down(Mix totals);
   [[nodiscard]] const Mix* larger_miss(const Mix& totals) const;
-  // Returns the totals with as many more agents as the money buys and the free places hold.
+  // Returns `totals` with as many additional agents as `money` can buy and the sites have free
+  // places for.
   [[nodiscard]] Mix grown(Mix totals, Int128 money) const;
-  // Adds up to `count` agents of a class, as far as the free places and the limits allow.
+  // Adds up to `count` agents of one class to `totals`, as far as the free places and the limits of
+  // the class allow.
   void add_agents(Mix& totals, std::size_t of_class, Int128 count) const;
   [[nodiscard]] Result<void> start();
   [[nodiscard]] Result<void> try_largest();
@@ -62,8 +74,10 @@ class GoalMixSearch {
   Covering by_class_;
   Covering by_column_;
   Options options_;
-  std::size_t mixes_max_ = 0;     // The limit on mixes for the present step.
-  std::map<Mix, Mix> placed_of_;  // The even spread of all totals that were tried.
+  // The maximum number of mixes that may have been tried by the end of the current step.
+  std::size_t mixes_max_ = 0;
+  // Maps each set of totals that was tried to its even spread over the sites.
+  std::map<Mix, Mix> placed_of_;
   Found found_;
 };
 

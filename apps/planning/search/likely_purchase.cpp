@@ -10,7 +10,9 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::size_t kLikelySparesMax = 20'000;  // Beyond those of the packing.
+// The approximate limit on the spare agents that the search can add beyond those that the best
+// packing needs.
+constexpr std::size_t kLikelySparesMax = 20'000;
 
 class LikelyBuyer {
  public:
@@ -26,7 +28,7 @@ class LikelyBuyer {
     for (const ExposedTask& one : packed.exposed) survival_.excused[one.task] = true;
   }
 
-  // By class.
+  // Returns, for each class, the number of new agents that the best packing needs.
   [[nodiscard]] Mix new_agents_of_packing() const {
     Mix mix(classes_.size());
     for (const Purchase::Agent& agent : std::span(packed_.agents).subspan(present_))
@@ -34,7 +36,8 @@ class LikelyBuyer {
     return mix;
   }
 
-  // The same number of the same machines, but each in the domain that has the fewest.
+  // Returns a mix with the same number and types of machines as `added`, but moves each machine to
+  // the equivalent class in the domain that has the fewest such agents.
   [[nodiscard]] Mix spread_over_domains(const Mix& added) const {
     Mix mix(classes_.size());
     const auto size_of = [&](std::size_t i) { return (*packed_.mix)[i] - added[i] + mix[i]; };
@@ -66,7 +69,8 @@ class LikelyBuyer {
     found.moves.insert(found.moves.end(), made.placed.begin(), made.placed.end());
     found.held_back = survival_.held_back(cluster_);
     found.list_agents(cluster_, *made.chosen, options_.choice);
-    // Tasks that stay can have places that the packing could not give them.
+    // The packing's lower bound does not hold if this price is below it. This can happen because
+    // tasks that stay may be on agents that the packing could not have given them.
     if (found.price < found.bound)
       found.bound = options_.choice.price_of(options_.choice.range.least);
     return {std::move(found), made.seeds};
@@ -101,8 +105,9 @@ class LikelyBuyer {
     return classes_[a].domain != classes_[b].domain && machine(a) == machine(b);
   }
 
-  // In the reserve, the machines of the packing are first, and then the cheapest ones. Classes with
-  // the same price take turns.
+  // Returns the options for a search that starts with the packing's existing agents plus `added`.
+  // In the list of agents that the search may add, classes that are already in use come first, and
+  // then cheaper classes. Classes with the same price alternate.
   [[nodiscard]] LikelySelection::Options beginning_with(const Mix& added) const {
     LikelySelection::Options how{.start = Selection(state_.agents.size()),
                                  .effort_percent = options_.effort_percent};
@@ -133,7 +138,8 @@ class LikelyBuyer {
   const Purchase& packed_;
   const std::vector<AgentClass>& classes_;
   std::size_t present_;
-  std::vector<std::vector<std::uint32_t>> spares_;  // By class.
+  // For each class, the indices of its spare agents, which a purchase can add.
+  std::vector<std::vector<std::uint32_t>> spares_;
   ClusterState state_;
   Arrangement cluster_;
   Reach reach_;

@@ -1,6 +1,8 @@
-// LikelyPurchase is a mix of agents that holds the tasks as kube-scheduler places them.
+// LikelyPurchase is a mix of agents that is large enough for all tasks when kube-scheduler places
+// them.
 //
-// Present agents that stay keep their tasks. The others are drained, whatever the budgets say.
+// Existing agents that remain in the cluster keep their tasks. The other existing agents are
+// drained, ignoring disruption budgets.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +13,15 @@
 namespace meseta::planning {
 
 struct LikelyPurchase {
-  // `packed` is the best packing for the same options, and must have a mix.
+  // Extends the purchase `packed` until it is enough for kube-scheduler. `packed` is the result of
+  // Purchase::of() for the same options, and must have a mix.
   [[nodiscard]] static LikelyPurchase of(const ClusterState& state,
                                          const Purchase::Options& options, const Purchase& packed,
                                          const SchedulerSeeds& seeds);
 
-  Purchase found;  // With the bound of the packing.
+  // The resulting purchase. Its `bound` is normally the lower bound from the search with the best
+  // packing.
+  Purchase found;
   std::uint64_t seeds = 0;
 };
 

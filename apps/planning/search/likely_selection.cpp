@@ -11,12 +11,15 @@ namespace meseta::planning {
 
 namespace {
 
-// After so much work the search only looks for some selection that holds, in larger steps.
+// After this much work, the search stops trying to minimize the selection. It then adds agents in
+// larger steps until any selection works.
 constexpr std::uint64_t kLikelySearchWork = 8 * SchedulerSeeds::kWork;
-// Agents that it takes one by one, before it doubles their number in each round.
+// The number of rounds in which the search adds only the agents that seem necessary. After that, it
+// doubles the minimum number of added agents in each round.
 constexpr std::size_t kCarefulRounds = 8;
 
-// Users act on a plan, so a small cluster is also tried with orders that are rare.
+// Returns the number of seeds to test. A small cluster gets up to 1,000 seeds, so that rare orders
+// of tasks are covered too, because users act on the plan.
 std::uint64_t seeds_of_plan(const SchedulerSeeds& seeds, std::uint64_t work_of_one) {
   constexpr std::uint64_t kPlanSeedsMax = 1000;
   const std::uint64_t cheap =
@@ -26,10 +29,12 @@ std::uint64_t seeds_of_plan(const SchedulerSeeds& seeds, std::uint64_t work_of_o
 
 struct StrandedTask {
   std::uint32_t task = 0;
-  std::uint32_t lost = kNowhere;  // The domain.
+  // The index of the failure domain whose loss left the task unplaced, or kNowhere if no domain was
+  // lost.
+  std::uint32_t lost = kNowhere;
 };
 
-// What kube-scheduler does with a selection, and one seed.
+// SchedulerTrial simulates what kube-scheduler does with one selection of agents and one seed.
 class SchedulerTrial {
  public:
   SchedulerTrial(Arrangement& cluster, const Reach& reach, const Survival& survival,
@@ -44,7 +49,8 @@ class SchedulerTrial {
     return !pools_ || pools_->of_agent[agent] == pool_of(task);
   }
 
-  // Changes the cluster, and writes the moves into `made`.
+  // Changes the cluster to have only the `chosen` agents, places the displaced and new tasks, and
+  // records the moves in `made`. Returns the tasks that could not be placed.
   std::vector<StrandedTask> change(const Selection& chosen, std::uint64_t seed,
                                    LikelySelection& made) {
     const ClusterState& state = cluster_.state();
@@ -77,7 +83,8 @@ class SchedulerTrial {
     return stranded;
   }
 
-  // The change and each loss. The cluster stays as it is.
+  // Simulates the change to the `chosen` agents and then the loss of each failure domain, and
+  // returns the tasks that could not be placed. The cluster is restored afterwards.
   std::vector<StrandedTask> run(const Selection& chosen, std::uint64_t seed,
                                 std::uint64_t& left_today) {
     LikelySelection unused;
@@ -93,7 +100,8 @@ class SchedulerTrial {
       if (added && options_.shrinks) today->second = left_by_loss(domain);
       for (const auto& [pool, tasks] : by_pool) {
         std::vector<std::uint32_t>& known = today->second[pool];
-        // A pool that keeps its agents is as it is today, so this is another outcome for today.
+        // A pool that keeps all its agents is the same as today, so this result is just another
+        // possible outcome for today's cluster.
         if (!reduced[pool] && tasks.size() > known.size()) known = tasks;
         for (std::size_t i = known.size(); i < tasks.size(); ++i)
           stranded.push_back({tasks[i], domain});
@@ -113,12 +121,15 @@ class SchedulerTrial {
     return pools_ && agent != kNowhere ? pools_->of_agent[agent] : 0;
   }
 
-  // Excused tasks compete like the others, so only their number in each pool is excused.
+  // Simulates the loss of a failure domain, and returns the unplaced tasks of each pool. Tasks in
+  // Survival::excused compete for capacity like all others. So for each excused task in a pool, any
+  // one task of that pool may stay unplaced without being returned.
   TasksByPool left_by_loss(std::uint32_t domain) {
     const Arrangement::Mark before = cluster_.mark();
     const std::vector<std::uint32_t>& agents = survival_.domains[domain].agents;
     scheduler_.use_seed(scheduler_.seed());
-    // Lost agents count for spread until they are deleted, which can be early or late.
+    // Lost agents count for spread rules until they are deleted from the cluster. That can happen
+    // before or after their tasks are placed, so the seeds alternate between the two.
     const MoveOptions how{.gone = scheduler_.seed() % 2 == 0, .scheduler = &scheduler_};
     const Moves moves = lose(cluster_, agents, how);
     std::vector<std::uint32_t> left = unplaced_tasks(moves);
@@ -142,8 +153,11 @@ class SchedulerTrial {
   const Survival& survival_;
   const LikelySelection::Options& options_;
   KubeScheduler scheduler_;
-  std::optional<AgentPools> pools_;  // Without it, all agents are in pool 0.
-  std::map<std::pair<std::uint64_t, std::uint32_t>, TasksByPool> today_;  // By seed and domain.
+  // The pools of agents. Without a value, all agents count as pool 0.
+  std::optional<AgentPools> pools_;
+  // The tasks that the loss of a failure domain leaves unplaced in today's cluster, keyed by seed
+  // and domain.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, TasksByPool> today_;
 };
 
 class LikelySearch {
@@ -183,7 +197,8 @@ class LikelySearch {
   }
 
  private:
-  // An agent that is taken for some of the tasks.
+  // A newly selected agent, with an estimate of what remains free after it receives some of the
+  // unplaced tasks.
   struct Room {
     std::uint32_t agent = 0;
     Quantities free;
@@ -194,7 +209,9 @@ class LikelySearch {
     return trial_.work() > kLikelySearchWork / 100 * options_.effort_percent;
   }
 
-  // The seed that has failed last is the most likely to fail again.
+  // Tests the current selection with each seed, and returns the unplaced tasks of the first seed
+  // that fails. Returns an empty list if all seeds pass. The seed that failed most recently runs
+  // first, because it is the most likely to fail again.
   std::vector<StrandedTask> first_failure() {
     for (std::uint64_t done = 0; done == 0 || done < found_.seeds; ++done) {
       const std::uint64_t before = trial_.work();
@@ -227,7 +244,9 @@ class LikelySearch {
     found_.reasons[agent] = reason_of(one);
   }
 
-  // A task that cannot move keeps its agent. Else the domains take turns, as a rule can need any.
+  // Selects one more agent for an unplaced task, and returns false if no agent can help. A task
+  // that could not be moved off its agent keeps that agent. Otherwise the failure domains take
+  // turns, because a placement rule could require any of them.
   bool take_one_for(const StrandedTask& one) {
     const std::uint32_t own = one.lost == kNowhere ? state_.tasks[one.task].agent : kNowhere;
     std::pair<std::size_t, std::uint32_t> best{SIZE_MAX, kNowhere};
@@ -240,7 +259,9 @@ class LikelySearch {
     return best.second != kNowhere;
   }
 
-  // An estimate, which knows nothing of the tasks that the agent has or will attract.
+  // Assigns the task to the first entry of `rooms` in which it fits, and returns false if there is
+  // none. This is only an estimate: it ignores the tasks that the agent already has or that
+  // kube-scheduler would also put there.
   bool seat_in(std::vector<Room>& rooms, const StrandedTask& one) const {
     const std::uint32_t shape = state_.tasks[one.task].shape;
     const Quantities needs = state_.shapes[shape].needs.resources.scalars();
@@ -255,13 +276,15 @@ class LikelySearch {
     return false;
   }
 
-  // Takes enough agents for the tasks, and at least `least`. False if none is left that can help.
+  // Selects enough additional agents for the unplaced tasks, and at least `least` agents if that
+  // many can help. Returns false if no remaining agent can help.
   bool take_agents(const std::vector<StrandedTask>& stranded, std::size_t least) {
     const std::size_t before = taken_.size();
     std::vector<Room> empty;
     std::vector<Room> rooms;
     for (const StrandedTask& one : stranded) {
-      // Only one domain is lost at a time, so the same agents serve each.
+      // Only one failure domain is lost at a time, so the same added agents can be reused for the
+      // next domain.
       if (&one != stranded.data() && (&one - 1)->lost != one.lost) rooms = empty;
       if (seat_in(rooms, one) || !take_one_for(one)) continue;
       empty.push_back({taken_.back(), state_.agents[taken_.back()].total.scalars(), {}});
@@ -272,8 +295,9 @@ class LikelySearch {
     for (std::size_t i = taken_.size() - before; i < least; ++i)
       take_one_for(stranded[i * stranded.size() / least]);
     if (taken_.size() > before || !options_.shrinks) return taken_.size() > before;
-    // The tasks of other agents have taken its room. With all agents of its pool, nothing has
-    // changed.
+    // No remaining agent can run the task itself, but tasks from drained agents may have used up
+    // the capacity that it needs. So keep more agents of the task's pool. With all of these agents,
+    // the pool is the same as today.
     for (const std::uint32_t agent : options_.reserve) {
       if (!chosen_[agent] && taken_.size() < before + least &&
           trial_.shares_pool(agent, stranded.front().task))
@@ -290,8 +314,10 @@ class LikelySearch {
   LikelySelection found_;
   Selection chosen_;
   std::vector<std::uint32_t> taken_;
-  std::vector<std::size_t> in_domain_;  // Of the taken agents. Last are those that fail alone.
-  std::uint64_t next_seed_ = 0;         // From the first one.
+  // For each failure domain, the number of agents that the search has added. The last entry counts
+  // the agents that fail individually.
+  std::vector<std::size_t> in_domain_;
+  std::uint64_t next_seed_ = 0;  // The next seed to test, as an offset from the first seed.
 };
 
 }  // namespace

@@ -1,9 +1,11 @@
-// LikelySelection is a selection of agents on which kube-scheduler gives each task a place, with
-// each seed.
+// LikelySelection is a set of agents on which the simulated kube-scheduler can place every task,
+// with every seed.
 //
-// It begins with the agents of the best packing. With one seed after the other, the new agents
-// join, the others are drained, the new tasks are placed, and each domain is lost in turn. If tasks
-// are left, it takes agents for them and begins again. Last it tries to do without each of these.
+// The search starts with the agents that the best packing needs. For each seed, it adds the new
+// agents, drains the agents that are not selected, places the new tasks, and then simulates the
+// loss of each failure domain in turn. If tasks remain unplaced, it selects more agents for them
+// and starts again. Finally, it checks for each additional agent whether that agent is really
+// needed.
 #pragma once
 
 #include <cstdint>
@@ -20,25 +22,33 @@ namespace meseta::planning {
 struct LikelySelection {
   struct Options {
     Selection start;
-    std::vector<std::uint32_t> leaving;  // The present agents that `start` lacks, in their order.
-    std::vector<std::uint32_t> reserve;  // The agents that it may take. Earlier ones are preferred.
+    // The existing agents that are not in `start`, in the order in which they are drained.
+    std::vector<std::uint32_t> leaving;
+    // The agents that the search may add to the selection. Earlier entries are preferred.
+    std::vector<std::uint32_t> reserve;
     SchedulerSeeds seeds;
     std::uint32_t effort_percent = 100;
-    // Budgets count, and in each pool of agents a loss may leave as many tasks as it does today
-    // with the same seed.
+    // True for `meseta plan shrink`. Disruption budgets are then respected. Also, the loss of a
+    // failure domain may leave as many tasks unplaced in each pool of agents (see AgentPools) as it
+    // does in today's cluster with the same seed.
     bool shrinks = false;
   };
 
-  // The cluster must be as its state. It is left as the first seed makes it, if one was found.
+  // Runs the search. `cluster` must not have been changed since it was built from its state. If a
+  // selection is found, `cluster` is left with the placement of the first seed.
   [[nodiscard]] static LikelySelection of(Arrangement& cluster, const Reach& reach,
                                           const Survival& survival, const Options& options);
 
   std::optional<Selection> chosen;
-  std::string failure;                           // If there is none.
-  std::map<std::uint32_t, std::string> reasons;  // For each agent that it has taken.
+  std::string failure;  // The reason why no selection was found, if `chosen` has no value.
+  // For each agent that the search added to Options::start, the reason why it is needed.
+  std::map<std::uint32_t, std::string> reasons;
   std::uint64_t seeds = 0;
-  std::uint64_t left_today = 0;        // The most tasks that a loss has left, beyond the excused.
-  std::vector<Shrinking::Step> steps;  // These two are of the first seed.
+  // The largest number of tasks that the loss of a failure domain leaves unplaced even in today's
+  // cluster. Tasks in Survival::excused are not counted.
+  std::uint64_t left_today = 0;
+  // `steps` holds the drains and `placed` the placements of new tasks, both for the first seed.
+  std::vector<Shrinking::Step> steps;
   std::vector<Move> placed;
 };
 

@@ -10,7 +10,8 @@ namespace meseta::planning {
 
 namespace {
 
-// It is a part of another answer, which should stay quick.
+// The search gets only this percentage of the usual effort, because it is one part of another
+// answer that should stay quick.
 constexpr std::uint32_t kMissingEffortPercent = 10;
 
 }  // namespace

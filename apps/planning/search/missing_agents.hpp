@@ -1,4 +1,5 @@
-// MissingAgents is how many more agents give each task of a state a place.
+// MissingAgents says which agents must be added so that every task of a cluster state can be
+// placed.
 #pragma once
 
 #include <cstdint>
@@ -12,13 +13,18 @@
 namespace meseta::planning {
 
 struct MissingAgents {
-  bool found = false;                   // If not, no agents within `count_max` were enough.
-  std::vector<std::uint32_t> by_class;  // To add.
-  std::uint64_t agents = 0;             // Their sum.
-  // With prices the search looks for the lowest price, else for the fewest agents.
-  std::optional<std::int64_t> price;  // As AgentClass::price.
-  std::int64_t bound = 0;             // No answer has a lower price, or fewer agents.
-  std::string sentence;               // All of this, for people.
+  // True if enough agents were found. False if no agents within the limits of `count_max` were
+  // enough.
+  bool found = false;
+  std::vector<std::uint32_t> by_class;  // For each class, the number of agents to add.
+  std::uint64_t agents = 0;             // The total number of agents to add.
+  // If the classes have prices, the search minimizes the price. Otherwise it minimizes the number
+  // of agents, and `price` has no value.
+  // The monthly price of the added agents, in the same unit as AgentClass::price.
+  std::optional<std::int64_t> price;
+  // A lower bound for the price, or for the number of agents if there are no prices.
+  std::int64_t bound = 0;
+  std::string sentence;  // A description of this result for the user.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -31,9 +37,9 @@ struct MissingAgents {
   }
 };
 
-// The tasks without an agent need a place. The others stay, and none is preempted. A new agent
-// first gets a task of each kind with `every_agent` that suits it. With `seeds`, kube-scheduler
-// places the tasks.
+// Finds the agents to add so that the tasks without an agent can be placed. All other tasks stay
+// where they are, and no task is preempted. A new agent first gets one copy of each `every_agent`
+// task that can run on it. If `seeds` has a value, the simulated kube-scheduler places the tasks.
 [[nodiscard]] MissingAgents missing_agents(const ClusterState& state,
                                            const std::optional<SchedulerSeeds>& seeds = {});
 

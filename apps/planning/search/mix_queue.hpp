@@ -1,4 +1,5 @@
-// MixQueue is the mixes that meet a Covering, the cheapest first. It branches and bounds.
+// MixQueue enumerates the mixes of agents that satisfy a Covering, starting with the cheapest. It
+// uses branch and bound.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +15,17 @@ inline constexpr Int128 kBeyondAllPrices = Int128{1} << 100;
 
 class MixQueue {
  public:
-  // Both must outlive the queue.
+  // `covering` and `effort` must outlive the queue.
   MixQueue(const Covering& covering, Effort& effort);
 
-  // None if no mix is cheaper than `ceiling`, or if the effort is spent.
+  // Returns the cheapest mix in the queue without removing it. Returns nullopt if no mix is cheaper
+  // than `ceiling`, or if the effort is used up.
   [[nodiscard]] std::optional<Mix> front(Int128 ceiling);
-  // Removes the mix that front() has returned, and maybe others of `range`, which must include it.
+  // Removes the mix that front() has just returned, and possibly other mixes within `range`.
+  // `range` must include the returned mix.
   void drop(const MixRange& range);
-  // No mix in the queue is cheaper. kBeyondAllPrices if it is empty.
+  // Returns a lower bound for the price of the mixes in the queue, or kBeyondAllPrices if the queue
+  // is empty.
   [[nodiscard]] Int128 bound() const;
 
  private:
@@ -35,9 +39,12 @@ class MixQueue {
 
   const Covering& covering_;
   Effort& effort_;
-  std::map<std::pair<Int128, std::int64_t>, Branch> branches_;  // Of equal bounds the newest first.
+  // The open branches, sorted by their lower bound. Among branches with equal bounds, the newest
+  // comes first.
+  std::map<std::pair<Int128, std::int64_t>, Branch> branches_;
   std::int64_t pushed_ = 0;
-  Int128 forgotten_ = kBeyondAllPrices;  // The lowest bound of branches that had no room.
+  // The lowest bound among the branches that were discarded to limit memory use.
+  Int128 forgotten_ = kBeyondAllPrices;
 };
 
 }  // namespace meseta::planning

@@ -15,16 +15,19 @@ namespace meseta::planning {
 
 namespace {
 
+// The number of failure cases that MixTrials::screen() runs.
 constexpr std::size_t kScreenedCases = 3;
 
-// Returns true if the fault loses a domain or a whole class of agents.
+// Returns true if the fault is the loss of a whole domain or a whole class of agents.
 bool loses_a_group(const Scenario& scenario, const FaultSpec& fault) {
   return fault.kind == FaultSpec::Kind::Lose &&
          (!fault.domain.empty() ||
           std::ranges::count(scenario.cluster, fault.agents, &AgentClass::name) > 0);
 }
 
-// Returns how much of their bounds the goals use on average. It is higher for a worse result.
+// Returns a score that is higher for worse runs. For each run, it adds the ratio of the measured
+// value to the limit for goals with an upper limit, and subtracts that ratio for goals with a lower
+// limit. The score is the mean over the runs.
 double strain_of_goals(const GoalRuns& runs, const std::vector<Goal>& goals) {
   double sum = 0;
   for (const GoalRun& run : runs.all) {

@@ -24,9 +24,10 @@ std::string attribute_value_text(const Attribute& attribute) {
   return to_string(attribute).substr(attribute.name.view().size() + 1);
 }
 
-// The place of a class is its domain, or its value of the attribute by which agents fail.
+// Locator finds the location of an agent class. The location is the class's domain or, if failure
+// domains are defined by an attribute, its value of that attribute.
 struct Locator {
-  std::string attribute;  // It is empty if the place is the domain.
+  std::string attribute;  // The name of the attribute, or empty if the location is the domain.
 
   [[nodiscard]] std::string place_of(const AgentClass& agents) const {
     if (attribute.empty()) return agents.domain;
@@ -42,8 +43,9 @@ void add_missing_attribute(AgentClass& agents, const std::string& name, const st
   agents.attributes += name + ":" + value;
 }
 
-// Rules often tell racks apart by an attribute or a label that repeats a name of the domain, such
-// as `rack:a` in `dc/a`. A new agent gets such properties from a neighbour.
+// Copies the attributes and labels that identify `site` from the existing class `neighbour` to the
+// new class `copy`. Placement rules often distinguish racks by an attribute or label that repeats a
+// component of the domain, such as `rack:a` in the domain `dc/a`.
 void copy_site_properties(const AgentClass& neighbour, const std::string& site, AgentClass& copy) {
   const auto names_site = [&](const std::string& value) {
     return ("/" + site + "/").find("/" + value + "/") != std::string::npos;
@@ -60,7 +62,8 @@ void copy_site_properties(const AgentClass& neighbour, const std::string& site, 
   }
 }
 
-// Without free places, each place is a site, unless it only contains other places.
+// Returns the sites for a scenario without `free_places`. Each location of a class is a site,
+// unless another location lies inside it.
 std::vector<Offers::Site> sites_of_cluster(const std::vector<std::string>& places) {
   const std::set<std::string> distinct(places.begin(), places.end());
   std::vector<Offers::Site> sites;
@@ -72,8 +75,9 @@ std::vector<Offers::Site> sites_of_cluster(const std::vector<std::string>& place
   return sites;
 }
 
-// Returns true if a new site has a single name while all places have several, or if it differs from
-// a place only in case.
+// Returns true if the name of a new site is probably a mistake. This is the case if it has one path
+// component while all existing locations have several, or if it differs from an existing location
+// only in letter case.
 bool looks_mistyped(const std::string& name, const std::vector<std::string>& places) {
   const auto is_deeper = [&](const std::string& place) {
     return place.empty() ||
@@ -84,7 +88,8 @@ bool looks_mistyped(const std::string& name, const std::vector<std::string>& pla
          std::ranges::any_of(places, is_same_word);
 }
 
-// A name such as `rack-a` stands for the only place that ends with it.
+// Returns the sites that the scenario lists in `free_places`. A short name such as `rack-a` is
+// expanded to the full domain that ends with it, which must be unique.
 Result<std::vector<Offers::Site>> sites_with_free_places(const Scenario& scenario,
                                                          const std::vector<std::string>& places) {
   std::vector<Offers::Site> sites;
@@ -118,7 +123,8 @@ Result<std::vector<Offers::Site>> sites_with_free_places(const Scenario& scenari
   return sites;
 }
 
-// A plan does not give up agents that are owned or cost nothing.
+// Returns the prices and allowed counts of the classes, where each price is the purchase price plus
+// `months` monthly prices. Existing agents that are owned or cost nothing are never removed.
 Covering choice_with_purchase_prices(const std::vector<AgentClass>& classes, std::uint32_t months) {
   Scenario priced{.cluster = classes};
   for (AgentClass& agents : priced.cluster) {
@@ -153,7 +159,8 @@ AgentClass copy_for_site(const Offers& offers, std::size_t of_class, const Locat
   return copy;
 }
 
-// Finds the site of each class, and adds the copies of the classes that have a choice of sites.
+// Assigns each class to its site. For a class that can grow at several sites, appends one copy per
+// site to `offers.columns`.
 Result<void> add_columns(Offers& offers, const Locator& locator,
                          const std::vector<std::string>& places) {
   MixRange& range = offers.choice.range;
@@ -211,7 +218,8 @@ Result<Offers> Offers::read(Scenario& scenario, const Options& options) {
 
   const std::string kind = options.failure_domain.value_or("");
   const Locator locator{kind.starts_with("attribute:") ? kind.substr(kind.find(':') + 1) : ""};
-  // The copies would hide that no agent of the file has the attribute.
+  // Check now that some agent of the scenario file has the attribute. The per-site copies get the
+  // attribute, so a later check would always pass.
   if (!locator.attribute.empty()) TRY(DomainRule::read(scenario, kind, true));
   std::vector<std::string> places;
   for (const AgentClass& agents : offers.columns) places.push_back(locator.place_of(agents));
@@ -220,7 +228,7 @@ Result<Offers> Offers::read(Scenario& scenario, const Options& options) {
   TRY(sites);
   offers.sites = *std::move(sites);
   TRY(add_columns(offers, locator, places));
-  // A fault that names a class also hits the copies of that class.
+  // A fault that names a class also affects the per-site copies of that class.
   for (FaultSpec fault : std::vector(scenario.faults)) {
     const std::string of_class = fault.agents;
     for (std::size_t i = scenario.cluster.size(); i < offers.columns.size(); ++i) {
@@ -281,7 +289,8 @@ bool Offers::divide_exceeded_limit(const Mix& placed, MixRange& range) const {
   const Mix by_site = added_by_site(placed);
   for (std::uint32_t s = 0; s < sites.size(); ++s) {
     if (by_site[s] <= sites[s].free.value_or(UINT32_MAX)) continue;
-    // The dearest agents get the places first, as they are usually the largest.
+    // The most expensive agents get the site's free places first, because they are usually the
+    // largest.
     std::multimap<std::int64_t, std::size_t, std::greater<>> by_price;
     for (std::size_t i = 0; i < placed.size(); ++i) {
       if (site[i] == s) by_price.emplace(added(placed, i) > 0 ? choice.prices[i] : -1, i);
@@ -298,7 +307,8 @@ bool Offers::divide_exceeded_limit(const Mix& placed, MixRange& range) const {
   for (std::uint32_t of_class = 0; of_class < totals.size(); ++of_class) {
     const std::uint32_t most = std::max(choice_by_class.range.most[of_class], placed[of_class]);
     if (totals[of_class] <= most) continue;
-    // The copies lose one agent after the other, the largest first.
+    // Remove one agent at a time from the class's copy that has the most agents, until the class is
+    // within its limit.
     std::multimap<std::uint32_t, std::size_t, std::greater<>> by_count;
     for (std::size_t i = totals.size(); i < placed.size(); ++i) {
       if (origin[i] == of_class) by_count.emplace(placed[i], i);
@@ -341,7 +351,8 @@ void Offers::apply(const Mix& placed, Scenario& scenario) const {
       framework.service->instances += new_agents;
   }
   follow_agents(scenario);
-  // Classes shrink last, so that the faults of removed agents find others.
+  // Shrink the classes only after all classes have grown, so that a fault that names a removed
+  // agent can be redirected to a new agent.
   for (std::size_t i = 0; i < placed.size(); ++i)
     scenario.cluster[i].count = std::max(placed[i], columns[i].count);
   for (std::uint32_t i = 0; i < placed.size(); ++i) resize_class(scenario, i, placed[i]);

@@ -1,15 +1,16 @@
-// The method. The caller packs the tasks onto the chosen agents, and then each failure domain is
-// lost in turn and its tasks are packed again. The packing is a heuristic, so a failure proves
-// nothing. Headroom makes failures rarer, and mending makes them useful:
+// The caller of a PackingAttempt packs the tasks onto the chosen agents. Then each failure domain
+// is lost in turn, and its tasks are packed again. The packing is a heuristic, so a failure proves
+// nothing. Two techniques make failures rarer and more useful:
 //
 //  1. Headroom. Tasks that can run anywhere must not fill the few agents that other tasks depend
-//     on. So these agents keep room for what drains and losses will bring them.
-//  2. Mending. A task without a place gets one more agent, from the column with the lowest cost.
-//     The attempt goes on, so that wanted() ends with all agents that the selection lacks.
+//     on. So these agents keep capacity free for the tasks that drains and failures will displace.
+//  2. Mending. An unplaced task gets one more agent, from the column with the lowest cost. The
+//     attempt continues, so that wanted() finally lists all agents that the selection lacks.
 //
-// Example: 4 of 10 chosen agents have an SSD, in 2 zones. The tasks that need an SSD have 8 CPUs, 2
-// of them on agents that are not chosen. Each of the 4 agents keeps 2 / 4 CPUs for the drains. The
-// loss of a zone moves about 4 CPUs to 2 agents, so each keeps 2 more: 2.5 in all.
+// Example of headroom: 4 of 10 chosen agents have an SSD, and they are in 2 zones. The tasks that
+// need an SSD use 8 CPUs, of which 2 are on agents that will be drained. So each of the 4 agents
+// keeps 2 / 4 = 0.5 CPUs free for the drains. The loss of a zone moves about 4 CPUs to the 2
+// remaining agents, so each agent keeps 2 more CPUs free, or 2.5 in total.
 #include "planning/search/packing_attempt.hpp"
 
 #include <algorithm>
@@ -20,15 +21,19 @@ namespace meseta::planning {
 
 namespace {
 
-// Effort is counted in steps of about one look at an agent. A move looks at a sample of agents.
+// The effort that one task move costs. One step of effort is roughly the work of examining one
+// agent, and a move examines a sample of agents.
 constexpr std::size_t kStepsOfMove = 30;
-// An attempt begins with a walk over all agents, in several lists, and over all tasks.
+// The effort for starting an attempt, which iterates over all tasks and several times over all
+// agents: a fixed part, and a part per agent.
 constexpr std::size_t kStepsOfAttempt = 100;
 constexpr std::size_t kStepsOfAgent = 5;
-// The work of pack_tightly() grows about so much if it tries other ways.
+// The approximate factor by which the work of pack_tightly() grows when its first packing fails and
+// it tries other methods.
 constexpr std::size_t kRepackingFactor = 6;
-// A column costs this much more after each use. That is too little to outweigh a real difference,
-// but equally good columns take turns, and their domains grow alike.
+// The amount by which a column's cost rises each time an agent is taken from it. This is too small
+// to outweigh a real difference in cost. But it makes equally good columns take turns, so that
+// their failure domains grow evenly.
 constexpr double kCostOfUse = 1e-4;
 
 }  // namespace
@@ -48,7 +53,8 @@ PackingAttempt::PackingAttempt(const SearchInput& input, Selection chosen, std::
 void PackingAttempt::plan_headrooms() {
   const ClusterState& state = input_.cluster.state();
   const std::vector<Reach::Group>& groups = input_.reach.groups;
-  // By group: the needs of its tasks on agents that go, and of those that must survive a loss.
+  // For each Reach group, `drained` sums the needs of its tasks on agents that will be removed, and
+  // `exposed` sums the needs of its tasks that must survive a failure.
   std::vector<Headroom> drained(groups.size());
   std::vector<Headroom> exposed(groups.size());
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
@@ -63,8 +69,10 @@ void PackingAttempt::plan_headrooms() {
     if (agent != kNowhere && !chosen_[agent]) add_to(drained);
     if (!input_.survival.excused[task]) add_to(exposed);
   }
-  std::vector<std::size_t> sizes;                   // By group: its chosen agents.
-  std::vector<std::size_t> widest(chosen_.size());  // By agent: its largest group with tasks.
+  // For each Reach group, the number of its agents that are chosen.
+  std::vector<std::size_t> sizes;
+  // For each agent, the largest entry of `sizes` among its groups that have tasks.
+  std::vector<std::size_t> widest(chosen_.size());
   for (std::size_t i = 0; i < groups.size(); ++i) {
     sizes.push_back(static_cast<std::size_t>(std::ranges::count_if(
         groups[i].agents, [&](std::uint32_t agent) -> bool { return chosen_[agent]; })));
@@ -75,10 +83,12 @@ void PackingAttempt::plan_headrooms() {
   headrooms_.resize(chosen_.size());
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const std::size_t domains = std::min(sizes[i], input_.survival.domains.size());
-    // One of n domains has 1/n of the tasks, and (n - 1)/n of the agents get them.
+    // The loss of one of n domains moves 1/n of the tasks onto (n - 1)/n of the agents. This raises
+    // their load by the fraction 1/(n - 1).
     const double lost = domains < 2 ? 0 : 1 / static_cast<double>(domains - 1);
     for (const std::uint32_t agent : groups[i].agents) {
-      // Room is kept only from tasks with a clearly wider choice: a third more agents.
+      // An agent keeps headroom for this group only if it can also run tasks that have at least a
+      // third more agents to choose from.
       if (!chosen_[agent] || 4 * sizes[i] > 3 * widest[agent]) continue;
       headrooms_[agent].cpus +=
           (drained[i].cpus + lost * exposed[i].cpus) / static_cast<double>(sizes[i]);
@@ -149,7 +159,7 @@ bool PackingAttempt::mend(std::span<const std::uint32_t> tasks, std::uint32_t lo
   fail(tasks.front(), lost);
   if (ended()) return false;
   Arrangement& cluster = input_.cluster;
-  std::set<std::uint32_t> hopeless;  // Shapes.
+  std::set<std::uint32_t> hopeless;  // The shapes for which no agent could be found.
   for (const std::uint32_t task : tasks) {
     const std::uint32_t shape = cluster.shape_of(task);
     if (hopeless.contains(shape)) continue;
@@ -174,7 +184,8 @@ bool PackingAttempt::try_losses() {
       mend(unplaced_tasks(moves), domain);
     }
     cluster.roll_back(mark);
-    // The agents that this loss has added also serve the next ones.
+    // Keep the agents that were added for this loss, so that they also help with the following
+    // losses.
     for (const std::uint32_t agent : std::span(wanted_).subspan(known)) {
       if (cluster.gone(agent)) cluster.add(agent);
     }

@@ -1,7 +1,7 @@
-// PackingAttempt is one quick attempt to give all tasks a place on a selection of agents.
+// PackingAttempt is one quick, heuristic attempt to place all tasks on a selection of agents.
 //
-// A strict attempt ends at the first task without a place. One that mends goes on with more agents,
-// and so learns which ones the next selection should have.
+// A strict attempt stops at the first task that cannot be placed. A mending attempt adds more
+// agents and continues, and so finds out which agents the next selection should include.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace meseta::planning {
 
-// What a search works on.
+// The inputs that a search for a selection of agents works on.
 struct SearchInput {
   Arrangement& cluster;
   const Reach& reach;
@@ -26,27 +26,33 @@ class PackingAttempt {
  public:
   static constexpr double kNever = 1e30;
 
-  // `cost` is by column: the part of an agent's price that it does not repay in the linear program.
-  // Agents with a lower cost are added first, and none with kNever. Empty: the attempt is strict.
+  // Starts an attempt with the agents in `chosen`. `cost` has one entry per column of Candidates:
+  // the agent's reduced cost in the linear program, as a fraction of its price. When agents must be
+  // added, a lower cost is preferred, and columns with kNever are not used. If `cost` is empty, the
+  // attempt is strict and adds no agents.
   PackingAttempt(const SearchInput& input, Selection chosen, std::vector<double> cost,
                  Effort& effort);
 
   [[nodiscard]] const Selection& chosen() const { return chosen_; }
   [[nodiscard]] bool good() const { return why_.empty(); }
   [[nodiscard]] bool ended() const { return !good() && cost_.empty(); }
-  // The first failure.
+  // Returns a description of the first failure, or an empty string if nothing has failed.
   [[nodiscard]] const std::string& why() const { return why_; }
   [[nodiscard]] const std::vector<std::uint32_t>& wanted() const { return wanted_; }
 
-  // Leaves room for the tasks that later drains and losses move.
+  // Places the tasks, while keeping capacity free for the tasks that later drains and failures will
+  // displace.
   Moves pack(std::span<const std::uint32_t> tasks);
-  // `lost` is a domain, or kNowhere.
+  // Records that `task` could not be placed. `lost` is the index of the failure domain whose loss
+  // displaced the task, or kNowhere.
   void fail(std::uint32_t task, std::uint32_t lost = kNowhere);
   void fail(const std::string& why);
   void want(std::uint32_t agent);
-  // Fails, and then adds agents for these tasks. False if some still have no place.
+  // Handles tasks that could not be placed: records the failure and, unless the attempt is strict,
+  // adds agents for them. Returns false if some task is still unplaced.
   bool mend(std::span<const std::uint32_t> tasks, std::uint32_t lost = kNowhere);
-  // Loses each domain in turn. False if a task has no place then.
+  // Simulates the loss of each failure domain in turn. Returns false if some loss leaves a task
+  // unplaced.
   bool try_losses();
 
  private:
@@ -56,7 +62,7 @@ class PackingAttempt {
 
   SearchInput input_;
   Selection chosen_;
-  Selection taken_;  // Chosen or wanted.
+  Selection taken_;  // The agents that are in `chosen_` or in `wanted_`.
   std::vector<double> cost_;
   std::vector<Headroom> headrooms_;
   Effort& effort_;

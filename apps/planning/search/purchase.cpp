@@ -14,7 +14,8 @@ namespace meseta::planning {
 namespace {
 
 constexpr std::uint32_t kBoughtAgentsMax = 1'000'000;
-// New agents that a search has at hand, in addition to twice those of the linear program.
+// The number of spare agents that a search starts with over all classes, in addition to twice the
+// number that the linear program suggests.
 constexpr std::size_t kExtraSpares = 1'000;
 constexpr std::size_t kSparesMax = 200'000;
 
@@ -25,7 +26,8 @@ ClusterState with_spares(ClusterState state, const Mix& spares) {
   return state;
 }
 
-// One search, with a limited number of new agents. Its bound holds for any number.
+// Buyer runs one search for a purchase, with a limited number of spare agents to choose from. The
+// lower bound that it computes is valid for any number of new agents.
 class Buyer {
  public:
   Buyer(const ClusterState& state, const Purchase::Options& options, const Mix& spares)
@@ -39,7 +41,8 @@ class Buyer {
     lift_tasks();
   }
 
-  // By class: the new agents of the linear program, if nothing fails.
+  // Returns, for each class, the number of agents in the solution of the linear program, ignoring
+  // failure domains.
   std::vector<double> estimate() {
     for (const std::uint32_t agent : choice_.optional) cluster_.add(agent);
     const Candidates all = candidates(Survival(state_, {}));
@@ -79,8 +82,9 @@ class Buyer {
   }
 
  private:
-  // False if the agent itself has no room for its tasks with `every_agent`. Quotas and rules about
-  // neighbours do not count here, as they depend on which other agents are chosen.
+  // Adds the agent to the cluster. Returns false if the agent is too small for the tasks that run
+  // on every agent. Quotas and rules about other tasks are ignored here, because they depend on
+  // which other agents are chosen.
   bool joins(std::uint32_t agent) {
     const auto lacks_room = [&](std::uint32_t shape) {
       const ClusterState::Shape& wanted = state_.shapes[shape];
@@ -119,7 +123,7 @@ class Buyer {
     return mix;
   }
 
-  // No other agent suits it.
+  // Returns true if no agent other than the task's current agent can run the task.
   [[nodiscard]] bool is_tied(std::uint32_t task) const {
     const auto is_own = [&](std::uint32_t agent) { return agent == state_.tasks[task].agent; };
     return !cluster_.rules_of(task).every_agent &&
@@ -187,7 +191,8 @@ class Buyer {
     return all;
   }
 
-  // False if one of them does not get all its tasks with `every_agent`.
+  // Adds the chosen agents to the cluster. Returns false if one of them cannot start all the tasks
+  // that run on every agent.
   bool add_chosen(const Selection& chosen) {
     return std::ranges::all_of(choice_.optional, [&](std::uint32_t agent) {
       return !chosen[agent] || cluster_.add(agent);
@@ -204,7 +209,9 @@ class Buyer {
 
   bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
     if (!add_chosen(chosen)) {
-      proof.gaps = true;  // They might have a place after the other tasks.
+      // This is no proof, because the tasks that run on every agent might be allowed once the other
+      // tasks are placed.
+      proof.gaps = true;
       return false;
     }
     return Exhaustion(cluster_, survival_.excused, proof).place(tasks_, 0, [&](const auto& moves) {
@@ -226,11 +233,13 @@ class Buyer {
   Mix spares_;
   ClusterState state_;
   Arrangement cluster_;
-  Selection usable_;  // It takes tasks. A new one is large enough for those of every agent.
+  // For each agent, whether it accepts tasks. A new agent must also be large enough for the tasks
+  // that run on every agent.
+  Selection usable_;
   Reach reach_;
   Survival survival_;
   Candidates::Options choice_;
-  std::vector<std::uint32_t> tasks_;  // To place.
+  std::vector<std::uint32_t> tasks_;  // The indices of the tasks that the search must place.
 };
 
 Purchase buy_with_enough_spares(const ClusterState& state, const Purchase::Options& options) {
@@ -247,12 +256,14 @@ Purchase buy_with_enough_spares(const ClusterState& state, const Purchase::Optio
   };
   std::vector<double> wanted(classes.size());
   const Mix one_each = spares_of(wanted, 1);
-  // Then each task can have an agent of its own, and another one for a loss.
+  // With this many spare agents per class, each task can have its own agent, and a second agent for
+  // the case of a failure. More are never needed.
   const std::size_t plenty = 2 * state.tasks.size() + 1;
   std::size_t extra = std::min(plenty, 2 + kExtraSpares / classes.size());
   if (extra < plenty && std::ranges::max(one_each) > 0) {
     const std::vector<double> alone = Buyer(state, options, one_each).estimate();
-    // For a loss, the same machines are needed in other domains.
+    // To survive the loss of a failure domain, the same machines are also needed in other domains.
+    // So classes with the same price get spare agents too.
     std::map<std::int64_t, std::pair<double, double>> by_price;
     for (std::size_t i = 0; i < classes.size(); ++i) {
       by_price[options.choice.prices[i]].first += alone[i];
@@ -304,12 +315,14 @@ Purchase Purchase::of(const ClusterState& state, const Options& options) {
       !std::ranges::equal(present, options.choice.range.most, std::less_equal<>())) {
     return repacked;
   }
-  // The present places can be better than any that the search finds, or that the rules allow today.
+  // Also try to keep all tasks where they are and only add agents. The present placement can be
+  // better than any that the search finds, or than any that today's rules allow.
   Purchase added = buy_with_enough_spares(state, keeping);
   if (added.price >= repacked.price ||
       (repacked.mix && added.exposed.size() > repacked.exposed.size()))
     return repacked;
-  // If they beat the bound for new places, a mix that keeps only some of them can be cheaper still.
+  // If keeping all tasks in place is cheaper than the lower bound for placing them again, that
+  // bound is not valid. A mix that keeps only some tasks in place could be cheaper still.
   added.bound = added.price < repacked.bound ? options.choice.price_of(options.choice.range.least)
                                              : std::min(added.bound, repacked.bound);
   added.too_small.merge(repacked.too_small);

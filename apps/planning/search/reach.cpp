@@ -11,7 +11,8 @@ namespace meseta::planning {
 
 namespace {
 
-// For each shape: the classes whose agents are large enough, as an index in `sets`.
+// LargeEnough finds, for each shape of task, the agent classes that are large enough for it.
+// `of_shape[shape]` is an index into `sets`, and each set has one flag per class.
 struct LargeEnough {
   explicit LargeEnough(const ClusterState& state) {
     std::map<Resources, std::vector<std::uint32_t>> classes;

@@ -1,4 +1,5 @@
-// Reach is the agents that could run a task if no other task were in its way.
+// Reach holds, for each shape of task, the set of agents that could run such a task if no other
+// tasks were in the way.
 #pragma once
 
 #include <cstdint>
@@ -8,11 +9,11 @@
 
 namespace meseta::planning {
 
-// By agent.
+// A set of agents. The element at an agent's index is true if the agent is in the set.
 using Selection = std::vector<bool>;
 
 struct Reach {
-  // Only open agents count.
+  // Computes the sets. Only agents that currently accept tasks in `cluster` are included.
   explicit Reach(const Arrangement& cluster);
 
   [[nodiscard]] const std::vector<std::uint32_t>& agents_of(std::uint32_t shape) const {
@@ -25,13 +26,16 @@ struct Reach {
   struct Group {
     Selection has;
     std::vector<std::uint32_t> agents;
-    // The CPUs of its mean agent, and the memory that tasks need with so many, in thousandths.
+    // `cpus` is the mean number of CPUs of the group's agents. `mem` is the memory that the
+    // cluster's tasks need, on average, along with that many CPUs. Both are in thousandths.
     double cpus = 1;
     double mem = 1;
   };
 
-  std::vector<Group> groups;            // No two are equal.
-  std::vector<std::uint32_t> group_of;  // By shape.
+  // The distinct sets of agents. Shapes with the same set share one entry.
+  std::vector<Group> groups;
+  // For each shape, the index of its set of agents in `groups`.
+  std::vector<std::uint32_t> group_of;
 };
 
 }  // namespace meseta::planning

@@ -9,7 +9,8 @@ namespace meseta::planning {
 
 namespace {
 
-// A step is about one look at an agent for a task.
+// The limits on the effort of a search. One step is roughly the work of checking one agent for one
+// task.
 constexpr std::int64_t kSearchStepsMin = 10'000'000;
 constexpr std::int64_t kSearchStepsMax = 180'000'000;
 constexpr std::int64_t kRoughSearchStepsMax = kSearchStepsMax / 10;
@@ -62,7 +63,8 @@ const Supply* SelectionSearch::lack_without(std::uint32_t agent,
     const Supply& supply = candidates_.supplies[i];
     if (supply.gives[agent] <= surplus[i]) continue;
     if (!supply.less_a_domain) return &supply;
-    // The agent can be in the domain that does not count.
+    // This supply ignores its largest failure domain, and the agent may be in that domain. So
+    // recompute the surplus without the agent.
     Selection rest = *best_;
     rest[agent] = false;
     if (supply.surplus(rest, input_.survival) < 0) return &supply;
@@ -98,7 +100,8 @@ void SelectionSearch::start_within(const MixRange& range) {
 }
 
 void SelectionSearch::settle(Selection chosen, const std::vector<double>& cost) {
-  // Tasks are placed differently in each round, so only a growing margin is sure to end this.
+  // The tasks are placed differently in each round, so adding only the missing agents might never
+  // be enough. A growing margin of extra agents makes sure that the loop ends.
   std::size_t margin = chosen.size() / 1000;
   for (std::size_t round = 0; price_of(chosen) < price() && !(best_ && effort_.spent()); ++round) {
     const PackingAttempt attempt = attempt_packing(chosen, cost);
@@ -126,7 +129,8 @@ void SelectionSearch::trim() {
   std::ranges::stable_sort(order, std::greater<>(), [&](std::uint32_t agent) {
     return candidates_.covering.prices[candidates_.column_of[agent]];
   });
-  // Columns in which an agent had to stay come last, as the effort may not last for all.
+  // Marks the columns in which the removal of an agent has failed. Their agents are tried last,
+  // because the effort may not suffice for all agents.
   std::vector<bool> resists(candidates_.columns.size());
   for (std::size_t batch = 1 + order.size() / 500; !effort_.spent();) {
     Selection chosen = *best_;
@@ -156,7 +160,9 @@ void SelectionSearch::trim() {
   }
 }
 
-// Agents with one price are mostly of one size. It does without all of them, and then without one.
+// Tries to replace chosen agents with agents of another price. Agents with the same price usually
+// have the same size. So for each price, this first tries a selection without any such agent, and
+// then replaces these agents one at a time with cheaper agents.
 void SelectionSearch::replace() {
   const Covering& covering = candidates_.covering;
   std::set<std::int64_t> tried;
@@ -187,7 +193,8 @@ void SelectionSearch::replace() {
 void SelectionSearch::ascend() {
   algebra_.left = kAlgebraSteps / 300 * options_.effort_percent;
   MixQueue queue(candidates_.covering, algebra_);
-  Int128 unproved = kBeyondAllPrices;  // The lowest price of a mix that has failed without a proof.
+  // The lowest price of a mix that failed the tests but was not proven to be too small.
+  Int128 unproved = kBeyondAllPrices;
   while (const auto mix = queue.front(price())) {
     if (effort_.spent()) break;
     const Selection chosen = candidates_.selection_of(*mix);
@@ -219,7 +226,8 @@ void SelectionSearch::run() {
       std::min(options_.is_rough ? kRoughSearchStepsMax : kSearchStepsMax,
                kSearchStepsMin + kSearchStepsOfTask * std::ssize(input_.cluster.state().tasks)) /
       100 * options_.effort_percent;
-  // What one phase leaves or overdraws goes to the next.
+  // Each phase gets a share of the steps. Steps that a phase leaves unused or overspends carry over
+  // to the next phase.
   effort_.left = steps / 2;
   start_within(covering.range);
   trim();

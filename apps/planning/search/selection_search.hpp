@@ -1,8 +1,11 @@
-// SelectionSearch looks for the cheapest selection of agents that passes a test.
+// SelectionSearch searches for the cheapest selection of agents that passes a test supplied by the
+// caller.
 //
-//  1. It begins with the solution of the linear program, and adds agents until the test passes.
-//  2. It leaves out agents, many at once while that works, and replaces some by cheaper ones.
-//  3. It tests all mixes from the cheapest upwards. Each that is refuted raises the bound.
+//  1. It starts with the solution of the linear program, and adds agents until the test passes.
+//  2. It removes agents, many at a time as long as the test still passes, and replaces some agents
+//     with cheaper ones.
+//  3. It tests all mixes of agents in order of increasing price. Each mix that is proven too small
+//     raises the lower bound.
 #pragma once
 
 #include <cstdint>
@@ -18,17 +21,22 @@ namespace meseta::planning {
 
 class SelectionSearch {
  public:
-  // The search undoes what both tests do to the cluster. The last one that passed is that of
-  // best().
+  // `quick` is a heuristic test of a selection, and `thorough` is an exhaustive test. The search
+  // undoes all changes that the tests make to the cluster. The most recent test that passed is
+  // always the test of best().
   struct Options {
     std::function<void(PackingAttempt&)> quick;
     std::function<bool(const Selection&, Exhaustion::Proof&)> thorough;
-    bool equal_agents = false;  // It makes no difference which agents of a column are chosen.
+    // True if the agents within a column of Candidates are interchangeable, so that only their
+    // number matters.
+    bool equal_agents = false;
     std::uint32_t effort_percent = 100;
-    // True if the search stops after a tenth of the usual maximum of steps.
+    // If true, the maximum number of steps is a tenth of the usual maximum.
     bool is_rough = false;
   };
-  // Why a chosen agent was not left out. Both are empty if that was not tried.
+  // The reason why a chosen agent could not be removed: either a Supply that would be too small
+  // without the agent, or the failure of a test without the agent. Both fields are empty if the
+  // removal was not tried.
   struct Reason {
     const Supply* lack = nullptr;
     std::string failure = {};
@@ -37,16 +45,19 @@ class SelectionSearch {
   SelectionSearch(const SearchInput& input, Options options);
 
   void run();
-  // After the quick test has become stricter: adds agents until it passes again.
+  // Adds agents to best() until the quick test passes again. Call this after making the quick test
+  // stricter.
   void confirm();
 
   [[nodiscard]] const std::optional<Selection>& best() const { return best_; }
-  // Both are kBeyondAllPrices if there is no such selection.
+  // price() returns the price of best(), or kBeyondAllPrices if no selection was found. bound()
+  // returns a lower bound for the price, or kBeyondAllPrices if no selection can pass.
   [[nodiscard]] Int128 price() const;
   [[nodiscard]] Int128 bound() const { return std::min(bound_, price()); }
-  // What has kept the largest selection from passing.
+  // If no selection was found, returns the reason why the largest selection failed the test.
   [[nodiscard]] const std::string& failure() const { return failure_; }
-  // By agent.
+  // Returns, for each agent in best(), the reason why it could not be removed. The result is
+  // indexed by agent.
   [[nodiscard]] std::vector<Reason> reasons() const;
 
  private:
@@ -65,12 +76,15 @@ class SelectionSearch {
   const Candidates& candidates_;
   Options options_;
   Effort effort_;
-  Effort algebra_;            // For linear programs.
-  std::vector<double> cost_;  // By column, as PackingAttempt takes it.
+  Effort algebra_;  // The separate budget of steps for solving linear programs.
+  // The cost of each column, in the form that the constructor of PackingAttempt takes.
+  std::vector<double> cost_;
   std::optional<Selection> best_;
   Int128 bound_ = 0;
   std::string failure_;
-  std::vector<std::string> failures_;  // By agent, when it was left out.
+  // For each agent, why the test failed without that agent. The entry is empty if there was no such
+  // failure.
+  std::vector<std::string> failures_;
 };
 
 }  // namespace meseta::planning

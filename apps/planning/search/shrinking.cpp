@@ -13,7 +13,9 @@ namespace {
 
 constexpr std::size_t kSingleColumnsMax = 48;
 constexpr std::size_t kExhaustedDrainsMax = 32;
-// Tasks that are moved to try losses between the steps: in each attempt, and for the final plan.
+// The limits on the number of task moves that are spent on testing the loss of failure domains
+// between the steps of a plan. The first applies to each attempt of the search, and the second to
+// the final plan.
 constexpr std::size_t kEarlyStepCheckMoves = 2'000;
 constexpr std::size_t kFinalStepCheckMoves = 600'000;
 
@@ -25,14 +27,15 @@ std::vector<std::uint32_t> tasks_to_move(const Arrangement& cluster, std::uint32
   return tasks;
 }
 
-// Returns the words for a task that its only budget holds on its agent.
+// Returns a message which says that the task's disruption budget forbids its eviction. The task
+// must have exactly one budget.
 std::string forbidden_eviction(const Arrangement& cluster, std::uint32_t task) {
   const PlanBudget& budget = cluster.budgets()[cluster.budgets_of(task).front()];
   return (budget.is_at_least ? "at_least of " : "the budget ") + budget.name +
          " forbids the eviction of " + task_words(cluster.state(), task);
 }
 
-// What keeps an agent in each plan.
+// Returns the reason why no plan can remove the agent, or nullopt if there is no such reason.
 std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach& reach,
                                          std::uint32_t agent) {
   using Stay = Shrinking::Stay;
@@ -85,7 +88,8 @@ ClusterState with_headroom(ClusterState state, std::uint64_t per_million) {
   return state;
 }
 
-// The two tests of a selection. Each that passes writes its steps into the plan.
+// DrainTests provides the quick test and the thorough test that SelectionSearch applies to a
+// selection of agents. A test that passes writes its steps into the plan.
 class DrainTests {
  public:
   DrainTests(const SearchInput& input, Shrinking& plan)
@@ -101,7 +105,8 @@ class DrainTests {
 
   void quick(PackingAttempt& attempt) {
     const std::vector<std::uint32_t> leaving = cordon_others(attempt.chosen());
-    // Without rules about other agents, the places for the last step serve each earlier one too.
+    // Failures must be tested between the steps only if quotas or rules involve other agents.
+    // Otherwise a placement that works after the last step also works after each earlier step.
     const std::size_t between =
         order_matters_ && !input_.survival.domains.empty() && !leaving.empty() ? leaving.size() - 1
                                                                                : 0;
@@ -137,7 +142,9 @@ class DrainTests {
   }
 
  private:
-  // The fullest go first, while the others still have large gaps.
+  // Cordons the optional agents that are not chosen, and returns them in the order of their drains.
+  // The fullest agents are drained first, while the remaining agents still have large blocks of
+  // free capacity.
   std::vector<std::uint32_t> cordon_others(const Selection& chosen) {
     std::vector<std::uint32_t> leaving = input_.candidates.optional;
     std::erase_if(leaving, [&](std::uint32_t agent) { return chosen[agent]; });
@@ -157,7 +164,8 @@ class DrainTests {
       attempt.fail(unplaced_tasks(moves).front());
     }
     cluster_.roll_back(mark);
-    // It comes back with its tasks, so that later steps can use its room.
+    // The agent cannot be drained. Put it back into service with its tasks, so that later steps can
+    // use its free capacity.
     attempt.want(agent);
     cluster_.remove(agent);
     cluster_.add(agent);
@@ -224,7 +232,8 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
   const Candidates candidates(cluster, reach, survival, choice);
   const SearchInput input{cluster, reach, survival, candidates};
   DrainTests tests(input, plan);
-  // kube-scheduler cannot reach a tight packing, so it would give back what a long search gains.
+  // With kube-scheduler, a rough search is enough. kube-scheduler cannot achieve a tight packing,
+  // so the extra agents that a long search removes would have to be kept anyway.
   SelectionSearch search(input, {.quick = std::bind_front(&DrainTests::quick, &tests),
                                  .thorough = std::bind_front(&DrainTests::thorough, &tests),
                                  .equal_agents = choice.singly,
@@ -250,7 +259,7 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
   std::ranges::sort(plan.stays, {}, &Shrinking::Stay::agent);
 }
 
-// Takes the steps once more, which also checks them.
+// Applies the plan's steps to the cluster, which also checks that every move is valid.
 void carry_out(Arrangement& cluster, Shrinking& plan) {
   for (const Shrinking::Step& step : plan.steps) cluster.cordon(step.agent);
   for (const Shrinking::Step& step : plan.steps) {
@@ -264,7 +273,8 @@ void carry_out(Arrangement& cluster, Shrinking& plan) {
   }
 }
 
-// Keeps the agents that kube-scheduler needs beyond the best packing, and takes the steps.
+// Changes the plan to keep the agents that kube-scheduler needs in addition to those that the best
+// packing needs, and applies the remaining steps to the cluster.
 void leave_room_for_scheduler(Arrangement& cluster, const Reach& reach, const Survival& survival,
                               const Shrinking::Options& options, Shrinking& plan) {
   const ClusterState& state = cluster.state();
@@ -286,7 +296,8 @@ void leave_room_for_scheduler(Arrangement& cluster, const Reach& reach, const Su
   plan.seeds = found.seeds;
   plan.left_today = found.left_today;
   plan.unchecked_steps = survival.domains.empty() || plan.steps.empty() ? 0 : plan.steps.size() - 1;
-  // These reasons were found for the best packing, and need not hold for a plan with more agents.
+  // The reasons `room` and `no-place` were found for the best packing. They may not be true for a
+  // plan that keeps more agents, so qualify their texts.
   for (Shrinking::Stay& stay : plan.stays) {
     if (!found.reasons.empty() && (stay.reason == "room" || stay.reason == "no-place"))
       stay.text.insert(0, "after all removals of the best packing, ");

@@ -9,14 +9,15 @@ namespace meseta::planning {
 
 namespace {
 
-// More of each would make the bound a little better, and much slower.
+// These limits restrict the number of supplies. Higher limits would improve the lower bound a
+// little, but make it much slower to compute.
 constexpr std::size_t kSupplyGroupsMax = 24;
 constexpr std::size_t kSupplyShapesMax = 12;
 constexpr std::size_t kSupplyDomainsMax = 8;
 constexpr std::size_t kSupplyEntriesMax = 20'000'000;
 constexpr std::int64_t kAnyNumberOfTasks = 1'000'000'000;
 
-// The indices of the largest positive values.
+// Returns the indices of the `count` largest positive values, with the largest value first.
 std::vector<std::uint32_t> foremost(const std::vector<double>& values, std::size_t count) {
   std::vector<std::uint32_t> indices;
   for (std::uint32_t i = 0; i < values.size(); ++i) {
@@ -115,7 +116,8 @@ class SupplyFinder {
         [&](std::uint32_t agent) { return slots(agent); });
   }
 
-  // An agent has room for only a whole number of the tasks that are at least as large as a shape.
+  // Adds supplies that count large tasks. For a given shape, an agent can hold only a whole number
+  // of the tasks that are at least as large as that shape.
   void add_large_tasks() {
     std::map<std::pair<std::uint32_t, Quantities>, std::uint32_t> firsts;
     std::vector<double> filled(tasks_.size());
@@ -136,7 +138,8 @@ class SupplyFinder {
     }
   }
 
-  // Tasks of which an agent takes only one.
+  // Adds supplies for tasks of which an agent can run only one copy, because of host ports or
+  // anti-affinity.
   void add_lone_tasks() {
     const placement::RuleIndex& rule_index = cluster_.rule_index();
     std::vector<double> counts(tasks_.size());
@@ -168,7 +171,9 @@ class SupplyFinder {
     }
   }
 
-  // Counts the tasks that can only go to `agents`.
+  // Adds the supplies for the tasks that can run only on `agents`, both without a failure and after
+  // the loss of a failure domain. `of_shape` returns what a task needs, and `of_agent` what an
+  // agent has free.
   void add(const Selection& agents, const std::string& what, const Amount& of_shape,
            const Amount& of_agent) {
     if (found_.size() * agents.size() > kSupplyEntriesMax) return;
@@ -235,11 +240,14 @@ class SupplyFinder {
   const Reach& reach_;
   const Survival& survival_;
   std::uint64_t tolerated_;
-  std::vector<std::vector<std::uint32_t>> tasks_;  // By shape, like the next.
+  // For each shape, the tasks that have this shape.
+  std::vector<std::vector<std::uint32_t>> tasks_;
+  // For each shape, the resources that one task needs.
   std::vector<Quantities> needs_;
   Quantities largest_;
-  std::vector<Quantities> free_;  // By agent.
-  // For the domains with supplies of their own: which groups have an agent in them.
+  std::vector<Quantities> free_;  // For each agent, its free resources.
+  // For each failure domain that gets its own supplies, whether each Reach group has an agent in
+  // that domain.
   std::map<std::uint32_t, std::vector<bool>> enters_;
   std::vector<Supply> found_;
 };

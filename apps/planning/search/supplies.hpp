@@ -1,9 +1,10 @@
-// Supply is something of which the chosen agents must together have enough, however tasks are
-// placed.
+// Supply is a capacity requirement: the chosen agents must together provide a minimum amount of
+// something, regardless of how the tasks are placed.
 //
-// It counts some tasks, such as all that can only use certain agents, in some measure: a resource,
-// or their number. An agent gives what it runs of them, and what it has room for. So tasks on
-// chosen agents are taken to stay.
+// A supply concerns a set of tasks, such as all tasks that can only run on certain agents. It
+// measures these tasks either by one resource or by their number. An agent provides the amount that
+// such tasks already use on it, plus the amount for which it has free capacity. So tasks on chosen
+// agents are assumed to stay there.
 #pragma once
 
 #include <cstdint>
@@ -15,17 +16,19 @@
 namespace meseta::planning {
 
 struct Supply {
-  std::vector<double> gives;  // By agent.
+  std::vector<double> gives;  // For each agent, the amount that it provides.
   double needs = 0;
-  bool less_a_domain = false;  // It must be enough without the domain that gives the most.
+  // If true, the requirement must be met even without the failure domain that provides the most.
+  bool less_a_domain = false;
   std::string what = {};
 
-  // Negative if the agents have too little.
+  // Returns the amount that the chosen agents provide beyond `needs`. The result is negative if
+  // they provide too little.
   [[nodiscard]] double surplus(const Selection& chosen, const Survival& survival) const;
 };
 
-// All agents that can be chosen must be in the cluster. `tolerated` tasks may be left without a
-// place.
+// Returns the capacity requirements of the cluster's tasks. All agents that a search can choose
+// must currently be present in `cluster`. Up to `tolerated` tasks may be left unplaced.
 [[nodiscard]] std::vector<Supply> supplies_of(const Arrangement& cluster, const Reach& reach,
                                               const Survival& survival,
                                               std::uint64_t tolerated = 0);

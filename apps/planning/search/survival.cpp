@@ -11,10 +11,12 @@ namespace meseta::planning {
 namespace {
 
 constexpr std::int64_t kExcuseSteps = 5'000'000;
-// Each explanation looks at all agents.
+// The maximum number of shapes that get a detailed explanation. It is limited because each
+// explanation examines all agents.
 constexpr std::size_t kExplainedShapesMax = 200;
 
-// Returns the tasks for which it finds no place.
+// Places the tasks with the heuristic packing, and then with an exhaustive search if that is
+// affordable. Returns the tasks that remain unplaced.
 std::vector<std::uint32_t> place_somehow(Arrangement& cluster, const Reach& reach,
                                          const std::vector<std::uint32_t>& tasks,
                                          const std::vector<bool>& marked,
@@ -44,7 +46,8 @@ Result<DomainRule> DomainRule::read(const Scenario& scenario,
                                     const std::optional<std::string>& kind,
                                     bool with_empty_classes) {
   if (kind == "none") return DomainRule{};
-  // Two agents of a class show whether they fail together.
+  // Compute the failure domains of a cluster with two agents per class. If the two agents end up in
+  // one domain, the agents of that class fail together.
   Scenario pairs;
   pairs.cluster = scenario.cluster;
   std::vector<std::size_t> classes;
@@ -128,7 +131,8 @@ std::vector<ExposedTask> Survival::excuse(Arrangement& cluster, const Reach& rea
   const auto is_gone = [&](std::uint32_t agent) { return cluster.gone(agent); };
   for (std::uint32_t domain = 0; domain < domains.size(); ++domain) {
     std::vector<std::uint32_t> tasks;
-    std::map<std::uint32_t, bool> confined;  // By group.
+    // For each Reach group, whether all its agents are gone after this loss.
+    std::map<std::uint32_t, bool> confined;
     for (const std::uint32_t task : strike(cluster, domain)) {
       const std::uint32_t shape = cluster.shape_of(task);
       const auto [found, added] = confined.try_emplace(reach.group_of[shape]);
@@ -142,7 +146,9 @@ std::vector<ExposedTask> Survival::excuse(Arrangement& cluster, const Reach& rea
         tasks.push_back(task);
       }
     }
-    std::map<std::uint32_t, std::string> reasons;  // By shape. Empty: no excuse.
+    // For each shape, the reason why it cannot be placed. An empty reason means that its tasks are
+    // not excused.
+    std::map<std::uint32_t, std::string> reasons;
     for (const std::uint32_t task : place_somehow(cluster, reach, tasks, excused, proof)) {
       const auto [why, added] = reasons.try_emplace(cluster.shape_of(task));
       if (added) {

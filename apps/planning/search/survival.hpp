@@ -1,6 +1,7 @@
-// Survival is whether tasks get a new place after the loss of any one failure domain.
+// Survival checks whether tasks can be placed again after the loss of any one failure domain.
 //
-// The lost agents are gone, so they do not count for `spread`. No task is preempted.
+// The lost agents are treated as deleted from the cluster, so they do not count for `spread`. No
+// task is preempted.
 #pragma once
 
 #include <cstdint>
@@ -14,19 +15,23 @@
 
 namespace meseta::planning {
 
-// Failure domains by class, so that they also hold for agents that are added.
+// DomainRule assigns agents to failure domains by their class, so that it also applies to agents
+// that a plan adds.
 struct DomainRule {
   std::string kind = "none";
   std::string noun = {};
-  std::vector<std::string> of_class = {};  // An empty name: each agent is a domain of its own.
+  // For each class, the name of its failure domain. An empty name means that each agent of the
+  // class is a domain of its own. The list is empty if no failures are considered.
+  std::vector<std::string> of_class = {};
 
-  // `kind` is as for failure_domains(), or `none`.
+  // Builds the rule for the scenario. `kind` is a value that failure_domains() accepts, or `none`.
   [[nodiscard]] static Result<DomainRule> read(const Scenario& scenario,
                                                const std::optional<std::string>& kind,
                                                bool with_empty_classes);
 };
 
-// A task for which a plan keeps no room in case of a loss.
+// A task that cannot be placed again after the loss of some failure domain. A plan keeps no spare
+// capacity for such a task.
 struct ExposedTask {
   std::uint32_t task = 0;
   std::string domain;
@@ -36,27 +41,37 @@ struct ExposedTask {
 struct Survival {
   Survival(const ClusterState& state, const DomainRule& rule);
 
-  // Removes its agents. Returns their tasks that need a place.
+  // Removes the agents of a failure domain from the cluster, and returns their tasks that must be
+  // placed again.
   [[nodiscard]] std::vector<std::uint32_t> strike(Arrangement& cluster, std::uint32_t domain) const;
-  // `after the loss of zone a`
+  // Returns a phrase such as `after the loss of zone a`.
   [[nodiscard]] std::string after(std::uint32_t domain) const;
 
-  // These three leave the cluster as it is.
+  // Returns true if, for the loss of each failure domain, some placement exists for the displaced
+  // tasks. Like excuse() and held_back(), this leaves the cluster unchanged.
   [[nodiscard]] bool holds_somehow(Arrangement& cluster, Exhaustion::Proof& proof) const;
-  // Excuses the tasks that find no place now. With `rules_only`, not those that only lack room.
+  // Finds the tasks that cannot be placed after the loss of some failure domain in `cluster` as it
+  // is, marks them in `excused`, and returns them. If `rules_only` is true, tasks that merely lack
+  // free capacity are not included.
   std::vector<ExposedTask> excuse(Arrangement& cluster, const Reach& reach, bool rules_only);
-  // The most tasks of a domain that `spread` holds back while its lost agents still count.
+  // Returns the largest number of tasks from one lost failure domain that `spread` keeps waiting
+  // until the lost agents are deleted from the cluster.
   [[nodiscard]] std::uint64_t held_back(Arrangement& cluster) const;
 
   std::string noun;
-  std::vector<FailureDomains::Domain> domains;  // Empty: nothing fails.
-  std::vector<std::uint32_t> shared_domain;     // By agent. kNowhere: it fails alone.
-  std::vector<bool> excused;                    // By task of the state.
+  // The failure domains. The list is empty if no failures are considered.
+  std::vector<FailureDomains::Domain> domains;
+  // For each agent, the index of its failure domain, or kNowhere if the agent fails individually.
+  std::vector<std::uint32_t> shared_domain;
+  // For each task of the state, whether it is exempt from having to be placed again after a
+  // failure.
+  std::vector<bool> excused;
 };
 
-// `7 of web`, as names are unique only in a framework.
+// Returns the task's name with its framework, such as `7 of web`, because task names are unique
+// only within a framework.
 [[nodiscard]] std::string task_words(const ClusterState& state, std::uint32_t task);
-// `too little mem (3 agents)`
+// Returns the reason why the task cannot be placed, such as `too little mem (3 agents)`.
 [[nodiscard]] std::string why_no_place(Arrangement& cluster, std::uint32_t task);
 
 }  // namespace meseta::planning

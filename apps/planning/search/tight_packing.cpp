@@ -17,7 +17,9 @@ constexpr std::size_t kSampleFits = 20;
 
 double part_of_amount(Quantity some, double all) { return static_cast<double>(some.milli) / all; }
 
-// A headroom gets a margin, as small gaps on many agents are of no use.
+// Returns a penalty for a placement that leaves less than `headroom` free on an agent. The headroom
+// is increased by a safety margin, because small amounts of free capacity scattered over many
+// agents are useless.
 double harm_to_headroom(double headroom, double left) {
   const double lack = 1.3 * headroom + std::min(0.1, 3 * headroom) - left;
   return lack > 1e-9 ? std::min(2.0, 100 * headroom) + 10 * lack : 0;
@@ -28,13 +30,15 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
   const std::uint32_t shape = cluster.shape_of(task);
   const Resources& needs = cluster.state().shapes[shape].needs.resources;
   const std::vector<std::uint32_t>& agents = reach.agents_of(shape);
-  // The finder knows about cards and reservations.
+  // This heuristic considers only CPUs and memory. If GPU cards or quotas matter, use
+  // Arrangement::find(), which knows about cards and reservations.
   if (agents.empty() || needs.gpus() > Quantity{} || cluster.books().any())
     return cluster.find(shape);
   const Reach::Group& total = reach.groups[reach.group_of[shape]];
   const Quantity cpus = needs.cpus();
   const Quantity mem = needs.mem();
-  // A prime above any number of agents reaches each of them once.
+  // The stride is derived from a prime that is larger than any number of agents, so the loop visits
+  // each agent exactly once.
   const std::size_t stride = 2'654'435'761U % agents.size();
   std::size_t at = Choices(0).below(agents.size(), kSampledAgent, task, 0);
   std::pair best(1e30, kNowhere);
@@ -53,8 +57,8 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
     const double own_mem = part_of_amount(mem, total.mem);
     double harm = (free_cpus - free_mem) * (own_mem - own_cpus) / (own_cpus + own_mem + 1e-9) /
                   (free_cpus + free_mem + 0.05);
-    // Large gaps are kept, and so are agents with free cards, and the last places below
-    // `tasks_max`.
+    // Avoid using up large blocks of free capacity, agents with free GPU cards, and the last task
+    // slots that `tasks_max` allows on an agent.
     harm += std::min(free_cpus, free_mem) / 8 + (free.gpus() > Quantity{} ? 4 : 0);
     if (const auto slots = cluster.slots(agent)) {
       harm += std::max(0.0,
@@ -73,7 +77,8 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
   return best.second != kNowhere ? best.second : cluster.find(shape);
 }
 
-// Large tasks are first, then those with few agents to choose from.
+// Returns a move for each task, in the order in which to place them. Large tasks come before small
+// tasks. Within each of the two groups, tasks with fewer suitable agents come first.
 std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
                                 std::span<const std::uint32_t> tasks) {
   std::vector<std::tuple<bool, std::size_t, double, std::uint32_t, std::uint32_t>> keys;
@@ -124,7 +129,8 @@ Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std:
     }
     again = std::erase_if(left, [](const Move& move) { return move.to != kNowhere; }) > 0;
   }
-  // Tasks that only wait for a budget explain nothing.
+  // List the evicted tasks first. A task that only waits for its disruption budget does not explain
+  // why the packing failed.
   std::stable_partition(left.begin(), left.end(),
                         [&](const Move& move) { return cluster.agent_of(move.task) == kNowhere; });
   moves.unplaced = left.size();
