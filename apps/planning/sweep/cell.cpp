@@ -26,7 +26,8 @@ void fold_text(Digest& digest, const std::string& text) {
   digest.fold_bytes(text.data(), text.size());
 }
 
-// Custom policies are a part of the program, so its version is not enough.
+// Returns a hash that identifies this build of the program and its module arguments. The version
+// number would not be enough, because custom policies are compiled into the program.
 const Digest& digest_of_program() {
   static const Digest kDigest = [] {
     Digest digest;
@@ -38,7 +39,8 @@ const Digest& digest_of_program() {
   return kDigest;
 }
 
-// The scenario's own seed and the folder of the files do not count.
+// Returns the value for Cell::key. It depends neither on the seed in the scenario nor on the folder
+// in which the files are.
 std::string key_of_cell(Scenario scenario) {
   Digest digest = digest_of_program();
   scenario.seed = 0;
@@ -84,7 +86,8 @@ Result<std::string> encoded_cell(const std::string& path,
 Result<std::vector<Cell>> read_cells(const std::string& path,
                                      std::span<const std::vector<std::string>> overrides,
                                      unsigned jobs) {
-  (void)digest_of_program();  // Once, for all processes.
+  // Compute the digest once here, so that the child processes inherit it.
+  (void)digest_of_program();
   const auto read = in_parallel(overrides.size(), jobs, [&](std::size_t cell) {
     return encoded_cell(path, overrides[cell]);
   });

@@ -1,4 +1,4 @@
-// Cell is a scenario with one combination of values, read and found valid.
+// Cell is one combination of a sweep's values, applied to the scenario and validated.
 #pragma once
 
 #include <cstdint>
@@ -11,23 +11,26 @@
 namespace meseta::planning {
 
 struct Cell {
-  // Equal keys and seeds give equal rows: it is a hash of the program, the scenario with its
-  // traces, and the script of its policy.
+  // A hash of the program, the scenario with its traces, and the policy script. Runs with the same
+  // key and the same seed give the same results.
   std::string key;
-  std::string name;   // Of the scenario.
-  std::string again;  // `meseta run`, without the seed.
+  std::string name;  // The name of the scenario.
+  // The `meseta run` command line that repeats a run of this cell, without the seed.
+  std::string again;
   std::vector<Column> columns;
   std::vector<std::string> warnings;
   std::vector<std::string> goals = {};
   std::vector<ImportLoss> losses = {};
   std::string currency = {};
-  std::string unpriced = {};  // A sentence on the agents that the costs leave out.
-  bool has_jobs = false;      // It replays a log of jobs.
-  std::string hint = {};      // How it could run faster, as lines.
+  // A sentence about the agents that have no price and are therefore missing from the costs.
+  std::string unpriced = {};
+  bool has_jobs = false;  // True if the scenario replays a log of parallel jobs.
+  std::string hint = {};  // Hints on how the scenario could run faster, one per line.
   bool replays_log = false;
   std::string imported_from = {};
   std::string imported_at = {};
-  std::vector<std::string> goal_figures = {};  // Names of columns.
+  // For each goal, the name of the result column that holds its measured value.
+  std::vector<std::string> goal_figures = {};
   bool same_jobs = false;  // True if each seed replays the same jobs at the same times.
   bool has_faults = false;
 
@@ -53,16 +56,18 @@ struct Cell {
   }
 };
 
-// Reads the scenario once for each list of overrides. The error is that of the first invalid cell.
+// Reads and validates the scenario once for each list of overrides. If a cell is invalid, returns
+// the error of the first such cell.
 [[nodiscard]] Result<std::vector<Cell>> read_cells(
     const std::string& path, std::span<const std::vector<std::string>> overrides, unsigned jobs);
 
-// Reads the scenario again, simulates it, and returns row_bytes(). Changed files are an error.
+// Reads the scenario again, simulates it with `seed`, and returns the result encoded by
+// row_bytes(). Returns an error if the scenario or one of its files has changed since read_cells().
 [[nodiscard]] Result<std::string> run_cell(const Cell& cell, const std::string& path,
                                            const std::vector<std::string>& overrides,
                                            std::uint64_t seed);
 
-// All bytes of a file. Empty if it cannot be read.
+// Returns the content of a file, or an empty string if the file cannot be read.
 std::string bytes_of_file(const std::string& path);
 
 }  // namespace meseta::planning

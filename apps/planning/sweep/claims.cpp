@@ -31,7 +31,8 @@ Result<bool> Claims::take(const std::string& name) {
     const std::string file = path(name, number);
     const int descriptor = ::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
     if (descriptor >= 0) {
-      // Before it is signed, so that no signed claim of a living owner is without its lock.
+      // Lock the file before writing to it. Otherwise another process could see a signed but
+      // unlocked claim, and conclude that its owner is dead.
       (void)::flock(descriptor, LOCK_EX);
       sign(owned_[name] = {descriptor, number});
       return true;
@@ -43,11 +44,13 @@ Result<bool> Claims::take(const std::string& name) {
 
 bool Claims::owner_is_dead(const std::string& file) {
   const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
-  if (descriptor < 0 && errno == ENOENT) return false;  // It has just finished.
+  // The owner has just finished the piece and removed its claim.
+  if (descriptor < 0 && errno == ENOENT) return false;
   std::array<char, 128> buffer{};
   const ssize_t size = descriptor < 0 ? 0 : ::read(descriptor, buffer.data(), buffer.size());
   const std::string text(buffer.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
-  // Locks of other computers are not seen on every file system.
+  // The lock is tested only if the owner ran on this computer, because some file systems do not
+  // show locks from other computers.
   const bool ended = !computer_.empty() && text.starts_with(computer_) &&
                      ::flock(descriptor, LOCK_SH | LOCK_NB) == 0;
   if (descriptor >= 0) ::close(descriptor);
@@ -57,7 +60,8 @@ bool Claims::owner_is_dead(const std::string& file) {
   return ended || now - seen.since >= silence_max_;
 }
 
-// If that fails, others take the piece over, which costs only time.
+// Writes this process's identity and heartbeat count to the claim file. A write error is ignored:
+// another process then takes over the piece, which only costs time.
 void Claims::sign(const Owned& claim) const {
   const std::string text =
       computer_ + " " + std::to_string(::getpid()) + " " + std::to_string(beats_) + "\n";
@@ -70,7 +74,8 @@ void Claims::beat() {
   ++beats_;
   for (const auto& [name, claim] : owned_) {
     sign(claim);
-    // A network file system sends what was written when a descriptor is closed.
+    // Closing a duplicate of the descriptor makes a network file system send the written data to
+    // the server.
     ::close(::dup(claim.descriptor));
   }
 }

@@ -1,11 +1,13 @@
-// Claims let processes that share nothing but a folder divide pieces of work among themselves.
+// Claims lets processes that share only a folder divide pieces of work among themselves.
 //
-// The process that creates the file `NAME.claim0` does the piece. If it dies, the one that creates
-// `NAME.claim1` takes over, and so on. Creating a file succeeds only once, also with NFS.
+// The process that creates the file `NAME.claim0` owns the piece of work NAME. If that process
+// dies, the process that creates `NAME.claim1` takes over, and so on. Only one process can succeed
+// in creating a file, even on NFS.
 //
-// An owner is dead if it ran on this computer and its lock on the file is gone, or if it has not
-// changed the file for some time. Each observer measures that with its own clock, so clocks can
-// differ. An owner that was only slow does its piece in vain: results must not depend on the owner.
+// An owner counts as dead if it ran on this computer and no longer holds its lock on the file, or
+// if it has not changed the file for some time. Each observer measures that time with its own
+// clock, so the clocks need not agree. If an owner was merely slow, the piece is computed twice. So
+// the result of a piece must not depend on who computes it.
 #pragma once
 
 #include <cstdint>
@@ -19,19 +21,21 @@ namespace meseta::planning {
 
 class Claims {
  public:
-  // How often owners must call beat().
+  // The interval at which an owner of claims must call beat().
   static constexpr Duration kBeat = milliseconds(500);
 
   Claims(std::string folder, Duration silence_max);
   Claims(const Claims&) = delete;
   Claims& operator=(const Claims&) = delete;
-  ~Claims();  // Releases all.
+  ~Claims();  // Releases all claims of this process.
 
-  // False: a process that seems alive has the piece, perhaps this one.
+  // Tries to claim the piece of work `name`. Returns false if it is already claimed by a process
+  // that seems to be alive, which may be this process.
   [[nodiscard]] Result<bool> take(const std::string& name);
-  // Removes the claim, and those of its dead owners.
+  // Removes this process's claim on the piece, and the claim files of its earlier, dead owners.
   void release(const std::string& name);
-  // Shows others that this process lives. More frequent calls do nothing.
+  // Updates this process's claim files to show that it is alive. Does nothing if less than kBeat
+  // has passed since the last update.
   void beat();
 
  private:
@@ -50,12 +54,16 @@ class Claims {
 
   std::string folder_;
   Duration silence_max_;
-  std::string computer_;  // Differs after each boot.
+  // The kernel's boot id, which identifies this computer and changes with every boot.
+  std::string computer_;
   Stopwatch clock_;
   Duration next_beat_;
   std::uint64_t beats_ = 0;
-  std::map<std::string, Owned> owned_;  // By name.
-  std::map<std::string, Seen> seen_;    // By path.
+  // The claims that this process holds, keyed by the name of the piece.
+  std::map<std::string, Owned> owned_;
+  // For each path of another process's claim file, its latest content and since when that content
+  // is unchanged.
+  std::map<std::string, Seen> seen_;
 };
 
 }  // namespace meseta::planning

@@ -1,6 +1,8 @@
-// SweepFindings are the rows of a sweep as one table, and what follows from them for each cell.
+// SweepFindings holds the results of all runs of a sweep as one table, and computes statistics for
+// each cell.
 //
-// Numbers are in the unit that files show: times in seconds, shares from 0 to 1.
+// Numbers use the same units as the output files: times are in seconds, and shares are fractions
+// from 0 to 1.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +17,7 @@
 
 namespace meseta::planning {
 
-// A figure of a cell, over the seeds that have it.
+// The statistics of one metric in one cell, over the seeds in which the metric was measured.
 struct CellFigure {
   std::size_t runs = 0;
   double mean = 0;
@@ -26,51 +28,56 @@ struct CellFigure {
 
 class SweepFindings {
  public:
-  // The plan must outlive this. Columns are indices of its `columns`.
+  // `plan` must outlive this object. In all functions of this class, `column` is an index into
+  // `plan.columns`.
   SweepFindings(const SweepPlan& plan, std::vector<Row> rows);
 
   [[nodiscard]] const SweepPlan& plan() const { return plan_; }
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
   [[nodiscard]] std::optional<double> value(std::size_t run, std::size_t column) const;
 
-  // Over the first `seeds` seeds. None: no run has the figure.
+  // Returns the statistics of a metric over the cell's first `seeds` seeds, or nullopt if none of
+  // these runs has measured the metric.
   [[nodiscard]] std::optional<CellFigure> figure(std::size_t cell, std::size_t column,
                                                  std::size_t seeds = SIZE_MAX) const;
-  // The mean of `cells` minus that of as many `others`, seed by seed: what the runs of a seed have
-  // in common is no uncertainty. Without `others`: minus 0.
+  // Returns the mean difference in a metric between `cells` and `others`, which must have the same
+  // length. The runs are compared seed by seed, so that randomness that both runs of a seed share
+  // does not widen the confidence interval. If `others` is empty, returns the mean of `cells`.
   [[nodiscard]] std::optional<MeanOfSeeds> difference(std::span<const std::size_t> cells,
                                                       std::span<const std::size_t> others,
                                                       std::size_t column) const;
 
   [[nodiscard]] std::size_t seeds_that_meet_goals(std::size_t cell) const;
-  // In at least kGoodSeedsPercent of the seeds.
+  // Returns true if at least kGoodSeedsPercent percent of the cell's seeds meet the goals.
   [[nodiscard]] bool meets_goals(std::size_t cell) const;
 
-  // The columns of --show, or the usual ones.
+  // Returns the columns that `--show` names, or the default columns without that flag.
   [[nodiscard]] std::vector<std::size_t> shown() const;
-  // Whether it differs between any two runs.
+  // Returns true if the column's value differs between any two runs.
   [[nodiscard]] bool varies(std::size_t column) const;
 
-  // Returns false if the runs of the cell replay the same jobs and hardly differ. Its figures then
-  // have no intervals.
+  // Returns true if the cell's statistics have confidence intervals. They have none if all runs of
+  // the cell replay the same jobs and have nearly the same results.
   [[nodiscard]] bool gives_confidence(std::size_t cell) const { return confident_[cell]; }
-  // Returns true if any cell gives confidence.
+  // Returns true if at least one cell has confidence intervals.
   [[nodiscard]] bool gives_confidence() const;
 
  private:
   [[nodiscard]] bool seeds_differ(std::size_t cell, std::span<const std::size_t> columns) const;
 
   const SweepPlan& plan_;
-  std::vector<Row> rows_;        // With a value for each column of the plan.
-  std::vector<bool> confident_;  // By cell.
+  // The result of each run, with one value for each entry of the plan's `columns`.
+  std::vector<Row> rows_;
+  std::vector<bool> confident_;  // For each cell, the result of gives_confidence().
 };
 
 inline constexpr std::size_t kGoalsMetColumn = 0;
 inline constexpr std::size_t kGoodSeedsPercent = 95;
 
-// The decimal places of a Measure's value in this unit. Unlike in summaries, times are in seconds.
+// Returns the number of decimal places that Measure::value has for this unit in a sweep's output
+// files. Unlike in summaries, all times are in seconds.
 unsigned decimals_in_files(Measure::Unit unit);
-// `12.3 s`, `58.3 %`, `1,200.5`
+// Formats a value with its unit, such as `12.3 s`, `58.3 %` or `1,200.5`.
 std::string figure_text(double value, Measure::Unit unit);
 
 }  // namespace meseta::planning

@@ -36,7 +36,8 @@ std::vector<std::string_view> values_between_commas(std::string_view text) {
   return values;
 }
 
-// Adds the value, or all values if it is a range. An error says what was expected.
+// Appends the value `text` to `values`, or all values of the range if `text` is a range. An error's
+// message describes what was expected.
 Result<void> add_values(std::string_view text, std::vector<std::string>& values) {
   const std::size_t dots = text.find("..");
   const auto first = parse_thousandths(text.substr(0, dots));

@@ -1,6 +1,8 @@
-// Grid is all combinations of the values of `--vary`. Each combination is a cell.
+// Grid holds all combinations of the values given with `--vary`. Each combination is called a cell,
+// and each `--vary` flag is an axis.
 //
-// Cells are numbered like the digits of a number: the last axis changes fastest.
+// Cells are numbered so that the value of the last axis changes fastest, like the last digit of a
+// counter.
 #pragma once
 
 #include <cstddef>
@@ -15,19 +17,23 @@ inline constexpr std::size_t kCellsMax = 10'000;
 
 struct Axis {
   std::string path;
-  std::vector<std::string> values;  // At least one, all different.
-  std::vector<std::string> labels;  // Of the values, in results.
+  // The values to try. There is at least one, and all are different.
+  std::vector<std::string> values;
+  std::vector<std::string> labels;  // For each value, the text that represents it in the results.
 };
 
-// `PATH=A,B,C`. A value can be a range, `1..5` or `0.5..2:0.25`. Commas in brackets and quotes are
-// a part of their value.
+// Parses a `--vary` argument of the form `PATH=A,B,C`. A value can be a range, such as `1..5` or
+// `0.5..2:0.25`. A comma inside brackets or quotes does not separate values.
 [[nodiscard]] Result<Axis> parse_axis(const std::string& text);
 
-// Empty unless all values are numbers, durations or percentages, and rise.
+// Returns the axis's values as numbers, for positioning them in a chart. Returns an empty list
+// unless there are at least two values, they increase, and they are all numbers, all durations or
+// all percentages.
 std::vector<double> positions_on(const Axis& axis);
 
 struct CellGroup {
-  std::vector<std::string> labels;  // That its cells have in common.
+  // The labels of the values that all cells of the group have in common.
+  std::vector<std::string> labels;
   std::vector<std::size_t> cells;
 };
 
@@ -37,15 +43,17 @@ class Grid {
 
   [[nodiscard]] const std::vector<Axis>& axes() const { return axes_; }
   [[nodiscard]] std::size_t cells() const { return cells_; }
-  // The index of the cell's value on this axis.
+  // Returns the index of the value that the cell has on this axis.
   [[nodiscard]] std::size_t step(std::size_t cell, std::size_t axis) const;
-  // One for each axis.
+  // Returns the label of the cell's value on each axis.
   [[nodiscard]] std::vector<std::string> labels(std::size_t cell) const;
   [[nodiscard]] std::vector<std::string> overrides(std::size_t cell) const;
 
-  // These two need an axis. The main one has the most values, and is numeric if any is.
+  // Returns the index of the axis that charts show horizontally. A numeric axis is preferred, and
+  // then the axis with the most values. The grid must have at least one axis.
   [[nodiscard]] std::size_t main_axis() const;
-  // For each combination of the other axes: the cells along the main one.
+  // Returns one group for each combination of values on the axes other than main_axis(). A group
+  // lists its cells along the main axis. The grid must have at least one axis.
   [[nodiscard]] std::vector<CellGroup> lines() const;
 
  private:
@@ -53,7 +61,7 @@ class Grid {
   std::size_t cells_ = 1;
 };
 
-// `a, b, c`
+// Joins the labels with commas, as in `a, b, c`.
 std::string listed_labels(const std::vector<std::string>& labels);
 
 }  // namespace meseta::planning

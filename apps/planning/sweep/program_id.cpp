@@ -10,7 +10,9 @@ namespace meseta::planning {
 
 namespace {
 
-// Each note is a header, the name of its owner and its content. Both are padded to four bytes.
+// Returns the GNU build id in a segment of ELF notes, or an empty string if there is none. Each
+// note consists of a header, its owner's name and its content. The name and the content are each
+// padded to a multiple of four bytes.
 std::string build_id_in(std::string_view notes) {
   const auto padded = [](std::size_t bytes) { return (bytes + 3) / 4 * 4; };
   ElfW(Nhdr) header;
@@ -38,7 +40,7 @@ std::string program_id() {
       const auto* const notes = reinterpret_cast<const char*>(program->dlpi_addr + segment.p_vaddr);
       found = build_id_in({notes, segment.p_memsz});
     }
-    return 1;  // The others are libraries.
+    return 1;  // Stop after the first object, which is the program. The others are libraries.
   };
   dl_iterate_phdr(look_at_first, &id);
   return id;

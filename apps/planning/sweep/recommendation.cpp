@@ -20,8 +20,11 @@ struct Ranking {
   CellGroup best;
   double mean = 0;
   std::size_t others = 0;
-  std::vector<std::string> close = {};  // Not clearly different.
-  bool needs_seeds = false;  // True if more seeds could tell one of `close` from the best.
+  // The names of the settings that are not clearly different from the best setting.
+  std::vector<std::string> close = {};
+  // True if more seeds might show a clear difference between the best setting and a setting in
+  // `close`.
+  bool needs_seeds = false;
 };
 
 bool more_is_better(const std::string& name) {
@@ -38,12 +41,12 @@ bool is_fault_axis(const Axis& axis) {
 
 bool has_fault_axis(const Grid& grid) { return std::ranges::any_of(grid.axes(), is_fault_axis); }
 
-// Returns the settings among which a user can choose. Each has the labels of the axes that are no
-// faults, and one cell for each combination of the faults.
+// Returns the settings among which a user can choose. Each setting has the labels of the axes that
+// do not vary faults, and one cell for each combination of faults.
 std::vector<CellGroup> choices_in(const Grid& grid) {
   std::vector<CellGroup> choices;
   std::map<std::vector<std::string>, std::size_t>
-      positions;  // Indexed by the values of the choice.
+      positions;  // Maps the axis values of a setting to its index in `choices`.
   for (std::size_t cell = 0; cell < grid.cells(); ++cell) {
     std::vector<std::string> values;
     std::vector<std::string> labels;
@@ -67,7 +70,8 @@ std::vector<CellGroup> good_choices(const SweepFindings& findings) {
   return good;
 }
 
-// Returns the cell of the choice in which this figure is worst. Cells without the figure come last.
+// Returns the cell of the setting `choice` that has the worst value in the column. A cell without a
+// value is returned only if no cell has a value.
 std::size_t worst_cell(const SweepFindings& findings, const CellGroup& choice, std::size_t column) {
   const double sign = more_is_better(findings.plan().columns[column].name) ? -1 : 1;
   return std::ranges::max(choice.cells, {}, [&](std::size_t cell) {
@@ -76,7 +80,7 @@ std::size_t worst_cell(const SweepFindings& findings, const CellGroup& choice, s
   });
 }
 
-// Returns all cells of the choice that has this cell.
+// Returns `cell` and all cells that differ from it only in their faults.
 std::vector<std::size_t> with_all_faults(const Grid& grid, std::size_t cell) {
   for (CellGroup& choice : choices_in(grid)) {
     if (std::ranges::count(choice.cells, cell) > 0) return std::move(choice.cells);
@@ -84,7 +88,8 @@ std::vector<std::size_t> with_all_faults(const Grid& grid, std::size_t cell) {
   return {};
 }
 
-// A cluster must not have the shortest waits because it leaves out the largest jobs.
+// Keeps only the settings with the fewest jobs that are too large for the cluster. Otherwise a
+// cluster could have the shortest waits just because it never runs the largest jobs.
 void keep_most_complete(const SweepFindings& findings, std::vector<CellGroup>& cells) {
   const std::size_t seeds = findings.plan().seeds.count();
   const auto left_out = [&](const CellGroup& one) {
@@ -100,9 +105,11 @@ void keep_most_complete(const SweepFindings& findings, std::vector<CellGroup>& c
   std::erase_if(cells, [&](const CellGroup& one) { return left_out(one) > fewest; });
 }
 
-// With several axes the lines compete, if all are whole. Money is always that of single cells, and
-// an agent without a price must not make its cell the cheapest. With faults, each choice competes
-// with its worst cell.
+// Returns the candidates to rank by the metric in `column`. Normally each setting that meets the
+// goals is a candidate, represented by the cell of its worst fault. If there are several axes, no
+// faults vary and all cells qualify, the candidates are the lines of the chart instead. Money is
+// always compared cell by cell. It is not compared at all if the cells differ in their unpriced
+// agents, because an agent without a price would make its cell look cheaper.
 std::vector<CellGroup> rivals_in(const SweepFindings& findings, std::size_t column) {
   const SweepPlan& plan = findings.plan();
   std::vector<CellGroup> good = good_choices(findings);
@@ -124,7 +131,7 @@ std::string name_of_rival(const CellGroup& rival) {
   return rival.labels.size() > 1 ? "(" + labels + ")" : labels;
 }
 
-// `cluster.a.count=3 and policy.allocator=drf`
+// Formats a setting, for example as `cluster.a.count=3 and policy.allocator=drf`.
 std::string setting_of(const SweepPlan& plan, const std::vector<std::string>& labels,
                        bool in_words) {
   const Grid& grid = plan.grid;
@@ -146,7 +153,8 @@ std::string setting_of(const SweepPlan& plan, const std::vector<std::string>& la
   return in_words ? "\"" + text + "\"" : text;
 }
 
-// Of two rivals with the same mean, the other shown figures decide. Less is better.
+// Returns the candidate's mean in each of `columns`, with the sign chosen so that lower is better.
+// These values break ties between candidates with the same mean.
 std::vector<double> marks_of(const SweepFindings& findings, const CellGroup& rival,
                              const std::vector<std::size_t>& columns) {
   std::vector<double> marks;
@@ -158,7 +166,7 @@ std::vector<double> marks_of(const SweepFindings& findings, const CellGroup& riv
   return marks;
 }
 
-// None: the rivals do not differ.
+// Ranks the candidates by the metric in `column`. Returns nullopt if they all have the same mean.
 std::optional<Ranking> ranking_of(const SweepFindings& findings,
                                   const std::vector<CellGroup>& rivals, std::size_t column) {
   const double sign = more_is_better(findings.plan().columns[column].name) ? -1 : 1;
@@ -201,7 +209,7 @@ std::string value_with_unit(const SweepPlan& plan, std::size_t column, double va
          (unit == Measure::Unit::Money && !currency.empty() ? " " + currency : "");
 }
 
-// Ends a sentence with the first figure of the choice.
+// Returns the end of a sentence, which gives the setting's value for the first shown metric.
 std::string figure_clause(const SweepFindings& findings, const CellGroup& choice) {
   for (const std::size_t column : findings.shown()) {
     const auto figure = findings.figure(worst_cell(findings, choice, column), column);
@@ -230,7 +238,8 @@ std::string without_good_cell(const SweepFindings& findings, bool in_words) {
          seeds_clause(findings, worst(closest)) + (has_faults ? " with the worst fault." : ".");
 }
 
-// Returns the sentence of a sweep that has nothing to choose from, as only its faults vary.
+// Returns the headline for a sweep in which only the faults vary, so that there is no setting to
+// recommend.
 std::string effect_of_faults(const SweepFindings& findings, bool in_words) {
   const SweepPlan& plan = findings.plan();
   CellGroup all = choices_in(plan.grid).front();
@@ -243,7 +252,8 @@ std::string effect_of_faults(const SweepFindings& findings, bool in_words) {
          setting_of(plan, plan.grid.labels(all.cells.front()), in_words) + figure;
 }
 
-// Empty unless the figure is a wait, and the replay is off by more than the settings change of it.
+// Returns a sentence that declines to recommend anything if the metric `name` is a wait, and the
+// settings change it by less than the error of the trace replay. Otherwise returns an empty string.
 std::string doubt_of_figure(const SweepFindings& findings, const std::string& name) {
   const SweepPlan& plan = findings.plan();
   const ReplayError* const replay = error_of_wait(plan.wait_errors, name);
@@ -261,8 +271,10 @@ std::string doubt_of_figure(const SweepFindings& findings, const std::string& na
   return doubt_of_effect(name, *replay, Duration{static_cast<std::int64_t>((most - least) * 1e9)});
 }
 
-// The first wait that the sweep compares decides: that of a goal, if a cell misses one, or else a
-// shown one.
+// Returns a sentence that declines to recommend anything if the replay's error hides the effect of
+// the settings, and otherwise an empty string. The first wait metric that the sweep compares
+// decides this. If some setting misses the goals, the goals' metrics are considered before the
+// shown metrics.
 std::string doubt_of_sweep(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   if (plan.wait_errors.empty()) return "";

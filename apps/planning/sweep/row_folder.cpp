@@ -16,7 +16,8 @@ std::optional<Row> RowFolder::row(std::size_t run) const {
 
 Result<void> RowFolder::keep(std::size_t run, const std::string& bytes) const {
   auto written = write_file(path_ + "/" + name_of(run), bytes);
-  // A process that has taken the run over can have written it at the same time.
+  // A failed write is not an error if the result exists, because a process that took over the run
+  // may have written it at the same time.
   return written || row(run) ? Result<void>() : written;
 }
 

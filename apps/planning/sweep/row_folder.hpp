@@ -1,7 +1,8 @@
-// RowFolder is the part of `--out` in which the processes of a sweep keep rows and claims.
+// RowFolder is the subfolder of `--out` in which the processes of a sweep store the result of each
+// run (a Row) and their claims on runs.
 //
-// A row is a file that is named by the key of its cell and its seed. So a sweep finds the rows of
-// any earlier one with the same input, and never those of another input.
+// Each result is a file whose name consists of the cell's key and the seed. So a sweep reuses the
+// results of any earlier sweep with the same input, and never uses results for a different input.
 #pragma once
 
 #include <cstddef>
@@ -15,16 +16,17 @@ namespace meseta::planning {
 
 class RowFolder {
  public:
-  // The plan must have a folder, and outlive this.
+  // `plan.out` must be set, and `plan` must outlive this object.
   explicit RowFolder(const SweepPlan& plan)
       : plan_(plan), path_(plan.out.value_or("") + "/rows"), claims_(path_, plan.take_over_after) {}
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] Claims& claims() { return claims_; }
-  // The name of the run's claim.
+  // Returns the name that is used for the run's result file and for its claim.
   [[nodiscard]] std::string name_of(std::size_t run) const;
 
-  // None: the run is not done, or its file is damaged.
+  // Returns the stored result of the run, or nullopt if the run has not finished or its file is
+  // damaged.
   [[nodiscard]] std::optional<Row> row(std::size_t run) const;
   [[nodiscard]] Result<void> keep(std::size_t run, const std::string& bytes) const;
 

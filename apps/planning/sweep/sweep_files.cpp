@@ -18,9 +18,10 @@ namespace {
 
 constexpr std::array<std::string_view, 9> kStatistics{
     "runs", "mean", "low", "high", "min", "max", "difference", "difference_low", "difference_high"};
-using Statistics = std::array<std::string, kStatistics.size()>;  // An empty text: none.
+// The text of each statistic in kStatistics. An empty string means that the statistic has no value.
+using Statistics = std::array<std::string, kStatistics.size()>;
 
-// Twelve digits hide the errors of rounding.
+// Formats a number with twelve significant digits, which hides floating-point rounding errors.
 std::string statistic_text(double value) {
   std::array<char, 32> text{};
   return {text.data(), std::to_chars(text.data(), text.data() + text.size(), value,
@@ -51,7 +52,8 @@ std::optional<Statistics> statistics_of(const SweepFindings& findings, std::size
                     high(spread)};
 }
 
-// Exact. Empty: none.
+// Returns the exact value of a run's metric as a decimal number, or an empty string if the run has
+// no value.
 std::string value_in_files(const SweepFindings& findings, std::size_t run, std::size_t column) {
   const std::optional<std::int64_t>& value = findings.rows()[run].values[column];
   return value ? decimal(*value, decimals_in_files(findings.plan().columns[column].unit)) : "";
@@ -95,7 +97,8 @@ void end_line(std::string& text) {
   if (!text.ends_with('\n')) text += '\n';
 }
 
-// The figures of preemption come last, for programs that read the others by their position.
+// Returns the order of the columns in runs.csv. The preemption metrics come last, so that programs
+// can read the other columns by position.
 std::vector<std::size_t> order_in_csv(const std::vector<Column>& columns) {
   std::vector<std::size_t> order(columns.size());
   std::iota(order.begin(), order.end(), 0);

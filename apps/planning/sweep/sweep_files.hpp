@@ -1,4 +1,5 @@
-// sweep_files.hpp has the results of a sweep for programs: see docs/reference/results.md.
+// This file formats the results of a sweep as CSV and JSON Lines for other programs.
+// docs/reference/results.md describes the formats.
 #pragma once
 
 #include <string>
@@ -7,13 +8,13 @@
 
 namespace meseta::planning {
 
-// A line for each run.
+// runs_csv() and runs_json_lines() return one line for each run.
 std::string runs_csv(const SweepFindings& findings);
 std::string runs_json_lines(const SweepFindings& findings);
 
-// A line for each cell and figure.
+// Returns CSV with one line for each combination of a cell and a metric.
 std::string cells_csv(const SweepFindings& findings);
-// A line for each cell.
+// Returns one line of JSON for each cell.
 std::string cells_json_lines(const SweepFindings& findings);
 
 }  // namespace meseta::planning

@@ -16,7 +16,8 @@ constexpr std::size_t kLinesOfChartMax = 24;
 constexpr std::size_t kSeedsInChartMax = 1000;
 constexpr std::size_t kPointsOfPageMax = 200'000;
 
-// No figure is negative, although the interval of few seeds can reach below 0.
+// Converts statistics to a chart point. No metric can be negative, so the confidence interval is
+// cut off at 0, which it can cross if there are few seeds.
 PageChart::Point point_of_figure(const std::optional<CellFigure>& figure) {
   if (!figure) return {};
   if (!figure->interval) return {.value = figure->mean};
@@ -27,7 +28,8 @@ void draw_seeds(const SweepFindings& findings, std::size_t column, PageChart& ch
   chart.steps_title = "number of seeds";
   chart.series = {{.name = "mean of the seeds so far"}, {.name = "single run"}};
   const std::size_t seeds = std::min<std::size_t>(findings.plan().seeds.count(), kSeedsInChartMax);
-  // The intervals of two or three seeds are so wide that they would hide the rest.
+  // Show no confidence interval for the first two or three seeds. It would be so wide that the rest
+  // of the chart became unreadable.
   constexpr std::size_t kFirstInterval = 4;
   for (std::size_t count = 1; count <= seeds; ++count) {
     chart.steps.push_back(std::to_string(count));
@@ -39,7 +41,8 @@ void draw_seeds(const SweepFindings& findings, std::size_t column, PageChart& ch
   }
 }
 
-// `true` or a number alone would not say what it is about.
+// Returns the legend text for a series. A label that is only a number, `true` or `false` would be
+// unclear, so it is prefixed with the name of its setting.
 std::string name_of_line(const Grid& grid, std::vector<std::string> labels) {
   for (std::size_t i = 0; i < labels.size(); ++i) {
     if (labels[i] != "true" && labels[i] != "false" && labels[i].find_first_of("0123456789") != 0)

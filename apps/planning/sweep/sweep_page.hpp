@@ -1,7 +1,8 @@
-// sweep_page() is the comparison of the cells of a sweep in charts.
+// sweep_page() builds the HTML report that compares the cells of a sweep in charts.
 //
-// A chart has the lines of the grid, as bars if the main axis is not numeric. A single cell shows
-// how its mean settles as seeds are added.
+// Each chart shows one metric, with a series for each group of Grid::lines(). The series are drawn
+// as lines, or as bars if the main axis is not numeric. If there is only one cell, the chart shows
+// how its mean converges as seeds are added.
 #pragma once
 
 #include "planning/report/figure_page.hpp"

@@ -22,7 +22,8 @@ std::vector<std::string> overrides_of_cell(const SweepValues& given, const Grid&
   return overrides;
 }
 
-// The policies that a scenario compares are one more axis, unless `--vary` names its own.
+// Adds the scenario's own policy and the policies in its `compare_with` as one more axis, unless
+// `--vary` already varies `policy.allocator`.
 Result<void> add_compared_policies(const std::string& path, const SweepValues& given, Grid& grid) {
   Axis axis{.path = "policy.allocator"};
   const auto& axes = grid.axes();
@@ -42,7 +43,8 @@ Result<void> add_compared_policies(const std::string& path, const SweepValues& g
   return grid.add(std::move(axis));
 }
 
-// The reader knows only --set.
+// The scenario reader reports every invalid override as `--set`. This changes the message to name
+// `--vary` if the override came from that flag.
 std::string as_error_of_vary(std::string message, const Grid& grid) {
   const auto varies = [&](const Axis& axis) {
     return message.starts_with("--set " + axis.path + "=");
@@ -100,7 +102,8 @@ Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given) {
   }
   TRY(choose_columns(plan));
   if (plan.cells.front().replays_log) {
-    // A scenario can be valid only with the values of a cell.
+    // The scenario may be valid only with a cell's overrides, so fall back to those of the first
+    // cell.
     auto scenario = read_scenario(plan.scenario_path, given.set);
     if (!scenario) scenario = read_scenario(plan.scenario_path, plan.overrides.front());
     TRY(scenario);

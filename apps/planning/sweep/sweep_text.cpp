@@ -27,7 +27,8 @@ std::string mean_with_margin(const std::optional<CellFigure>& figure, Measure::U
   const bool price = unit == Measure::Unit::Money && figure->min == figure->max;
   if (!figure->interval || price) return text;
   const double margin = figure->interval->high - figure->mean;
-  // The margin of an availability has as many decimals as its mean.
+  // A fraction above 99 %, such as an availability, is printed with three decimals, so print its
+  // margin with three decimals too.
   if (unit == Measure::Unit::Fraction && figure->mean > 0.99)
     return text + " ± " + decimal(std::llround(margin * 100'000), 3) + " %";
   return text + " ± " + figure_text(margin, unit);
@@ -36,7 +37,8 @@ std::string mean_with_margin(const std::optional<CellFigure>& figure, Measure::U
 // Adds a note for each goal that some run has missed, with the first settings that miss it.
 void note_missed_goals(const SweepFindings& findings, std::vector<std::string>& notes) {
   const SweepPlan& plan = findings.plan();
-  std::map<std::string, std::map<std::size_t, std::uint64_t>> misses;  // By goal and cell.
+  // For each goal and each cell, the number of seeds that missed the goal.
+  std::map<std::string, std::map<std::size_t, std::uint64_t>> misses;
   for (std::size_t run = 0; run < plan.runs(); ++run) {
     for (const std::string& goal : findings.rows()[run].missed_goals)
       ++misses[goal][plan.cell_of(run)];

@@ -1,4 +1,5 @@
-// sweep_text.hpp has the results of a sweep for people, on the terminal and on the page.
+// This file formats the results of a sweep for people, both for the terminal and for the HTML
+// report.
 #pragma once
 
 #include <string>
@@ -8,26 +9,33 @@
 
 namespace meseta::planning {
 
-// `policy-shootout: 6 cells, seeds 1 to 10`
+// Returns the title of the sweep, such as `policy-shootout: 6 cells, seeds 1 to 10`.
 std::string sweep_title(const SweepPlan& plan);
-// The names of the columns, then a row for each cell.
+// Returns the table of results: a row with the names of the columns, followed by one row for each
+// cell.
 std::vector<std::vector<std::string>> sweep_table(const SweepFindings& findings);
-// The same with the means of money. Empty without prices.
+// Returns a table with the mean costs of each cell, after a row with the names of the columns. The
+// table is empty if the scenario has no prices.
 std::vector<std::vector<std::string>> sweep_money_table(const SweepFindings& findings);
-// Of all cells, each once.
+// Returns the import losses (properties of the real cluster that the import lacks) of all cells,
+// without duplicates.
 std::vector<LossSummary> sweep_losses(const SweepPlan& plan);
 
-// What the numbers mean.
+// Returns sentences that explain what the sweep's numbers mean and what they assume.
 std::vector<std::string> sweep_assumptions(const SweepPlan& plan);
-// Returns the assumptions of the plan, but claims no confidence where the seeds hardly differ.
+// Returns sweep_assumptions() for the sweep's plan, but corrected to claim no statistical
+// confidence where the seeds gave nearly the same results.
 std::vector<std::string> sweep_assumptions(const SweepFindings& findings);
-// Returns the recommendation, followed by the error of the replay and the doubt from its losses.
+// Returns the sweep's recommendation, followed by any warnings about the error of the trace replay
+// and about import losses.
 std::string sweep_headline(const SweepFindings& findings, bool in_words);
-// A sentence for each shown figure, which is named in words or by its path.
+// Returns a sentence about each shown metric. The metrics are named in plain words if `in_words` is
+// true, and otherwise by their path.
 std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_words);
-// Adds the first few runs that have something to tell, each with the command that repeats it.
+// Adds notes about missed goals, and about the first few runs that failed or had warnings. A note
+// about a run includes the command that repeats the run.
 void note_troubles(const SweepFindings& findings, std::vector<std::string>& notes);
-// These three together.
+// Returns the results of sweep_assumptions(), sweep_verdicts() and note_troubles() as one list.
 std::vector<std::string> sweep_notes(const SweepFindings& findings);
 
 std::string sweep_text(const SweepFindings& findings);

@@ -17,7 +17,7 @@ namespace meseta::planning {
 
 namespace {
 
-// How long a process waits before it looks again at the runs of others.
+// How long a process waits before it checks again on the runs that other processes have claimed.
 constexpr Duration kLookAgain = milliseconds(200);
 
 class Sweeper {
@@ -28,7 +28,8 @@ class Sweeper {
     swept_.rows.resize(plan.runs());
   }
 
-  // `earlier` has the rows of the first `seeds` seeds of each cell.
+  // Adopts results that were already computed. `earlier` must hold the rows for the first `seeds`
+  // seeds of each cell.
   void take_over(SweptRows earlier, std::size_t seeds) {
     swept_.simulated = earlier.simulated;
     for (std::size_t i = 0; i < earlier.rows.size(); ++i)
@@ -52,7 +53,8 @@ class Sweeper {
   }
 
  private:
-  // Looks at each open run at most once. Those of other processes go to the end.
+  // Starts runs until all job slots are busy, considering each remaining run at most once. Runs
+  // that other processes have claimed move to the end of the queue.
   Result<void> start_runs() {
     for (std::size_t left = open_.size(); left > 0 && pieces_.running() < plan_.jobs; --left) {
       const std::size_t run = open_.front();
@@ -63,7 +65,8 @@ class Sweeper {
       TRY(own);
       if (!*own) {
         open_.push_back(run);
-      } else if (is_kept(run)) {  // Its owner has finished between the look and the claim.
+      } else if (is_kept(run)) {
+        // Another process finished the run between the first check and our claim.
         release(run);
       } else if (auto started =
                      pieces_.start(run, [this](std::size_t one) { return simulate(one); });
@@ -74,7 +77,8 @@ class Sweeper {
     return {};
   }
 
-  // A run that has crashed here can have succeeded in another process.
+  // Returns the results, after checking the folder once more for each run that crashed here. The
+  // run may have succeeded in another process.
   SweptRows with_repaired_rows() {
     for (std::size_t run = 0; run < plan_.runs(); ++run) {
       if (!swept_.rows[run].error.empty()) (void)is_kept(run);
@@ -123,7 +127,8 @@ class Sweeper {
   const SweepPlan& plan_;
   RowFolder* folder_;
   Pieces pieces_;
-  std::deque<std::size_t> open_;  // Runs that are not done, and not run by this process.
+  // The runs that are not finished and that this process has not started.
+  std::deque<std::size_t> open_;
   SweptRows swept_;
   std::size_t done_ = 0;
 };
