@@ -17,7 +17,8 @@ constexpr double kTail = 0.025;
 MeanOfSeeds mean_of_seeds(std::span<const double> values) {
   CHECK(!values.empty());
   const auto count = static_cast<double>(values.size());
-  // Counted from the first value, so that equal values have exactly this mean and no spread.
+  // Sum the differences from the first value, so that equal values give exactly that value as their
+  // mean and no spread, without rounding errors.
   double sum = 0;
   for (const double value : values) sum += value - values.front();
   const double mean = values.front() + sum / count;

@@ -1,5 +1,5 @@
-// confidence.hpp says how certain a result of a few seeds is. All intervals have a confidence of
-// 95 %.
+// This file computes confidence intervals, which say how certain a result from a few seeds is. All
+// intervals have a confidence level of 95 %.
 #pragma once
 
 #include <cstdint>
@@ -15,13 +15,16 @@ struct Interval {
 
 struct MeanOfSeeds {
   double mean = 0;
-  std::optional<Interval> interval;  // By Student's t. None for a single value.
+  // The confidence interval of the mean, from Student's t-distribution. There is no interval for a
+  // single value.
+  std::optional<Interval> interval;
 };
 
-// There must be a value.
+// Returns the mean of `values` with its confidence interval. `values` must not be empty.
 MeanOfSeeds mean_of_seeds(std::span<const double> values);
 
-// The probability of success, by Clopper and Pearson. There must be a trial.
+// Returns the Clopper-Pearson confidence interval for the probability of success. `trials` must be
+// at least 1.
 Interval chance_of_success(std::uint64_t successes, std::uint64_t trials);
 
 }  // namespace meseta::planning

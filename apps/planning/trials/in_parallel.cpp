@@ -23,7 +23,8 @@ namespace meseta::planning {
 
 namespace {
 
-// The exit status of a piece whose bytes are an error. Others than this and 0 mean a crash.
+// The exit status of a child process whose output is an error message instead of a result. Any
+// status other than this one and 0 means that the child crashed.
 constexpr int kPieceRefused = 77;
 
 [[noreturn]] void do_piece(std::size_t piece, const PieceOfWork& work, int pipe) {

@@ -1,7 +1,8 @@
-// in_parallel(): does independent pieces of work on several cores.
+// in_parallel() runs independent pieces of work on several cores.
 //
-// Each piece has a process of its own, a copy of this one. So pieces share what was read before,
-// can use the engine, which knows no threads, and a crash ends only one of them.
+// Each piece runs in its own forked process. So all pieces share the data that was loaded before
+// the fork, each can use the engine although the engine is not thread-safe, and a crash ends only
+// one piece.
 #pragma once
 
 #include <cstddef>
@@ -17,15 +18,18 @@ namespace meseta::planning {
 
 class RunCount;
 
-// Runs in the new process. What it changes is lost; only its result comes back.
+// A function that computes one piece of work in a child process. Only its result is returned to the
+// parent, and all other changes to memory are lost.
 using PieceOfWork = std::function<Result<std::string>(std::size_t piece)>;
 
-// The results of the pieces 0 to `count` - 1, or the error of the first piece that has one.
+// Runs the pieces 0 to `count` - 1 in up to `jobs` processes, and returns their results in order.
+// If pieces fail, returns the error of the failed piece with the lowest number.
 [[nodiscard]] Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
                                                            const PieceOfWork& work,
                                                            RunCount* shown = nullptr);
 
-// The processes of pieces that are not known in advance.
+// Pieces runs pieces of work in child processes, for callers that decide which piece to start next
+// while others are running.
 class Pieces {
  public:
   struct Done {
@@ -36,11 +40,13 @@ class Pieces {
   Pieces() = default;
   Pieces(const Pieces&) = delete;
   Pieces& operator=(const Pieces&) = delete;
-  ~Pieces();  // Ends those that still run. They also end if this process is killed.
+  // Kills the child processes that are still running. They are also killed if this process dies.
+  ~Pieces();
 
   [[nodiscard]] Result<void> start(std::size_t piece, const PieceOfWork& work);
   [[nodiscard]] std::size_t running() const { return running_.size(); }
-  // The next piece that ends. None: the time has passed, or a signal came.
+  // Waits for the next piece to end, and returns its result. Returns nullopt if `time_max` has
+  // passed or a signal interrupted the wait.
   [[nodiscard]] std::optional<Done> wait(Duration time_max);
 
  private:

@@ -1,5 +1,5 @@
-// RunCount is the progress of many runs. A search has steps, of which only the present one is
-// known.
+// RunCount displays the progress of many runs. A search runs them in several steps, and only the
+// number of runs in the current step is known.
 #pragma once
 
 #include <cstddef>
@@ -15,12 +15,14 @@ namespace meseta::planning {
 
 struct CountedRuns {
   std::size_t step = 1;
-  std::size_t runs = 0;   // Of the step, like the others.
-  std::size_t found = 0;  // Those that were done before it began.
+  std::size_t runs = 0;  // The total number of runs in the current step.
+  // The number of the step's runs that were already finished when the step began.
+  std::size_t found = 0;
   std::size_t done = 0;
 };
 
-// `step 2: 5 of 20 runs, 12 s left`, after `elapsed` in that step.
+// Returns a progress line such as `step 2: 5 of 20 runs, 12 s left`. `elapsed` is the time since
+// the step began.
 [[nodiscard]] std::string run_count_text(const CountedRuns& counted, Duration elapsed);
 
 class RunCount {
@@ -29,10 +31,11 @@ class RunCount {
     progress_.also_in_logs();
   }
 
-  // The following steps show this name in place of their number.
+  // Sets a name that later steps display instead of their number.
   void name_step(std::string name) { step_name_ = std::move(name); }
 
-  // It lasts as long as one step, and then clears the line. Without a count it does nothing.
+  // A Step displays the progress of one step for as long as it exists, and then clears the line. It
+  // does nothing if `count` is null.
   class Step {
    public:
     Step(RunCount* count, std::size_t runs, std::size_t found = 0);

@@ -7,7 +7,8 @@ namespace meseta::planning {
 
 bool replays_same_jobs(const Scenario& scenario) {
   return std::ranges::any_of(scenario.frameworks, [&](const FrameworkSpec& framework) {
-    // The durations of stages are drawn for each seed.
+    // A trace with `durations` does not count, because the durations of its stages are drawn at
+    // random for each seed.
     if (!framework.trace || framework.count == 0 || !framework.trace->durations.empty())
       return false;
     const TraceSpec& trace = scenario.traces[framework.trace->trace];

@@ -1,4 +1,4 @@
-// Seeds: the range of seeds that `--seeds A..B` or `--seeds N` names.
+// Seeds is the range of seeds that is given with `--seeds A..B` or `--seeds N`.
 #pragma once
 
 #include <cstdint>
