@@ -18,7 +18,8 @@ namespace meseta {
 
 namespace {
 
-// By tag and id, which is the order that the kernel demands.
+// The permission bits of each ACL entry, sorted by tag and then by id. The kernel requires this
+// order.
 using ListedRights = std::map<std::pair<std::uint16_t, std::uint32_t>, std::uint16_t>;
 
 std::uint16_t kernel_tag_of(int tag) {
@@ -66,7 +67,7 @@ Result<void> add_access_list(archive_entry* from, int kind, const KnownNames& na
     const bool is_named = tag == ARCHIVE_ENTRY_ACL_USER || tag == ARCHIVE_ENTRY_ACL_GROUP;
     std::uint32_t number = is_named ? static_cast<std::uint32_t>(id) : UINT32_MAX;
     const std::string who = is_named && name != nullptr ? name : "";
-    // libarchive reads no number above that of an int.
+    // libarchive caps an id at INT32_MAX, so a larger id is parsed from the name field.
     if (id == INT32_MAX && !who.empty() && who.find_first_not_of("0123456789") == std::string::npos)
       number = static_cast<std::uint32_t>(std::strtoull(who.c_str(), nullptr, 10));
     if (is_named && id < 0) {

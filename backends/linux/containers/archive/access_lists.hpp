@@ -1,4 +1,5 @@
-// Access lists (acl(5)) are attributes in a form of the kernel on a disk, and text in a tar.
+// These functions convert POSIX access control lists (acl(5)). On a disk, a list is an extended
+// attribute in the kernel's binary format. In a tar archive, it is text.
 #pragma once
 
 #include <cstdint>
@@ -12,19 +13,23 @@ struct archive_entry;
 
 namespace meseta {
 
-// With numbers for users and groups.
+// Converts an ACL from the kernel's binary format to text. Users and groups appear as numbers.
 [[nodiscard]] std::string access_list_text(std::string_view stored);
 
-// GNU tar writes only the name of a user or a group that has one.
+// KnownNames maps user and group names to their numeric ids. It is needed because GNU tar writes
+// only the name into an ACL if the user or group has a name.
 struct KnownNames {
   std::map<std::string, std::uint32_t> users;
   std::map<std::string, std::uint32_t> groups;
-  bool takes_any = false;  // An unknown name counts as root. This is only for a survey.
+  // If true, an unknown name is accepted and counts as root. Only a survey of an archive sets this.
+  bool takes_any = false;
 
-  [[nodiscard]] static KnownNames of_this_machine();  // From /etc/passwd and /etc/group.
+  // Returns the users and groups in /etc/passwd and /etc/group.
+  [[nodiscard]] static KnownNames of_this_machine();
 };
 
-// Adds the lists of `from` to the attributes of `to`, unless they are there already.
+// Adds the ACLs of the archive entry `from` to the extended attributes of `to`. An ACL that `to`
+// already has as an attribute is left unchanged.
 [[nodiscard]] Result<void> add_access_lists(archive_entry* from, const KnownNames& names,
                                             TreeEntry& to);
 

@@ -1,5 +1,5 @@
-// ArchiveContents are what `meseta-archive survey` has found in an archive. `meseta data import`
-// decides by them how large the new volume must be, and where the files go.
+// ArchiveContents describes what `meseta-archive survey` found in an archive. `meseta data import`
+// uses it to decide how large the new volume must be, and where to put the files.
 #pragma once
 
 #include <charconv>
@@ -13,15 +13,18 @@
 namespace meseta {
 
 struct ArchiveContents {
-  // An import of the archive stays within the limits of a volume of this size.
+  // A volume size, in bytes, that is large enough to import the archive.
   std::uint64_t bytes = 0;
-  bool is_export = false;  // Meseta has written the archive.
-  // The path of the first entry, if that is a folder that has all other entries.
+  bool is_export = false;  // True if Meseta wrote the archive.
+  // The path of the first entry, if that entry is a folder that contains all other entries.
+  // Otherwise it is empty.
   std::string top = {};
-  // The names of the folders, if the archive has the form NAME/data/... of a volume with folders.
+  // If the archive has the layout NAME/data/... of a volume with folders, this is the set of all
+  // NAMEs. It has no value for any other layout.
   std::optional<std::set<std::string>> folders = {};
 
-  // Each field ends with a zero byte, which no path contains.
+  // Serializes the struct for from_text(). Each field ends with a zero byte, which no path
+  // contains.
   [[nodiscard]] std::string to_text() const {
     std::string text = std::to_string(bytes) + '\0' + (is_export ? "export" : "") + '\0' + top +
                        '\0' + (folders ? "folders" : "") + '\0';
@@ -29,7 +32,7 @@ struct ArchiveContents {
     return text;
   }
 
-  // Returns nothing if to_text() has not written the text.
+  // Parses the output of to_text(). Returns nothing if `text` has another format.
   [[nodiscard]] static std::optional<ArchiveContents> from_text(std::string_view text) {
     std::vector<std::string> fields;
     for (std::size_t end = text.find('\0'); end != std::string_view::npos; end = text.find('\0')) {

@@ -15,7 +15,8 @@ namespace {
 constexpr std::size_t kInputBytes = 256U << 10U;
 constexpr std::size_t kEdgeBytes = 128;
 
-// A filter that libarchive was built without would run a program, and only warns about that.
+// Enables only the decompression filters that are built into libarchive. For any other filter,
+// libarchive would run an external program and report only a warning.
 void support_own_filters(::archive* reader) {
   for (const auto support : {archive_read_support_filter_bzip2, archive_read_support_filter_xz,
                              archive_read_support_filter_lzma, archive_read_support_filter_lzip,

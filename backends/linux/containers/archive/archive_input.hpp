@@ -1,7 +1,7 @@
-// ArchiveInput is the bytes of stdin, without their compression.
+// ArchiveInput reads stdin and decompresses it.
 //
-// The reader of a tar stops at its end, and libarchive does not check the sum of gzip. So this is a
-// layer of its own, which can be read to its end.
+// It is a separate layer below the tar reader, so that the input can be read to its very end. The
+// tar reader stops at the end mark of the tar, and libarchive does not verify gzip's checksum.
 #pragma once
 
 #include <zlib.h>
@@ -26,23 +26,26 @@ class ArchiveInput {
   ArchiveInput& operator=(const ArchiveInput&) = delete;
   ~ArchiveInput();
 
-  // Valid until the next call. Empty: the end, or a failure.
+  // Returns the next part of the input, which is valid until the next call. Returns an empty part
+  // at the end of the input and after a failure.
   [[nodiscard]] std::string_view next();
 
   [[nodiscard]] const std::optional<std::string>& failure() const { return failure_; }
   [[nodiscard]] bool ended() const { return ended_; }
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
-  // The same without the zeros at their end.
+  // Returns the number of bytes read so far, not counting trailing zero bytes.
   [[nodiscard]] std::uint64_t bytes_before_zeros() const { return bytes_before_zeros_; }
-  [[nodiscard]] const std::string& head() const { return head_; }  // The first few bytes.
-  [[nodiscard]] const std::string& tail() const { return tail_; }  // The last 128.
+  // Returns the first 128 bytes of the input, or fewer if fewer have been read.
+  [[nodiscard]] const std::string& head() const { return head_; }
+  // Returns the last 128 bytes that have been read, or fewer if fewer have been read.
+  [[nodiscard]] const std::string& tail() const { return tail_; }
 
  private:
   [[nodiscard]] std::string_view read_stdin();
   [[nodiscard]] std::string_view decompress();
 
   std::vector<char> buffer_;
-  gzFile gzip_ = nullptr;  // It passes on what is not gzip.
+  gzFile gzip_ = nullptr;  // Decompresses gzip, and passes any other input through unchanged.
   LibraryReader others_;
   bool begun_ = false;
   bool ended_ = false;

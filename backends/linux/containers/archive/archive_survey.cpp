@@ -13,14 +13,18 @@ namespace meseta {
 
 namespace {
 
-// A name takes its length and a header in its folder, whose blocks can be half empty and need an
-// index.
+// A directory entry takes the length of its name plus kNameHeaderBytes. The survey multiplies that
+// by kNameFactor, because directory blocks can be half empty and need an index.
 constexpr std::uint64_t kNameHeaderBytes = 16;
 constexpr std::uint64_t kNameFactor = 3;
-constexpr std::size_t kInlineLinkMax = 59;  // ext4 keeps a longer target in a block of its own.
-// The top of a volume, and the two folders that an import into one of its folders adds.
+// The longest target of a symbolic link that ext4 stores in the inode. A longer target takes a
+// separate block.
+constexpr std::size_t kInlineLinkMax = 59;
+// The number of folders that an import needs besides the archive's own: the top folder of the
+// volume, and NAME and NAME/data for an import into one folder of the volume.
 constexpr std::uint64_t kFoldersAround = 3;
-constexpr std::size_t kSurveyedFoldersMax = 10'000;  // No volume has more.
+// The survey collects at most about this many folder names, because no volume has more folders.
+constexpr std::size_t kSurveyedFoldersMax = 10'000;
 
 class ArchiveSurvey {
  public:
@@ -58,7 +62,8 @@ class ArchiveSurvey {
       folders_->insert(entry.path.substr(0, entry.path.find('/')));
   }
 
-  // An archive need not have entries for the folders above a file.
+  // Counts the name of `entry`, and each of its parent folders that has not been counted yet. An
+  // archive need not have entries for the parent folders of a file.
   void count_names(const TreeEntry& entry) {
     ++entries_;
     const std::string_view path = entry.path;
@@ -77,15 +82,18 @@ class ArchiveSurvey {
 
   std::uint64_t bytes_ = kFoldersAround * kTreeBlockBytes;
   std::uint64_t entries_ = kFoldersAround;
-  std::unordered_set<std::size_t> known_folders_;  // The hashes of their paths.
-  std::optional<std::string> top_;                 // Nothing before the first entry.
+  // The hashes of the paths of the folders that have been counted.
+  std::unordered_set<std::size_t> known_folders_;
+  // The value for ArchiveContents::top. It is unset until the first entry has been read.
+  std::optional<std::string> top_;
   std::optional<std::set<std::string>> folders_{std::in_place};
 };
 
 }  // namespace
 
 Result<ArchiveContents> survey_archive() {
-  TarReader reader(false, {.takes_any = true});  // Only the agent knows its users.
+  // Any name in an ACL is accepted here, because only the agent knows which users it has.
+  TarReader reader(false, {.takes_any = true});
   limit_memory();
   ArchiveSurvey survey;
   for (;;) {

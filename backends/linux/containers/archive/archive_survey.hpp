@@ -1,8 +1,8 @@
-// A survey reads the archive on stdin as an import would, but writes nothing.
+// A survey reads the archive on stdin as an import would, but writes no files.
 //
-// It runs where the client runs, before the service stops. It does not know the agent's file
-// system, so its size is an upper bound of what TreeWriter counts on one with blocks of
-// kTreeBlockBytes.
+// The survey runs on the client's machine, before the service is stopped. It does not know the
+// agent's file system, so the size that it reports is an upper bound for what TreeWriter counts on
+// a file system with blocks of kTreeBlockBytes.
 #pragma once
 
 #include "backends/linux/containers/archive/archive_contents.hpp"
@@ -10,7 +10,8 @@
 
 namespace meseta {
 
-// Refuses an archive that is cut or damaged, or that has an entry which no import allows.
+// Reads the archive on stdin and returns a summary of its contents. Fails if the archive is
+// truncated or damaged, or has an entry that no import allows.
 [[nodiscard]] Result<ArchiveContents> survey_archive();
 
 }  // namespace meseta

@@ -10,7 +10,8 @@
 
 #include <array>
 
-// Present only with a sanitizer, which reserves terabytes.
+// This symbol exists only in a build with a sanitizer. A sanitizer reserves terabytes of address
+// space, so limit_memory() sets no limit in such a build.
 extern "C" [[gnu::weak]] void __sanitizer_print_stack_trace();  // NOLINT
 
 namespace meseta {

@@ -1,21 +1,26 @@
-// Confinement is what keeps a mistake of meseta-archive or of a library inside of the folder.
+// These functions confine meseta-archive to its folder, so that a bug in the program or in a
+// library cannot affect other files.
 //
-// It is defence in depth: nothing relies on it, and steps that lack the rights are left out.
+// This is defence in depth. Nothing relies on it, and a step is skipped if the process lacks the
+// privileges for it.
 #pragma once
 
 #include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 
-// The folder in a mount of its own, in which no device can be opened. A task could put one in the
-// place of a file that is about to be read.
+// Returns a descriptor for `folder` in a separate read-only mount in which devices cannot be
+// opened, or `folder` itself if that fails. A running task could replace a file with a device just
+// before the file is read.
 [[nodiscard]] Descriptor without_devices(Descriptor folder);
 
-// Makes the folder the root, and keeps only the capabilities that concern its files. A move also
-// needs those for the attributes `security.` and `trusted.`.
+// Makes `folder` the root directory, and drops all capabilities except those needed to manage its
+// files. With `is_move`, it also keeps the capabilities for the extended attributes `security.*`
+// and `trusted.*`.
 void confine_to(int folder, bool is_move);
 
-// An archive can ask a decompressor for any amount.
+// Limits the memory of the process to 2 GiB, because an archive can make a decompressor allocate
+// any amount.
 void limit_memory();
 
 }  // namespace meseta

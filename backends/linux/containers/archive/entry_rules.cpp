@@ -8,14 +8,16 @@ namespace {
 
 constexpr mode_t kSetIdBits = S_ISUID | S_ISGID;
 
-// With this file the agent would take the data for those of another volume.
+// Returns true if `path` is the marker `.meseta-adopt` or lies below it. If the marker were
+// unpacked, the agent would mistake the data for the data of another volume.
 bool is_adoption(std::string_view path) {
   return path.substr(0, path.find('/')) == ".meseta-adopt";
 }
 
 bool is_device(const TreeEntry& entry) { return S_ISCHR(entry.mode) || S_ISBLK(entry.mode); }
 
-// `draft` and `copy` are there while the files of an image are copied (init/folder_copy.hpp).
+// Returns true if `entry` fits the layout NAME/data/... of a volume with folders. NAME/draft and
+// NAME/copy exist while the files of an image are being copied (init/folder_copy.hpp).
 bool has_form_of_folders(const TreeEntry& entry) {
   const std::vector<std::string> names = names_of_path(entry.path);
   if (names.size() <= 2 && !entry.is_folder()) return false;
@@ -30,7 +32,8 @@ bool is_lock_of_folder(const TreeEntry& entry) {
   return names.size() == 2 && names[1] == "lock" && S_ISREG(entry.mode);
 }
 
-// Others, such as `com.apple.quarantine`, cannot be stored and mean nothing here.
+// Returns true if the extended attribute is in a namespace that Linux supports. Other attributes,
+// such as `com.apple.quarantine`, cannot be stored and have no meaning on Linux.
 bool is_of_linux(std::string_view attribute) {
   const std::string_view space = attribute.substr(0, attribute.find('.'));
   return space == "user" || space == "system" || space == "security" || space == "trusted";

@@ -1,26 +1,31 @@
-// EntryRules are what an archive may bring into a volume.
+// EntryRules decide which entries of an archive may be written into a volume.
 //
-// An export is fitted to the rules that an import is checked by, so each export can be imported. A
-// move comes from another agent, and keeps the rights that files have there.
+// An export adjusts its entries to the same rules that an import checks, so every export can be
+// imported. The archive of a move comes from another agent, so its files keep the privileges that
+// they have there, such as setuid bits.
 #pragma once
 
 #include "backends/linux/containers/archive/tree_entry.hpp"
 
 namespace meseta {
 
-// Returns true if the archive of a whole volume with folders may have an entry of this path and
-// type.
+// Returns true if the path and type of `entry` are allowed in the archive of a whole volume that
+// has the layout NAME/data/... (volumes/data_folders.hpp).
 [[nodiscard]] bool belongs_in_folders(const TreeEntry& entry);
 
 struct EntryRules {
   bool is_move = false;
-  bool has_folders = false;  // The volume has the form of volumes/data_folders.hpp.
+  // True if the volume has the layout that volumes/data_folders.hpp describes.
+  bool has_folders = false;
 
-  // Removes what check() would refuse. False: the entry is left out, with all below it.
+  // Prepares `entry` for packing by removing the mode bits and attributes that check() would
+  // refuse. Returns false if the entry, and everything below it, must be left out of the archive.
   [[nodiscard]] bool fit(TreeEntry& entry) const;
-  // Also replaces what the archive does not decide. False: the entry is skipped.
+  // Checks `entry` before it is unpacked, and fails if it is not allowed. Resets the owner, mode
+  // and attributes of a folder that belongs to the agent. Returns false if the entry must be
+  // skipped.
   [[nodiscard]] Result<bool> check(TreeEntry& entry) const;
-  // Whether the folder belongs to the agent, whatever the archive says.
+  // Returns true if the folder at `path` belongs to the agent, whichever owner the archive names.
   [[nodiscard]] bool is_agents(std::string_view path) const;
 };
 

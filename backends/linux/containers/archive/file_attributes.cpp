@@ -11,7 +11,7 @@ namespace meseta {
 
 namespace {
 
-// Without a name they are those of `file`.
+// Reads the extended attributes of the path `name`, or of the open `file` if `name` is null.
 std::optional<std::map<std::string, std::string>> read_attributes(int file, const char* name) {
   const auto list = [&](char* to, std::size_t size) {
     return name == nullptr ? flistxattr(file, to, size) : llistxattr(name, to, size);

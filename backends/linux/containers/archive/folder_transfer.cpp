@@ -67,7 +67,8 @@ Result<void> copy_other_folders(const Descriptor kept, const std::string& replac
   return writer.finish();
 }
 
-// Gives the entry its path in the volume. Returns false if the entry is outside of `from`.
+// Changes the path of `entry` from its path in the archive to its path in the volume. Returns false
+// if the entry is outside of the folder `from`.
 Result<bool> relocate(TreeEntry& entry, const std::string& from, const std::string& into) {
   const auto in_volume = [&](const std::string& path) -> std::optional<std::string> {
     auto inner = path_below(path, from);
@@ -130,7 +131,8 @@ Result<void> FolderTransfer::unpack() const {
     TRY(wanted);
     return *wanted ? writer.add(std::move(entry), read) : writer.skip(entry, read);
   };
-  if (rules.is_agents(""))  // The archive need not name it.
+  // Add the top folder explicitly, because the archive need not have an entry for it.
+  if (rules.is_agents(""))
     TRY(add({.mode = S_IFDIR, .modified = {0, UTIME_OMIT}, .accessed = {0, UTIME_OMIT}}));
   bool has_part = false;
   for (;;) {

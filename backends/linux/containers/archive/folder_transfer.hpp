@@ -1,4 +1,5 @@
-// A FolderTransfer is one run of meseta-archive: a folder to stdout, or stdin to a folder.
+// A FolderTransfer is one run of meseta-archive. It either packs a folder to stdout, or unpacks
+// stdin into a folder.
 #pragma once
 
 #include <cstdint>
@@ -11,19 +12,23 @@ namespace meseta {
 struct FolderTransfer {
   std::string folder;
   EntryRules rules;
-  bool is_live = false;         // See TreeReading.
-  std::uint64_t bytes_max = 0;  // See TreeWriter.
-  // The folder in the archive whose entries are unpacked. Empty: the top of the archive.
+  // True if a task may change the folder while it is packed. See TreeReading::is_live.
+  bool is_live = false;
+  // The most disk space that the unpacked files may take, or 0 for no limit. See TreeWriter.
+  std::uint64_t bytes_max = 0;
+  // The folder inside the archive whose entries are unpacked. If empty, the whole archive is
+  // unpacked.
   std::string from;
-  // The folder of a volume with folders that gets these entries. Empty: the top of the volume.
+  // For a volume with folders, the name of the folder that receives the unpacked entries. If empty,
+  // they are written to the top of the volume.
   std::string into;
-  // Another volume, whose folders except `into` are copied first. They do not count for
-  // `bytes_max`.
+  // The path of another volume whose folders, except `into`, are copied before the archive is
+  // unpacked. The copied files do not count against `bytes_max`. If empty, nothing is copied.
   std::string kept_folder;
 
   [[nodiscard]] Result<void> pack() const;
-  // It waits for another one in the same folder, and empties that. A failure leaves what was
-  // unpacked until then.
+  // Empties `folder` and unpacks stdin into it. First waits until any other unpack() into the same
+  // folder has ended. After a failure, the files that were already unpacked remain.
   [[nodiscard]] Result<void> unpack() const;
 };
 

@@ -7,8 +7,9 @@
 //
 // `survey` unpacks nothing. It prints the ArchiveContents of the archive on stdin.
 //
-// It ends with the thread that has started it, which belongs to the process PID. With status 1 the
-// reason is one line on stderr. Status 2: the arguments are wrong.
+// The program is killed when the thread that started it ends. That thread belongs to the process
+// PID. Exit status 1 means a failure, whose reason is one line on stderr. Exit status 2 means that
+// the arguments are wrong.
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -86,7 +87,9 @@ Result<void> print_survey() {
 void prepare_process() {
   closefrom(STDERR_FILENO + 1);
   umask(077);
-  std::signal(SIGXFSZ, SIG_IGN);  // Then it is an error with the name of the file.
+  // With SIGXFSZ ignored, a file that exceeds the size limit causes a write error, which is
+  // reported with the name of the file.
+  std::signal(SIGXFSZ, SIG_IGN);
   if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0) {
     files.rlim_cur = files.rlim_max;
     setrlimit(RLIMIT_NOFILE, &files);
@@ -105,11 +108,14 @@ int main(int count, char** words) {
     return 2;
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (given && given->parent != 0 && getppid() != given->parent) return 1;  // It has ended already.
+  // Exit if the parent ended before PR_SET_PDEATHSIG took effect.
+  if (given && given->parent != 0 && getppid() != given->parent) return 1;
   meseta::prepare_process();
   const auto done = !given         ? meseta::print_survey()
                     : given->packs ? given->transfer.pack()
                                    : given->transfer.unpack();
   if (!done) std::fprintf(stderr, "%s\n", done.error().message.c_str());
-  _exit(done ? 0 : 1);  // The checks of sanitizers at the exit need /proc.
+  // _exit() skips the checks that sanitizers run at exit. They need /proc, which is not visible
+  // after the chroot.
+  _exit(done ? 0 : 1);
 }

@@ -30,7 +30,8 @@ Result<std::string> inner_path(std::string_view given) {
   return path;
 }
 
-// libarchive leaves it as GNU tar has encoded it.
+// Decodes the name of an extended attribute. GNU tar writes `=` as `%3D` and `%` as `%25`, and
+// libarchive does not undo that.
 std::string attribute_name_of(std::string name) {
   for (std::size_t at = name.find('%'); at != std::string::npos; at = name.find('%', at + 1)) {
     if (name.compare(at, 3, "%3D") == 0) {
@@ -84,7 +85,8 @@ Result<TreeEntry> entry_from(archive_entry* from, const KnownNames& names) {
   return entry;
 }
 
-// About a name that is not ASCII, which libarchive then leaves as it is.
+// Returns true if libarchive's last warning is about a name that is not ASCII. The warning is
+// harmless, because libarchive then leaves the name unchanged.
 bool warns_of_charset(::archive* reader) {
   const char* const why = archive_error_string(reader);
   return why != nullptr && std::string_view(why).find("be converted") != std::string_view::npos;
@@ -155,7 +157,8 @@ Result<std::string> TarReader::finish() {
   return refuse("the archive is cut: the digest of a move does not follow its end");
 }
 
-// Other programs add the name of the entry to the name of its pax header.
+// TarWriter names every pax header exactly kPaxHeaderName, whereas other programs append the name
+// of the entry.
 bool TarReader::is_export() const {
   return input_.head().starts_with(std::string(kPaxHeaderName) + '\0');
 }

@@ -1,7 +1,8 @@
-// A TarReader reads the entries of the tar or cpio archive on stdin, and sees that it is whole.
+// A TarReader reads the entries of the tar or cpio archive on stdin, and checks that the archive is
+// complete.
 //
-// The paths that it returns are relative and have no `..`. Names stay the bytes that they are: the
-// locale is "C", as libarchive would normalise them in one with UTF-8.
+// The paths that it returns are relative and contain no `..`. Names are returned byte for byte.
+// This relies on the "C" locale, because libarchive would normalise names in a UTF-8 locale.
 #pragma once
 
 #include <optional>
@@ -18,13 +19,16 @@ class TarReader {
  public:
   TarReader(bool is_move, KnownNames names);
 
-  // None: the last one was read.
+  // Returns the next entry, or nothing after the last entry.
   [[nodiscard]] Result<std::optional<TreeEntry>> next();
-  // Of that entry, in order, without its holes.
+  // Passes the data of the entry that next() has just returned to `take`, in order. Holes of sparse
+  // files are skipped.
   [[nodiscard]] Result<void> read_data(const FileData::Take& take);
-  // Reads what follows the last entry. Returns the seal of a move (tree_digest.hpp).
+  // Reads and checks the input that follows the last entry. For a move, returns the sender's digest
+  // (TreeDigest::seal()). Otherwise returns an empty string.
   [[nodiscard]] Result<std::string> finish();
-  // Returns true if TarWriter has written the archive. It is known after the first next().
+  // Returns true if TarWriter wrote the archive. The result is valid after the first call of
+  // next().
   [[nodiscard]] bool is_export() const;
 
  private:

@@ -17,7 +17,8 @@ constexpr std::size_t kTarBlock = 512;
 constexpr std::size_t kTarNameMax = 100;
 constexpr std::uint64_t kTarIdMax = 07'777'777;
 constexpr std::uint64_t kTarNumberMax = 077'777'777'777;
-constexpr std::size_t kPaxBytesMax = 999'999;  // libarchive reads no more.
+// The size of the largest pax header that libarchive reads.
+constexpr std::size_t kPaxBytesMax = 999'999;
 constexpr std::size_t kFlushBytes = 64U << 10U;
 
 struct TarHeader {
@@ -27,7 +28,8 @@ struct TarHeader {
   std::string_view target = {};
 };
 
-// A number that does not fit is in a record, too.
+// Writes `number` into a header field as octal digits. A number that does not fit is written as 0,
+// because a pax record holds its real value.
 void put_octal(char* field, std::size_t digits, std::uint64_t number) {
   if (number >> (3 * digits) != 0) number = 0;
   for (; digits > 0; number >>= 3U) field[--digits] = static_cast<char>('0' + (number & 7U));
@@ -53,14 +55,15 @@ void append_header(std::string& to, const TarHeader& header, const TreeEntry& en
   block[154] = '\0';
 }
 
-// It begins with its length, which counts its own digits.
+// Appends a pax record of the form "LENGTH key=value\n". LENGTH includes its own digits.
 void append_record(std::string& to, std::string_view key, std::string_view value) {
   const std::size_t rest = key.size() + value.size() + 3;
   const std::size_t size = rest + std::to_string(rest + std::to_string(rest).size()).size();
   to.append(std::to_string(size)).append(" ").append(key).append("=").append(value).append("\n");
 }
 
-// Readers disagree about the fraction of a time before 1970.
+// Formats a time for a pax record. A time before 1970 is written without its fraction, because tar
+// programs disagree about the meaning of that fraction.
 std::string pax_time(const timespec& time) {
   if (time.tv_sec < 0 || time.tv_nsec == 0) return std::to_string(time.tv_sec);
   return std::to_string(time.tv_sec) + "." + std::to_string(1'000'000'000 + time.tv_nsec).substr(1);
@@ -79,7 +82,8 @@ void append_attributes(std::string& records, const TreeEntry& entry, bool lists_
   }
 }
 
-// Version 1.0 of GNU's sparse files. The last extent is an empty one at the end of the file.
+// Returns the map of a sparse file in version 1.0 of GNU's format. The map ends with an empty
+// extent at the end of the file.
 std::string sparse_map_of(const FileData& data, std::uint64_t size) {
   std::string map = std::to_string(data.extents.size() + 1) + "\n";
   for (const auto& [begin, end] : data.extents)
@@ -134,7 +138,8 @@ Result<void> TarWriter::begin(const TreeEntry& entry, const FileData& data) {
   append_attributes(records, entry, lists_as_text_);
   if (records.size() > kPaxBytesMax)
     return refuse_at(entry.path, "its names and attributes have more than 1 MB");
-  // Readers take a file whose name ends with a slash for a folder, also if it was only cut there.
+  // Tar programs treat a file whose name ends with a slash as a folder. Replace the slash if the
+  // name would end with it after being truncated to the size of the header field.
   if (name.size() > kTarNameMax && name[kTarNameMax - 1] == '/') name[kTarNameMax - 1] = '_';
   pad();
   append_header(unwritten_, {.name = kPaxHeaderName, .type = 'x', .size = records.size()}, {});

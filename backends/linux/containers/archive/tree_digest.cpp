@@ -20,8 +20,9 @@ bool has_only_zeros(std::string_view block) {
   return std::memcmp(block.data(), kZeros.data(), block.size()) == 0;
 }
 
-// The lanes do not wait for each other, which is several times faster than one digest. As in
-// Digest, each step is a bijection, so it loses no difference.
+// Hashes `block` in eight independent lanes, which the CPU computes several times faster than a
+// single digest. As in Digest, each step is a bijection, so a step never hides a difference in the
+// input.
 void fold_block(Digest& digest, std::string_view block) {
   std::array<std::uint64_t, 8> lanes{1, 2, 3, 4, 5, 6, 7, 8};
   const char* at = block.data();
@@ -40,13 +41,14 @@ void fold_block(Digest& digest, std::string_view block) {
 }  // namespace
 
 void TreeDigest::add(const TreeEntry& entry) {
-  if (entry.path == kLostAndFoundName && entry.is_folder()) return;  // One side alone may have it.
+  // Skip lost+found, because it may exist on only one of the two disks.
+  if (entry.path == kLostAndFoundName && entry.is_folder()) return;
   fold_text(common_, entry.path);
   fold_text(common_, entry.target);
   common_.fold(entry.is_hard_link ? 0 : entry.mode);
   if (entry.is_hard_link) return;
   common_.fold(entry.size);
-  // Some disks store no other times.
+  // The time is clamped, because some file systems store only times from 0 to INT32_MAX.
   common_.fold(static_cast<std::uint64_t>(std::clamp<time_t>(entry.modified.tv_sec, 0, INT32_MAX)));
   of_root_.fold(entry.uid);
   of_root_.fold(entry.gid);

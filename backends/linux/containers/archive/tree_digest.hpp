@@ -1,7 +1,9 @@
-// A TreeDigest is a hash of all that a move keeps. It finds accidents; it is not cryptographic.
+// A TreeDigest is a hash of everything that a move of a volume preserves. It detects accidental
+// damage, and is not cryptographic.
 //
-// It leaves out what two disks can differ in: the places of holes, fractions of seconds, times of
-// access, and the labels of SELinux. Its seal follows the end of the tar of a move.
+// The hash leaves out what may differ between two disks: the positions of holes, fractions of
+// seconds, access times, and SELinux labels. The digest in text form is called the seal. In a move,
+// the seal is sent after the end of the tar.
 #pragma once
 
 #include <cstddef>
@@ -20,11 +22,13 @@ class TreeDigest {
   static constexpr std::size_t kSealBytes = kSealStart.size() + 32 + 1 + 32 + 1;
 
   void add(const TreeEntry& entry);
-  // Of the last entry. `offset` is a multiple of kTreeBlockBytes.
+  // Adds file data of the entry that was added last. `offset` must be a multiple of
+  // kTreeBlockBytes.
   void add(std::uint64_t offset, std::string_view data);
 
   [[nodiscard]] std::string seal() const;
-  // `as_root`: also in what only root can keep.
+  // Returns true if `seal` equals the seal of this digest. The part that only root can preserve
+  // (owners and privileged attributes) is compared only if `as_root` is true.
   [[nodiscard]] bool matches(std::string_view seal, bool as_root) const;
 
  private:

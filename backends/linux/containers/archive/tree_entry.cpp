@@ -10,7 +10,7 @@ namespace meseta {
 
 std::vector<std::string> names_of_path(std::string_view path) {
   std::vector<std::string> names;
-  // One more than is allowed is enough to refuse the path.
+  // Stop after kTreeDepthMax + 1 names, which is enough for the caller to refuse the path.
   while (!path.empty() && names.size() <= kTreeDepthMax) {
     const std::string_view name = path.substr(0, path.find('/'));
     if (!name.empty() && name != ".") names.emplace_back(name);

@@ -16,47 +16,52 @@
 
 namespace meseta {
 
-inline constexpr std::size_t kTreeDepthMax = 2'048;  // Each level keeps a descriptor open.
+// The maximum depth of folders. It is limited because each level keeps a descriptor open.
+inline constexpr std::size_t kTreeDepthMax = 2'048;
 inline constexpr std::uint64_t kTreeBlockBytes = 4'096;
-// An import may have one entry for each kBytesForAnEntry of its volume, and kEntriesBesides more.
+// An import may have one entry per kBytesForAnEntry bytes of the volume's size, plus
+// kEntriesBesides entries.
 inline constexpr std::uint64_t kBytesForAnEntry = 1'024;
 inline constexpr std::uint64_t kEntriesBesides = 1'000;
 inline constexpr const char* kAccessListName = "system.posix_acl_access";
 inline constexpr const char* kDefaultListName = "system.posix_acl_default";
-// In the top folder of a disk, where fsck(8) needs it.
+// The name of the folder that fsck(8) needs in the top folder of a file system.
 inline constexpr const char* kLostAndFoundName = "lost+found";
 
 struct TreeEntry {
-  std::string path;  // Such as `a/b`, without `.` and `..`. Empty: the top folder.
-  mode_t mode = 0;   // With the type.
+  // A relative path such as `a/b`, without `.` and `..`. It is empty for the top folder.
+  std::string path;
+  mode_t mode = 0;  // The file type and the permission bits, as in st_mode.
   uid_t uid = 0;
   gid_t gid = 0;
-  std::uint64_t size = 0;  // Of a regular file, with its holes.
+  std::uint64_t size = 0;  // The size of a regular file, including its holes.
   timespec modified{};
   timespec accessed{};
   bool is_hard_link = false;
-  std::string target = {};  // Of a symbolic link; of a hard link, the path of an earlier entry.
-  std::map<std::string, std::string> attributes = {};  // Of xattr(7), with the access lists.
+  // For a symbolic link, the link's target. For a hard link, the path of an earlier entry.
+  std::string target = {};
+  // The extended attributes (xattr(7)) by name, including the ACLs.
+  std::map<std::string, std::string> attributes = {};
 
   [[nodiscard]] bool is_folder() const { return !is_hard_link && S_ISDIR(mode); }
 };
 
-// The names between the slashes, but for empty ones and `.`.
+// Splits `path` at its slashes. Empty names and `.` are left out.
 [[nodiscard]] std::vector<std::string> names_of_path(std::string_view path);
 
 // Returns `path` relative to `folder`, or nothing if it is neither that folder nor below it.
 [[nodiscard]] std::optional<std::string> path_below(std::string_view path, std::string_view folder);
 
-// Returns the bytes of disk that a file gains by `size` bytes at `offset`, if its data have ended
-// at `end` so far. The holes of a sparse file take none.
+// Returns how much more disk space a file takes when `size` bytes are written at `offset`, given
+// that its data so far end at `end`. The holes of a sparse file take no space.
 [[nodiscard]] std::uint64_t bytes_added_to_file(std::uint64_t end, std::uint64_t offset,
                                                 std::uint64_t size);
 
 [[nodiscard]] bool is_access_list(std::string_view attribute);
-// Whether the owner of a file can set the attribute.
+// Returns true if the owner of a file can set this extended attribute without privileges.
 [[nodiscard]] bool is_owners_attribute(std::string_view attribute);
 
-// These name the entry, in one printable line.
+// These two functions return an error that names the entry at `path`, as one printable line.
 [[nodiscard]] tl::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why);
 [[nodiscard]] tl::unexpected<Refusal> refuse_by_errno(std::string_view path, const char* action);
 

@@ -37,7 +37,7 @@ TreeEntry entry_of(const std::string& path, const Status& about) {
           .accessed = {about.stx_atime.tv_sec, about.stx_atime.tv_nsec}};
 }
 
-// It does not wait, as the file may have become a pipe.
+// Opens `name` for reading. It uses O_NONBLOCK, because the file may have been replaced by a pipe.
 Descriptor open_to_read(int folder, const char* name, int flags) {
   flags |= O_RDONLY | O_NONBLOCK | O_NOCTTY;
   Descriptor file = open_within(folder, name, flags | O_NOATIME | O_NOFOLLOW, kInMountWithoutLinks);
@@ -45,7 +45,8 @@ Descriptor open_to_read(int folder, const char* name, int flags) {
   return open_within(folder, name, flags | O_NOFOLLOW, kInMountWithoutLinks);
 }
 
-// Small files would each wait for the disk, if it got their reads one by one.
+// Drops the files from the page cache and starts reading ahead in all of them at once. Otherwise
+// each small file would wait for the disk separately.
 void ask_disk_for(int folder, std::span<const std::string> names) {
   for (const std::string& name : names) {
     const Descriptor file = open_to_read(folder, name.c_str(), 0);
@@ -109,7 +110,8 @@ class TreeReader {
   }
 
  private:
-  // Device, inode and creation time, as the inode of a deleted file can be used again.
+  // Identifies a file by its device, inode and creation time. The creation time is needed because
+  // the inode of a deleted file can be reused.
   using Identity =
       std::tuple<std::uint32_t, std::uint32_t, std::uint64_t, std::int64_t, std::uint32_t>;
   struct FirstName {
@@ -198,7 +200,8 @@ class TreeReader {
     return refuse_at(path_, "it has changed while it was read");
   }
 
-  // These errors say that the name is gone, or is that of something else by now.
+  // Handles the error in errno. The errors listed here mean that the entry has been removed or
+  // replaced, so they count as a change of the tree.
   [[nodiscard]] Result<void> failed(const char* action) const {
     if (errno == ENOENT || errno == ENOTDIR || errno == ELOOP || errno == ENXIO || errno == EXDEV)
       return changed();

@@ -1,7 +1,9 @@
-// A tree reader visits what a folder has: each folder before its entries, and those by their names.
+// read_tree() visits everything below a folder. It visits each folder before the folder's entries,
+// and the entries in the order of their names.
 //
-// So equal trees are read alike on any disk. Links are not followed, and a folder with a mount is
-// read as an empty one. visit_tree() cannot do this job, as it skips what it cannot read.
+// Equal trees are therefore read in the same order on any disk. Symbolic links are not followed,
+// and a folder that is a mount point is read as an empty folder. visit_tree() is not suitable for
+// this job, because it skips what it cannot read.
 #pragma once
 
 #include <cstdint>
@@ -14,25 +16,30 @@
 
 namespace meseta {
 
-// The data of a regular file. Other entries have none.
+// FileData gives access to the contents of a regular file. It is empty for other kinds of entries.
 struct FileData {
   struct Extent {
-    std::uint64_t begin = 0;  // A multiple of kTreeBlockBytes.
-    std::uint64_t end = 0;    // The same, or the size of the file.
+    std::uint64_t begin = 0;  // The start offset, which is a multiple of kTreeBlockBytes.
+    // The end offset, which is a multiple of kTreeBlockBytes or the size of the file.
+    std::uint64_t end = 0;
   };
   using Take = std::function<Result<void>(std::uint64_t offset, std::string_view part)>;
 
-  std::vector<Extent> extents = {};  // All else are holes.
-  // Gives all bytes of the extents, in parts that begin at multiples of kTreeBlockBytes.
+  // The ranges of the file that hold data. The rest of the file consists of holes.
+  std::vector<Extent> extents = {};
+  // Passes all bytes of the extents to the callback, in parts that begin at multiples of
+  // kTreeBlockBytes.
   std::function<Result<void>(const Take&)> read = [](const Take&) { return Result<void>(); };
 };
 
 struct TreeReading {
   EntryRules rules;
-  // A task may change the tree. What vanishes is left out, and a file has the size with which it
-  // was opened: it is cut there, or filled with zeros. Otherwise a change is refused.
+  // True if a task may change the tree while it is read. An entry that disappears is then left out,
+  // and a file is truncated or padded with zeros to the size that it had when it was opened. If
+  // false, a change is an error.
   bool is_live = false;
-  bool from_disk = false;  // Data that are synced are not taken from the cache in memory.
+  // If true, data that have been synced are read from the disk instead of the page cache.
+  bool from_disk = false;
   std::function<Result<void>(const TreeEntry&, const FileData&)> found;
 };
 

@@ -15,7 +15,8 @@ namespace meseta {
 
 namespace {
 
-// The disk begins to write then, so that little is left for the sync at the end.
+// Writeback is started each time a file has grown by this many bytes, so that little is left for
+// the final sync.
 constexpr std::uint64_t kWriteBehindBytes = 8U << 20U;
 
 bool runs_as_root() {
@@ -27,7 +28,8 @@ std::uint64_t bytes_on_disk(const struct stat& about) {
   return static_cast<std::uint64_t>(about.st_blocks) * 512;
 }
 
-// The policy of this machine decides about labels.
+// Returns true if a failure to set `attribute` is ignored. SELinux labels are decided by this
+// machine's policy, and only root can set privileged attributes.
 bool may_lack(const std::string& attribute) {
   return attribute == "security.selinux" || (!runs_as_root() && !is_owners_attribute(attribute));
 }
@@ -40,8 +42,9 @@ bool set_attributes(int file, const TreeEntry& entry, bool access_lists) {
   });
 }
 
-// A new owner takes away setuid and capabilities, and a new mode changes the access list. Returns
-// what has failed, or null.
+// Sets the owner, attributes, mode, ACLs and times of `file`. The order matters: changing the owner
+// clears setuid bits and capabilities, and changing the mode changes the ACL. Returns a description
+// of the step that failed, or null on success.
 const char* set_all_of(int file, const TreeEntry& entry) {
   if (runs_as_root() && fchown(file, entry.uid, entry.gid) != 0) return "set its owner";
   if (!set_attributes(file, entry, false)) return "set its attributes";
@@ -189,7 +192,8 @@ Result<void> TreeWriter::add_file(const char* name, const TreeEntry& entry, cons
 
 Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
                                        const ReadData& read) {
-  if (entry.target == entry.path) return skip(entry, read);  // The file was given to tar twice.
+  // An entry is a hard link to itself if the same file was given to tar twice.
+  if (entry.target == entry.path) return skip(entry, read);
   const std::vector<std::string> names = names_of_path(entry.target);
   Descriptor above(dup(levels_.front().folder.get()));
   for (std::size_t i = 0; i + 1 < names.size() && above.get() >= 0; ++i)
@@ -204,7 +208,7 @@ Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
   if (!make(name, [&] { return linkat(above.get(), first, here(), name, 0) == 0; }))
     return refuse_by_errno(path_, "make the hard link");
   if (entry.size == 0 || !S_ISREG(about.st_mode)) return {};
-  // In cpio the data come with the last name.
+  // In a cpio archive, the data of a file with several hard links are stored with the last link.
   if (!runs_as_root()) fchmodat(here(), name, S_IRUSR | S_IWUSR, 0);
   const Descriptor file =
       open_within(here(), name, O_WRONLY | O_TRUNC | O_NOFOLLOW, kInMountWithoutLinks);
@@ -220,7 +224,8 @@ Result<void> TreeWriter::add_symbolic_link(const char* name, const TreeEntry& en
   if (runs_as_root() && fchownat(here(), name, entry.uid, entry.gid, AT_SYMLINK_NOFOLLOW) != 0)
     return refuse_by_errno(path_, "set its owner");
   for (const auto& [key, value] : entry.attributes) {
-    if (is_owners_attribute(key)) continue;  // Linux has none of these on a link.
+    // Linux supports neither `user.*` attributes nor ACLs on a symbolic link.
+    if (is_owners_attribute(key)) continue;
     if ((fchdir(here()) != 0 || lsetxattr(name, key.c_str(), value.data(), value.size(), 0) != 0) &&
         !may_lack(key))
       return refuse_by_errno(path_, "set its attributes");
@@ -286,7 +291,8 @@ Result<void> TreeWriter::count(std::uint64_t bytes, std::uint64_t entries) {
                               " entries, the limit for a volume of this size");
 }
 
-// Whether attributes and long links take blocks depends on the file system.
+// Counts the disk space that the entry `name` takes beyond the `counted` bytes. It has to be
+// measured, because the file system decides whether attributes and long link targets take blocks.
 Result<void> TreeWriter::count_blocks_of(const char* name, std::uint64_t counted) {
   struct stat about {};
   if (bytes_max_ == 0 || fstatat(here(), name, &about, AT_SYMLINK_NOFOLLOW) != 0) return {};

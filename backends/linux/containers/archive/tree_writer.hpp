@@ -1,11 +1,14 @@
-// A TreeWriter makes entries below a folder, in any order, and nothing outside of it.
+// A TreeWriter creates entries below a folder, in any order. It never writes outside of that
+// folder.
 //
-// It opens a path name by name, and follows no link. The folders above the last entry are open:
+// It opens a path one component at a time and follows no symbolic link. Only the parent folders of
+// the latest entry are kept open. Each folder passes through two states:
 //
 //     entered: open to this user, without a default ACL  -->  left: gets its owner, mode and times
 //
-// So its memory depends on the depth of the tree, and not on its size. A later entry replaces an
-// earlier one with the same path. Only root gives files to other users.
+// The writer's memory use therefore depends on the depth of the tree, not on its size. A later
+// entry replaces an earlier entry with the same path. The owners of entries are set only if the
+// process runs as root.
 #pragma once
 
 #include <cstdint>
@@ -23,22 +26,26 @@ class TreeWriter {
  public:
   using ReadData = std::function<Result<void>(const FileData::Take&)>;
 
-  // `bytes_max`: of the disk, which also limits the number of entries. 0: no limit.
+  // `bytes_max` is the most disk space that the entries may take, and it also limits the number of
+  // entries. 0 means no limit.
   explicit TreeWriter(std::uint64_t bytes_max) : bytes_max_(bytes_max) {}
 
   [[nodiscard]] Result<void> begin(int top);
   [[nodiscard]] Result<void> add(TreeEntry entry, const ReadData& read);
-  // It counts for the limits nevertheless, as reading it takes time.
+  // Reads the data of `entry` without writing anything. The entry still counts against the limits,
+  // because reading it takes time.
   [[nodiscard]] Result<void> skip(const TreeEntry& entry, const ReadData& read);
-  // Makes all durable.
+  // Sets the owner, mode and times of the folders that are still open, and syncs the file system.
   [[nodiscard]] Result<void> finish();
 
  private:
   struct Level {
     std::string name;
     Descriptor folder;
-    TreeEntry wanted;         // Without a path, and with no other attributes than access lists.
-    std::uint64_t bytes = 0;  // Of the folder itself, as they are counted so far.
+    // The metadata that the folder gets when the writer leaves it. The path is empty, and the only
+    // attributes are ACLs.
+    TreeEntry wanted;
+    std::uint64_t bytes = 0;  // The disk space of the folder itself that has been counted so far.
   };
 
   [[nodiscard]] Result<void> go_to(const std::vector<std::string>& names, bool replaces_last);
@@ -61,8 +68,8 @@ class TreeWriter {
   std::uint64_t bytes_max_;
   std::uint64_t bytes_ = 0;
   std::uint64_t entries_ = 0;
-  std::vector<Level> levels_;  // The top folder is the first.
-  std::string path_;           // Of the present entry.
+  std::vector<Level> levels_;  // The open folders, from the top folder down to the current folder.
+  std::string path_;           // The path of the entry that is being written.
 };
 
 }  // namespace meseta
