@@ -35,7 +35,8 @@ const std::array<option, 21> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"hadoop-variable", required_argument, nullptr, 'V'},
                                      {}}};
 
-// False: the flag does not describe the URI before it.
+// Applies `flag` to `uri`, the URI that precedes the flag. Returns false if the flag is not an
+// option of a URI.
 bool describe(FetchedUri& uri, int flag) {
   if (flag == 'o') uri.output = optarg;
   if (flag == 'x') uri.executable = true;
@@ -63,20 +64,24 @@ std::int64_t* limit_of(FetchLimits& limits, int flag) {
   }
 }
 
-// False: the flag is not a limit, or its number is out of range.
+// Stores the value of `flag` in `limits`. Returns false if the flag is not a limit, or its value is
+// not a number in the allowed range.
 bool limit(FetchLimits& limits, int flag) {
   std::int64_t* const number = limit_of(limits, flag);
   if (number == nullptr) return false;
   const std::string_view text = optarg;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), *number);
-  const std::int64_t least = flag == 'r' ? 0 : 1;  // 0 redirects: do not follow any.
+  // The redirect limit may be 0, which means that no redirect is followed.
+  const std::int64_t least = flag == 'r' ? 0 : 1;
   return error == std::errc() && end == text.data() + text.size() && *number >= least;
 }
 
-// For setresuid(2) it means "as before".
+// Marks a user or group id that was not given. It is not a valid id, because setresuid(2) takes it
+// to mean "leave unchanged".
 constexpr unsigned kNoId = ~0U;
 
-// False: the flag has no id and no descriptor, or its number is invalid.
+// Stores the value of --uid, --gid, --group or --report in `read`. Returns false for any other
+// flag, and for an invalid number.
 bool identify(FetchArguments& read, int flag) {
   if (flag != 'U' && flag != 'G' && flag != 'g' && flag != 'R') return false;
   unsigned number = kNoId;
@@ -99,7 +104,8 @@ Result<FetchArguments> read_arguments(int argc, char** argv) {
   FetchArguments read;
   opterr = 0;
   int which = 0;
-  // `+`: the flags end where the program begins, which has flags of its own.
+  // The `+` stops parsing at the name of the program to run, because that program has its own
+  // flags.
   for (int flag = 0; (flag = getopt_long(argc, argv, "+", kFlags.data(), &which)) != -1;) {
     if (flag == '?') {
       return refuse("unexpected " + std::string(argv[optind - 1]));

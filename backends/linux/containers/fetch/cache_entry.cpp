@@ -30,7 +30,8 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* kLock = "lock";
-constexpr off_t kKeeping = 0;  // Locked by a process that adds a file.
+// The byte of the lock file that a process locks while it adds a file to the cache.
+constexpr off_t kKeeping = 0;
 
 std::string cached_name(const std::string& uri) {
   const std::string name = percent_encoded(uri);
@@ -58,7 +59,8 @@ Descriptor open_own(const std::string& path) {
   return own ? std::move(folder) : Descriptor();
 }
 
-// Until the files take no more than `bytes_max`, and the disk has room.
+// Removes the least recently used files until the remaining files take at most `bytes_max` and
+// `has_room` returns true.
 void remove_oldest(const std::string& folder, std::int64_t bytes_max,
                    const std::function<bool()>& has_room) {
   std::multimap<fs::file_time_type, std::pair<fs::path, std::uintmax_t>> by_use;
@@ -67,7 +69,7 @@ void remove_oldest(const std::string& folder, std::int64_t bytes_max,
   for (const auto& entry : fs::directory_iterator(folder, error)) {
     if (!is_cached_name(entry.path().filename().native())) continue;
     const std::uintmax_t size = entry.file_size(error);
-    if (error) continue;  // The agent may have removed it.
+    if (error) continue;  // The agent may have removed the file in the meantime.
     by_use.emplace(entry.last_write_time(error), std::pair(entry.path(), size));
     bytes += size;
   }
@@ -84,7 +86,8 @@ void remove_oldest(const std::string& folder, std::int64_t bytes_max,
 std::string cache_of(const Owner& user, const std::string& caches) {
   std::string path = caches + "/" + std::to_string(user.uid);
   if (access(path.c_str(), F_OK) == 0) return path;
-  // No other fetcher finds the folder before it has its owner.
+  // The folder is created under a temporary name, so that no other fetcher sees it before it has
+  // the right owner.
   std::string draft = path + ".XXXXXX";
   if (mkdtemp(draft.data()) != nullptr &&
       (lchown(draft.c_str(), user.uid, user.gid) != 0 ||
@@ -104,9 +107,9 @@ CacheEntry::CacheEntry(std::string folder, const std::string& uri, std::string s
   constexpr int kShared = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC;
   lock_ = Descriptor(openat(folder_.get(), kLock, kShared, 0600));
   lock_byte(lock_.get(), byte_of(name_));
-  // Earlier versions have named each file by its URI.
+  // Earlier releases name every cached file by its URI. Rename such a file to `name_`.
   renameat(folder_.get(), percent_encoded(uri).c_str(), folder_.get(), name_.c_str());
-  file_ = find();  // The process that held the lock may have fetched it.
+  file_ = find();  // The process that held the lock may have fetched the file.
   if (file_.get() >= 0) lock_ = Descriptor();
 }
 
@@ -131,7 +134,8 @@ Result<void> CacheEntry::keep(const NewFile& fetched, std::int64_t bytes_max) co
   return kept.create(name_, false)
       .and_then([&] { return copy_all(fetched.descriptor(), kept); })
       .and_then([&]() -> Result<void> {
-        // Otherwise a crash could leave a file with that name and without its content.
+        // Sync before the rename, so that a crash cannot leave an incomplete file under the final
+        // name.
         if (fdatasync(kept.descriptor()) != 0) return refuse(strerror(errno));
         return kept.appear();
       });

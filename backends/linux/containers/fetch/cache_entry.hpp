@@ -1,11 +1,11 @@
-// CacheEntry is a file in the cache of what tasks of this user have fetched.
+// A CacheEntry is one file in a user's cache of fetched files. The cache has this layout:
 //
-//     CACHE/http:%2F%2Fhost%2Fa.tar     a file, by its URI; changed when it was last used
-//          /sha256:HEX                  the same, by the digest of a URI that is long or secret
-//          /lock                        a byte of it for each URI that is being fetched
+//     CACHE/http:%2F%2Fhost%2Fa.tar     a file named by its URI; its mtime is its last use
+//          /sha256:HEX                  a file named by the digest of a long or secret URI
+//          /lock                        one byte is locked for each URI that is being fetched
 //
-// The folder belongs to one user; a folder that others can write to is not used. Tasks get copies.
-// A new file replaces those that were used longest ago.
+// The folder belongs to one user, and is not used if other users can write to it. Tasks get copies
+// of the files. To make space for a new file, the least recently used files are removed.
 #pragma once
 
 #include <cstdint>
@@ -18,20 +18,22 @@
 
 namespace meseta {
 
-// The cache of `user` in the folder `caches`. Root makes it if it is missing.
+// Returns the path of the cache of `user` inside the folder `caches`. Creates the cache if it is
+// missing, which requires root.
 [[nodiscard]] std::string cache_of(const Owner& user, const std::string& caches);
 
 class CacheEntry {
  public:
-  // Waits while another process fetches the same URI. A file with another digest is ignored.
+  // Looks up `uri` in the cache `folder`, and waits while another process is fetching the same URI.
+  // If `sha256` is not empty, a cached file with a different digest is ignored.
   CacheEntry(std::string folder, const std::string& uri, std::string sha256);
 
-  // A descriptor of the file. Below 0: the file has to be fetched. Other processes that want it
-  // wait until this object is destroyed.
+  // Returns a descriptor of the cached file, or a negative value if the caller has to fetch the
+  // file. In that case, other processes that want the file wait until this object is destroyed.
   [[nodiscard]] int file() const { return file_.get(); }
 
-  // Keeps the file. `bytes_max`: of the whole cache. Refused: it is not kept; the task is not
-  // affected.
+  // Stores a copy of `fetched` in the cache. `bytes_max` is the size limit of the whole cache. An
+  // error means only that the file is not cached, and does not affect the task.
   [[nodiscard]] Result<void> keep(const NewFile& fetched, std::int64_t bytes_max) const;
 
  private:
@@ -39,7 +41,8 @@ class CacheEntry {
 
   std::string path_;
   std::string name_;
-  std::string sha256_;  // See Source.
+  // The digest that the file must have, or empty for any digest. See Source::sha256.
+  std::string sha256_;
   Descriptor folder_;
   Descriptor file_;
   Descriptor lock_;

@@ -11,7 +11,9 @@ Result<std::int64_t> check_room(int file, std::uint64_t bytes) {
   constexpr std::uint64_t kPartKept = 100;
   constexpr std::uint64_t kBytesKeptMax = std::uint64_t{1} << 30U;
   constexpr std::uint64_t kInodesKeptMin = 16;  // One file can need several new folders.
-  constexpr std::uint64_t kWriters = 8;         // So many can write unseen by each other.
+  // The number of processes that can write at the same time, each between two of its checks,
+  // without using up the reserved space.
+  constexpr std::uint64_t kWriters = 8;
   const DiskRoom disk = DiskRoom::of(file);
   if (disk.bytes == 0) return 0;
   std::uint64_t kept = std::min(disk.bytes / kPartKept, kBytesKeptMax);

@@ -1,4 +1,5 @@
-// The room on a disk is what downloads can write without endangering the agent's own records.
+// check_room() keeps downloads from filling a disk so far that the agent cannot write its own
+// records.
 #pragma once
 
 #include <cstdint>
@@ -7,12 +8,13 @@
 
 namespace meseta {
 
-// What an empty file counts for. So a number of bytes also bounds the inodes.
+// The number of bytes that an empty file counts as. A limit in bytes thus also limits the number of
+// inodes.
 inline constexpr std::int64_t kInodeBytes = 4096;
 
-// `file`: a descriptor of any file on the disk. Returns how many bytes can be written after these
-// `bytes` before the next look. Refused: less would be free than a hundredth of the disk, or 1 GiB
-// if that is less, or than a hundredth of its inodes.
+// Checks that `bytes` more bytes fit on the disk that holds the open `file`. Returns how many
+// further bytes may be written before the next check. Fails if the free space would drop below 1%
+// of the disk or 1 GiB, whichever is smaller, or if less than 1% of the inodes are free.
 [[nodiscard]] Result<std::int64_t> check_room(int file, std::uint64_t bytes);
 
 }  // namespace meseta

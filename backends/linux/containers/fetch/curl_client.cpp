@@ -18,10 +18,13 @@ namespace {
 
 constexpr std::size_t kChallengeMax = 4096;  // Bytes.
 constexpr std::size_t kErrorBodyMax = 4096;  // Bytes.
+// Tells curl_easy_header() to use the last response of a chain of redirects.
 constexpr int kAfterRedirects = -1;
-constexpr int kFailuresMax = 4;  // In a row, without getting further.
+// The client stops retrying after this many consecutive failures without progress.
+constexpr int kFailuresMax = 4;
 constexpr int kAttemptsMax = 20;
-constexpr std::chrono::milliseconds kFirstPause(500);  // Each later one is twice as long.
+// The pause before the first retry. Each further pause is twice as long as the previous one.
+constexpr std::chrono::milliseconds kFirstPause(500);
 constexpr std::chrono::seconds kRetryAfterMax(60);
 
 long status_of(CURL* curl) {
@@ -36,7 +39,8 @@ std::string header_of(CURL* curl, const char* name) {
   return found == CURLHE_OK ? header->value : "";
 }
 
-// `why`: libcurl's words. Only they tell a broken handshake from a server without TLS.
+// Returns true if the error is transient, so that a retry may succeed. `why` is libcurl's error
+// text, which is the only way to distinguish an interrupted handshake from a server without TLS.
 bool is_passing(CURLcode code, long status, std::string_view why) {
   if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
     return status == 408 || status == 429 || status == 500 || (502 <= status && status <= 504);
@@ -50,38 +54,43 @@ bool is_passing(CURLcode code, long status, std::string_view why) {
   return std::count(kBroken.begin(), kBroken.end(), code) > 0;
 }
 
-// The server or its network may be restarting.
+// Returns true if the server could not be reached or timed out. The server or its network may be
+// restarting.
 bool is_absence(CURLcode code) {
   return code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST ||
          code == CURLE_COULDNT_RESOLVE_PROXY || code == CURLE_OPERATION_TIMEDOUT;
 }
 
 std::string error_of(CURLcode code, const std::string& why) {
-  // libcurl quotes the address with its password.
+  // libcurl's message would contain the proxy's address, including its password.
   if (why.starts_with("Unsupported proxy")) return "the agent's environment names an invalid proxy";
   return why.empty() ? curl_easy_strerror(code) : why;
 }
 
-// The content of SSL_CERT_FILE; empty: there is none that can be read.
+// Returns the content of SSL_CERT_FILE, which is read only once. It is empty if the variable is
+// unset or the file cannot be read.
 std::string& authorities() {
   const char* const path = std::getenv("SSL_CERT_FILE");
   static std::string text = path == nullptr ? "" : read_file(path).value_or("");
   return text;
 }
 
-// libcurl itself does not read these variables, which OpenSSL and other programs honour.
+// Applies SSL_CERT_FILE and SSL_CERT_DIR to `curl`. OpenSSL and other programs honour these
+// variables, but libcurl does not read them.
 void set_authorities(CURL* curl) {
   curl_blob known{authorities().data(), authorities().size(), CURL_BLOB_NOCOPY};
   if (known.len > 0) {
     curl_easy_setopt(curl, CURLOPT_CAINFO_BLOB, &known);
   } else if (const char* const file = std::getenv("SSL_CERT_FILE")) {
-    curl_easy_setopt(curl, CURLOPT_CAINFO, file);  // So the error names it.
+    // The file is empty or unreadable. Pass its path anyway, so that libcurl's error names it.
+    curl_easy_setopt(curl, CURLOPT_CAINFO, file);
   }
   if (const char* const folder = std::getenv("SSL_CERT_DIR"))
     curl_easy_setopt(curl, CURLOPT_CAPATH, folder);
 }
 
-// Of several challenges, one for a token counts: registries that know both prefer it.
+// Returns the value of WWW-Authenticate. If there are several, a Bearer challenge wins, because
+// registries that support both Basic and Bearer prefer tokens.
 std::string challenge_of(CURL* curl) {
   std::string challenge;
   curl_header* header = nullptr;
@@ -97,11 +106,11 @@ std::string challenge_of(CURL* curl) {
 
 }  // namespace
 
-// All attempts of one request.
+// A Transfer holds the state of one request across all of its attempts.
 struct CurlClient::Transfer {
   using SteadyClock = std::chrono::steady_clock;
 
-  // A smaller result than `size` ends the attempt.
+  // The write callback for libcurl. Returning less than `size` aborts the attempt.
   static std::size_t receive(char* data, std::size_t /*always 1*/, std::size_t size,
                              void* context) {
     auto& self = *static_cast<Transfer*>(context);
@@ -124,7 +133,8 @@ struct CurlClient::Transfer {
       latest.is_body = true;
       clear();
       version = header_of(curl, "ETag");
-      if (version.starts_with("W/")) version.clear();  // It does not promise the same bytes.
+      // A weak ETag does not guarantee identical bytes, so it cannot be used to resume.
+      if (version.starts_with("W/")) version.clear();
     } else if (resumes() && (status == 206 || status == 416)) {
       latest.is_body = header_of(curl, "Content-Range").starts_with("bytes " + range());
       latest.wrong_range = !latest.is_body;
@@ -132,7 +142,8 @@ struct CurlClient::Transfer {
     }
   }
 
-  // A server may send less than the rest that it was asked for.
+  // Completes an attempt. It checks that a resumed body is whole, because a server may send less
+  // than the requested range.
   void end_body(CURLcode code) {
     if (!latest.begun && (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR)) begin_body();
     if (code == CURLE_OK && latest.is_body && status_of(curl) == 206) {
@@ -158,8 +169,9 @@ struct CurlClient::Transfer {
     return attempts > 1 ? " (" + std::to_string(attempts) + " attempts)" : "";
   }
 
-  // None: enough attempts have failed, the server asks for too long a pause, or the time would be
-  // over.
+  // Counts a failure and returns how long to wait before the next attempt. Returns nothing if there
+  // must be no further attempt: too many have failed, the server asks for too long a pause, or the
+  // pause would exceed the time limit.
   [[nodiscard]] std::optional<std::chrono::milliseconds> pause_after_failure() {
     if (resumes() && held > furthest) {
       furthest = held;
@@ -173,7 +185,7 @@ struct CurlClient::Transfer {
     return pause;
   }
 
-  // 0: no limit.
+  // Returns the time left for the request, or 0 if the request has no time limit.
   [[nodiscard]] long milliseconds_left() const {
     const long spent = (SteadyClock::now() - begun) / std::chrono::milliseconds(1);
     return request.seconds_max == 0 ? 0 : std::max(1L, request.seconds_max * 1000 - spent);
@@ -186,9 +198,13 @@ struct CurlClient::Transfer {
 
   struct Attempt {
     bool begun = false;
-    bool is_body = false;  // What arrives is for the sink.
+    // True if the arriving data are the requested body and go to the sink, rather than being an
+    // error page.
+    bool is_body = false;
     bool wrong_range = false;
-    std::int64_t bytes = 0;  // Includes the bytes of earlier attempts.
+    // The number of bytes received. For a resumed download, it includes the bytes of earlier
+    // attempts.
+    std::int64_t bytes = 0;
     std::string error_body;
     std::array<char, CURL_ERROR_SIZE> why{};
   };
@@ -197,9 +213,11 @@ struct CurlClient::Transfer {
   const Request& request;
   const Sink& sink;
   SteadyClock::time_point begun = SteadyClock::now();
-  std::int64_t held = 0;      // The sink has so many bytes.
-  std::string version;        // Their ETag, or empty.
-  std::int64_t furthest = 0;  // The most that it has had.
+  std::int64_t held = 0;  // The number of bytes that the sink holds.
+  // The ETag of the body in the sink, or empty if the server sent no strong ETag.
+  std::string version;
+  // The largest value that `held` has had after a failed attempt. It is used to detect progress.
+  std::int64_t furthest = 0;
   int attempts = 0;
   int failures = 0;
   Result<void> taken;

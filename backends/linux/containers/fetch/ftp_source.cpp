@@ -13,7 +13,7 @@ namespace meseta {
 namespace {
 
 struct FtpTransfer {
-  // A smaller result than `size` ends the transfer.
+  // The write callback for libcurl. Returning less than `size` aborts the transfer.
   static std::size_t receive(char* data, std::size_t /*always 1*/, std::size_t size,
                              void* context) {
     auto& self = *static_cast<FtpTransfer*>(context);
@@ -35,7 +35,8 @@ Result<void> copy_by_ftp(const std::string& url, const FetchLimits& limits, NewF
   const auto set = [&](CURLoption what, auto value) { curl_easy_setopt(curl.get(), what, value); };
   set(CURLOPT_URL, url.c_str());
   set(CURLOPT_PROTOCOLS_STR, "ftp,ftps");
-  set(CURLOPT_FAILONERROR, 1L);  // A proxy answers by HTTP.
+  // A proxy answers by HTTP even for an FTP URL, so an HTTP error status must fail the transfer.
+  set(CURLOPT_FAILONERROR, 1L);
   set(CURLOPT_CONNECTTIMEOUT, long{limits.connect_seconds_max});
   set(CURLOPT_FTP_RESPONSE_TIMEOUT, long{limits.stall_seconds_max});
   set(CURLOPT_LOW_SPEED_LIMIT, 1L);

@@ -1,4 +1,4 @@
-// copy_by_ftp() reads a file from a server of FTP, with TLS if the URL begins with `ftps://`.
+// copy_by_ftp() downloads a file from an FTP server. It uses TLS if the URL begins with `ftps://`.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-// Blocks, within the limits. It makes one attempt.
+// Downloads `url` into `file`. It blocks, subject to the timeouts in `limits`, and does not retry.
 [[nodiscard]] Result<void> copy_by_ftp(const std::string& url, const FetchLimits& limits,
                                        NewFile& file);
 

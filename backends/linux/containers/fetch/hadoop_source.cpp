@@ -22,16 +22,19 @@ namespace meseta {
 
 namespace {
 
-constexpr int kNotStarted = 127;  // As in a shell.
+// The exit code for a program that could not be started, as in a shell.
+constexpr int kNotStarted = 127;
 
-// `-cat`, so that the limit of the size holds, and the program writes nowhere.
+// Replaces this process with `hadoop fs -cat URI`. With `-cat`, the data pass through the fetcher,
+// so the size limit applies and `hadoop` itself writes no file.
 [[noreturn]] void be_hadoop(const std::string& uri, const FetchArguments& arguments, int output,
                             int errors) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   std::vector<std::string> words{arguments.hadoop, "fs", "-cat", uri};
   std::vector<std::string> variables = arguments.hadoop_variables;
   std::vector<char*> own = pointers(variables);
-  environ = own.data();  // Its PATH finds the program.
+  // Replace the environment first, because execvp() looks up the program in its PATH.
+  environ = own.data();
   if (arguments.report >= 0) close(arguments.report);
   if (dup2(output, STDOUT_FILENO) >= 0 && dup2(errors, STDERR_FILENO) >= 0)
     execvp(words.front().c_str(), pointers(words).data());
@@ -54,8 +57,9 @@ Result<void> take_all(int input, const FetchLimits& limits, NewFile& file) {
   }
 }
 
-// The cause follows the warnings of its libraries, and comes before a stack trace. It can repeat
-// the URI with its password.
+// Returns the line of hadoop's stderr that gives the cause of a failure: the last line before a
+// stack trace, after any warnings from libraries. The line is withheld if the URI has a secret,
+// because the line may repeat the URI.
 std::string cause_in(int errors, const std::string& uri) {
   std::string text(8'000, '\0');
   const off_t start = std::max<off_t>(lseek(errors, 0, SEEK_END) - std::ssize(text), 0);

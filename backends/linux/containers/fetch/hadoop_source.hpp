@@ -1,5 +1,5 @@
-// copy_with_hadoop() reads a file of HDFS or of an object store through the site's `hadoop`
-// program, which knows the servers and the logins.
+// copy_with_hadoop() reads a file from HDFS or an object store by running the installed `hadoop`
+// program, which knows the servers and the credentials.
 #pragma once
 
 #include <string>
@@ -13,7 +13,8 @@ namespace meseta {
 
 [[nodiscard]] bool is_for_hadoop(std::string_view uri);
 
-// Blocks until the program ends, or has sent nothing for `stall_seconds_max`.
+// Downloads `uri` into `file`. Blocks until `hadoop` exits or has sent nothing for
+// `stall_seconds_max`.
 [[nodiscard]] Result<void> copy_with_hadoop(const std::string& uri, const FetchArguments& arguments,
                                             NewFile& file);
 

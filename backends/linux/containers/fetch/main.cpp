@@ -1,5 +1,5 @@
-// meseta-fetch brings the files that a task needs into its sandbox, and then runs PROGRAM, if
-// given.
+// meseta-fetch downloads the files that a task needs into its sandbox, and then runs PROGRAM, if
+// one is given.
 //
 //     meseta-fetch [LIMIT]... [--cache-dir DIR] [--uid N --gid N [--group N]...] [--report N]
 //                  [--kept-layers DIR] [--kept-fetched DIR]
@@ -9,7 +9,7 @@
 //
 //   --uid N        with --gid and --group: the user who reads and writes the files
 //   --report N     a descriptor that gets one line with the cause of a failure
-//   --kept-...     what can be removed to make room (room_maker.hpp)
+//   --kept-...     caches from which files may be removed to free disk space (room_maker.hpp)
 //   --hadoop...    the program for hdfs:// and s3a://, and its environment (hadoop_source.hpp)
 //   --uri URI      a URL or an absolute path; #sha256=HEX at its end is the digest that the content
 //                  must have
@@ -18,11 +18,12 @@
 //   --extract      unpack the file if it is an archive (unpack.hpp)
 //   --cached       use a copy from the cache, if there is one (cache_entry.hpp)
 //
-// LIMIT is --bytes-max, --unpacked-bytes-max, --redirects-max, --connect-seconds-max or
-// --stall-seconds-max with a number, for each file, or --cache-bytes-max (arguments.hpp).
+// LIMIT is a flag followed by a number (arguments.hpp). --bytes-max, --unpacked-bytes-max,
+// --redirects-max, --connect-seconds-max and --stall-seconds-max apply to each file, and
+// --cache-bytes-max applies to the whole cache.
 //
-// Runs in the sandbox. The exit code is 1 if a file could not be fetched, 2 for invalid arguments,
-// 127 if PROGRAM cannot be run, and otherwise that of PROGRAM.
+// The working folder must be the sandbox. The exit code is 1 if a file could not be fetched, 2 for
+// invalid arguments, 127 if PROGRAM cannot be run, and otherwise the exit code of PROGRAM.
 #include <grp.h>
 #include <sys/prctl.h>
 #include <unistd.h>
@@ -50,7 +51,8 @@ namespace meseta {
 
 namespace {
 
-// Without a usable cache the file is fetched all the same, with a warning.
+// Copies the file from the cache, or downloads it and adds it to the cache. If the cache is
+// unusable, the file is still downloaded and a warning is printed.
 Result<void> copy_cached(const Source& source, const std::string& uri,
                          const FetchArguments& arguments, NewFile& file) {
   const CacheEntry entry(arguments.cache, uri, source.sha256);
@@ -63,7 +65,8 @@ Result<void> copy_cached(const Source& source, const std::string& uri,
   });
 }
 
-// Returns the size of the file.
+// Fetches one URI into the sandbox, and unpacks it if requested. Returns the size of the fetched
+// file.
 Result<std::int64_t> fetch(const FetchedUri& uri, const FetchArguments& arguments) {
   const Result<Source> source = source_of(uri.value);
   TRY(source);
@@ -91,8 +94,9 @@ std::string readable(std::int64_t bytes) {
   return std::to_string(bytes) + " " + kUnits[unit];
 }
 
-// The address of a proxy can have a password. The user can read neither the environment nor the
-// memory of a process that is not dumpable, and neither can a URI such as /proc/self/environ.
+// Switches to `user` and makes the process non-dumpable, because a proxy address in the environment
+// can contain a password. The user cannot read the environment or the memory of a non-dumpable
+// process, not even through a URI such as /proc/self/environ.
 Result<void> become(const Owner& user) {
   CurlClient::read_authorities();
   if (setgroups(user.groups.size(), user.groups.data()) != 0 ||
@@ -100,13 +104,15 @@ Result<void> become(const Owner& user) {
       setresuid(user.uid, user.uid, user.uid) != 0 || prctl(PR_SET_DUMPABLE, 0) != 0) {
     return refuse("cannot fetch as user " + std::to_string(user.uid) + ": " + strerror(errno));
   }
-  prctl(PR_SET_PDEATHSIG, SIGKILL);  // A change of user has reset this.
+  prctl(PR_SET_PDEATHSIG, SIGKILL);  // Set the signal again, because changing the user resets it.
   return {};
 }
 
 Result<void> fetch_all(FetchArguments arguments) {
-  constexpr std::size_t kUriShownMax = 200;  // Bytes. The log has room for the cause after it.
-  // The agent has not known the user that an image names.
+  // The most bytes of a URI that an error shows, so that the message has space left for the cause.
+  constexpr std::size_t kUriShownMax = 200;
+  // Choose the user's cache here. If the image names the user, the agent did not know that user
+  // when it built the arguments.
   if (arguments.user && !arguments.cache.empty() && !arguments.kept.fetched.empty()) {
     arguments.cache = cache_of(*arguments.user, arguments.kept.fetched);
   }
@@ -149,7 +155,7 @@ int run(int argc, char** argv) {
 }  // namespace meseta
 
 int main(int argc, char** argv) {
-  // Without it libarchive cannot unpack files whose names are not ASCII.
+  // Without a UTF-8 locale, libarchive cannot unpack files whose names are not ASCII.
   std::setlocale(LC_CTYPE, "C.UTF-8");
   return meseta::run(argc, argv);
 }

@@ -23,7 +23,8 @@ bool stays_below(const fs::path& name) {
          std::find(name.begin(), name.end(), "..") == name.end();
 }
 
-// Missing folders are made. Opens one part at a time: O_NOFOLLOW is only about the last one.
+// Opens the folder `path` below `root`, and creates missing folders. It opens one component at a
+// time, because O_NOFOLLOW applies only to the last component of a path.
 Descriptor open_folder(int root, const fs::path& path) {
   constexpr int kFolder = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
   Descriptor folder(openat(root, ".", kFolder));

@@ -1,7 +1,8 @@
 // NewFile writes a file into the sandbox or into the cache.
 //
-// The file is written under a temporary name in its folder, and gets its name when it is complete.
-// It replaces an older one. No link on the path is followed, since an archive may have brought it.
+// The file is written under a temporary name in its folder. When it is complete, appear() gives it
+// its final name, replacing any existing file. Symbolic links in the path are never followed,
+// because an unpacked archive may have created them.
 #pragma once
 
 #include <fcntl.h>
@@ -21,20 +22,21 @@ inline tl::unexpected<Refusal> refuse_larger_than(std::int64_t bytes_max) {
 
 class NewFile {
  public:
-  // `root`: descriptor of the folder that names begin from.
+  // `root` is a descriptor of the folder to which the name passed to create() is relative.
   explicit NewFile(std::int64_t bytes_max, int root = AT_FDCWD)
       : bytes_max_(bytes_max), root_(root) {}
   NewFile(const NewFile&) = delete;
   NewFile& operator=(const NewFile&) = delete;
   ~NewFile();
 
-  // `name`: a path below `root`, without `..`. Missing folders are made.
+  // Creates the temporary file and any missing parent folders. `name` must be a path below `root`,
+  // without `..`.
   [[nodiscard]] Result<void> create(const std::string& name, bool executable);
   [[nodiscard]] Result<void> write(std::string_view data);
   [[nodiscard]] Result<void> clear();
   [[nodiscard]] Result<void> appear();
 
-  // Open for reading, too.
+  // Returns the file's descriptor, which is open for both reading and writing.
   [[nodiscard]] int descriptor() const { return file_.get(); }
   [[nodiscard]] std::int64_t size() const { return size_; }
 
@@ -44,8 +46,9 @@ class NewFile {
   std::int64_t size_ = 0;
   Descriptor folder_;
   Descriptor file_;
-  std::string name_;       // In its folder.
-  std::string temporary_;  // Its name until it appears.
+  std::string name_;  // The final name of the file within its folder.
+  // The name of the file until appear() renames it. It is empty afterwards.
+  std::string temporary_;
 };
 
 }  // namespace meseta

@@ -15,7 +15,8 @@ namespace {
 
 RoomMaker* present_maker = nullptr;
 
-// Ends when nothing is left to remove, or when the fetcher ends.
+// The main loop of the child process, which frees disk space for each byte count that arrives on
+// `line`. It exits when nothing is left to remove, or when the fetcher exits.
 [[noreturn]] void serve_room(const KeptFiles& kept, int sandbox, int line) {
   std::size_t bytes = 0;
   bool found = true;

@@ -1,7 +1,9 @@
-// RoomMaker removes the agent's kept files when a fetch needs their room in the sandbox.
+// RoomMaker removes the agent's cached image layers and fetched files when a fetch needs their disk
+// space for the sandbox.
 //
-// The task's user may not do that, so a child keeps the agent's rights. It is told nothing but
-// numbers of bytes. A process has one RoomMaker at most.
+// The task's user is not allowed to remove them, so a child process that keeps the agent's
+// privileges does it. The child receives nothing but byte counts. A process can have at most one
+// RoomMaker.
 #pragma once
 
 #include <sys/types.h>
@@ -21,14 +23,16 @@ class RoomMaker {
   RoomMaker& operator=(const RoomMaker&) = delete;
   ~RoomMaker();
 
-  // Call it before that many bytes are written. If there is no room, the write itself says so.
+  // Tries to free enough disk space for `bytes` bytes. Call it before writing them. It reports no
+  // error: if the disk is still full, the write fails.
   static void expect(std::size_t bytes);
 
  private:
   Descriptor sandbox_;
-  Descriptor line_;  // To the child.
+  Descriptor line_;  // The socket to the child process.
   pid_t child_ = -1;
-  std::int64_t unchecked_ = 0;  // Bytes that may be written before the next check.
+  // The number of bytes that may be written before free space is checked again.
+  std::int64_t unchecked_ = 0;
 };
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// Sha256 is the digest of bytes that come in parts.
+// Sha256 computes the SHA-256 digest of data that arrive in parts.
 #pragma once
 
 #include <openssl/evp.h>
@@ -14,9 +14,10 @@ class Sha256 {
   Sha256();
 
   void add(std::string_view bytes);
-  // Only one of these can be called, once, and nothing can be added afterwards.
-  [[nodiscard]] std::string hex();                                  // 64 digits in lower case.
-  [[nodiscard]] std::string digest() { return "sha256:" + hex(); }  // As images write it.
+  // Call either hex() or digest(), and only once. Nothing can be added afterwards.
+  [[nodiscard]] std::string hex();  // Returns 64 lower-case hexadecimal digits.
+  // Returns the digest in the form that container images use, `sha256:HEX`.
+  [[nodiscard]] std::string digest() { return "sha256:" + hex(); }
 
  private:
   std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash_;

@@ -23,7 +23,8 @@ void mask_login(std::string& uri, std::size_t begin) {
   const std::size_t colon = next_of(uri, ":", begin);
   const std::size_t path = next_of(uri, "/?#", begin);
   std::size_t at = uri.rfind('@', path);
-  // What is no port is a password with a character that should have been encoded.
+  // If the text after the colon is not a port number, it is a password that contains an unencoded
+  // `/`, `?` or `#`.
   if (at == std::string::npos && colon < path && uri[begin] != '[' &&
       (colon + 1 == path || uri.find_first_not_of("0123456789", colon + 1) < path)) {
     at = uri.rfind('@');

@@ -1,4 +1,5 @@
-// Keeps fetched files from replacing `stdout` and `stderr`, which have the output of the task.
+// These functions keep fetched files from replacing the files `stdout` and `stderr` in the sandbox,
+// which hold the task's output.
 #pragma once
 
 #include <cstdio>
@@ -7,7 +8,8 @@
 
 namespace meseta {
 
-// The path itself, unless it begins with one of the two names. That name then ends with `.fetched`.
+// Returns `path`, with `.fetched` appended to its first component if that component is `stdout` or
+// `stderr`.
 [[nodiscard]] inline std::string beside_task_output(std::string path) {
   for (const std::filesystem::path& part : std::filesystem::path(path)) {
     const std::string& name = part.native();
@@ -18,7 +20,7 @@ namespace meseta {
   return path;
 }
 
-// The same, with a warning if it is another path.
+// Returns beside_task_output(path), and prints a warning if the result differs from `path`.
 [[nodiscard]] inline std::string place_in_sandbox(const std::string& path) {
   std::string place = beside_task_output(path);
   if (place != path)

@@ -32,7 +32,8 @@ constexpr std::array<std::string_view, 8> kArchives{".tar",  ".tar.gz", ".tgz", 
 tl::unexpected<Refusal> refuse_entry(const char* name, archive* from) {
   const char* const what = archive_error_string(from);
   const int reason = archive_errno(from);
-  const bool by_system = reason > 0 && reason != EILSEQ;  // EILSEQ stands for a broken archive.
+  // libarchive uses EILSEQ for a damaged archive, so it is not a system error.
+  const bool by_system = reason > 0 && reason != EILSEQ;
   return refuse(std::string(name) + ": " + (what != nullptr ? what : "cannot be unpacked") +
                 (by_system ? std::string(": ") + strerror(reason) : ""));
 }
@@ -48,7 +49,9 @@ Archive open_archive(int file) {
   return reader;
 }
 
-// A warning about data means a loss, as on a full disk; other warnings are harmless.
+// Writes the data of the current entry, and subtracts their size from `left`. A warning while data
+// are copied counts as an error, because it means lost data, as on a full disk. Other warnings are
+// harmless.
 Result<void> write_entry(archive* reader, archive* disk, const char* name, std::int64_t& left) {
   for (;;) {
     const void* data = nullptr;
@@ -104,7 +107,8 @@ Result<void> unpack_archive(int file, const std::string& name, std::int64_t byte
   return {};
 }
 
-// Not by libarchive: it would unpack nested archives, and accept files that are not packed.
+// Decompresses a .gz file with zlib. libarchive is not used, because it would also unpack nested
+// archives and accept files that are not compressed.
 Result<void> gunzip(int file, const std::string& name, std::int64_t bytes_max) {
   const std::unique_ptr<gzFile_s, decltype(&gzclose_r)> reader(
       gzdopen(fcntl(file, F_DUPFD_CLOEXEC, 0), "r"), gzclose_r);
