@@ -1,4 +1,4 @@
-// AgentWatch tells when a checkpointed task has been without an agent for too long.
+// AgentWatch detects that a checkpointed task has run without an agent for too long.
 #pragma once
 
 #include <chrono>
@@ -7,12 +7,14 @@ namespace meseta::init {
 
 class AgentWatch {
  public:
-  // `life`: see LIFE in init_protocol.hpp.
+  // `life` is the argument LIFE of meseta-init, which init_protocol.hpp describes.
   explicit AgentWatch(const char* life);
 
-  // Seconds between two looks. Few looks, as each wakes this process up.
+  // Returns the number of seconds to wait between two calls of expired(). The interval is long,
+  // because each check wakes this process up.
   [[nodiscard]] int pause() const;
-  // Looks for the agent. True: there was none for longer than allowed.
+  // Checks whether an agent is running. Returns true if no agent has been seen for longer than LIFE
+  // allows.
   bool expired();
 
  private:

@@ -21,12 +21,15 @@ namespace meseta::init {
 namespace {
 
 struct Hierarchy {
-  std::string root;     // The cgroup that is mounted.
-  std::string folder;   // Where it is mounted.
-  std::string options;  // Such as `,rw,cpu,cpuacct,`; empty: version 2.
+  std::string root;    // The path of the cgroup that is at the top of the mount.
+  std::string folder;  // The mount point.
+  // The mount options between commas, such as `,rw,cpu,cpuacct,`. For a hierarchy of version 2, it
+  // is empty.
+  std::string options;
 };
 
-// `36 23 0:33 / /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory`
+// Returns the mounted cgroup hierarchies. It parses lines of mountinfo such as
+// `36 23 0:33 / /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory`.
 std::vector<Hierarchy> hierarchies() {
   std::vector<Hierarchy> found;
   const std::string text = text_of("/proc/self/mountinfo");
@@ -42,7 +45,9 @@ std::vector<Hierarchy> hierarchies() {
   return found;
 }
 
-// `memberships`: lines such as `4:cpu,cpuacct:/agent` and `0::/agent`. Empty: it is not visible.
+// Returns the folder of the container's cgroup in `hierarchy`, or an empty string if that cgroup is
+// not visible. `memberships` is the text of /proc/self/cgroup, with lines such as
+// `4:cpu,cpuacct:/agent` and `0::/agent`.
 std::string cgroup_of(const ContainerPlan& plan, const Hierarchy& hierarchy,
                       const std::string& memberships) {
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {

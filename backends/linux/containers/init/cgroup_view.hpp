@@ -1,10 +1,11 @@
-// The cgroup view is /sys/fs/cgroup of a container with an image: its own cgroups, read-only.
-// Runtimes such as the JVM read their limits there.
+// These functions build /sys/fs/cgroup for a container with an image. It shows the container's own
+// cgroups, read-only, because runtimes such as the JVM read their limits from these files:
 //
 //     version 1   /sys/fs/cgroup/memory/memory.limit_in_bytes
 //     version 2   /sys/fs/cgroup/memory.max
 //
-// In a hierarchy where the container has no cgroup, it sees that of the agent, which it is in.
+// In a hierarchy where the container has no cgroup of its own, its processes stay in the agent's
+// cgroup, so the container sees that cgroup.
 #pragma once
 
 #include "backends/linux/containers/common/plan.hpp"
@@ -12,11 +13,13 @@
 
 namespace meseta::init {
 
-// Call while the host's root is the root. `sys`: the container's /sys, mounted already.
+// Mounts the container's cgroups below `sys`, which is the container's /sys and must already be
+// mounted. Call it before the process switches to the container's root.
 void mount_cgroups(const ContainerPlan& plan, int sys, const ErrorPipe& errors);
 
-// Call in the container and in its cgroups. With version 2, programs append the path in
-// /proc/self/cgroup to /sys/fs/cgroup, so this process gets a namespace in which that path is `/`.
+// With cgroups version 2, moves this process into a new cgroup namespace in which its cgroup has
+// the path `/`. This is needed because programs append the path in /proc/self/cgroup to
+// /sys/fs/cgroup. The process must already be in the container and in the container's cgroups.
 void enter_cgroup_namespace(const ErrorPipe& errors);
 
 }  // namespace meseta::init

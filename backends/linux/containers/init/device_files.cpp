@@ -40,7 +40,8 @@ void add_device_files(const ContainerPlan& plan, const Ids& owner, int root, con
   if (plan.devices.empty()) return;
   const auto devices = parse_device_plan(plan.devices);
   if (!devices) errors.fail("gpus: the plan of the container is damaged");
-  // Nodes do not work in the container's own file systems, so they are mounted from this one.
+  // Device nodes do not work on the container's own file systems, which are mounted with `nodev`.
+  // So the nodes are created on a separate tmpfs and bind-mounted from there.
   const std::string bundle = plan.scratch + "/bundle";
   const int tree = new_file_system("tmpfs", {"size", "1m", "mode", "700"}, MOUNT_ATTR_NOSUID);
   errors.check(mkdir(bundle.c_str(), 0700) == 0 && attach_at(tree, AT_FDCWD, bundle.c_str()),

@@ -1,5 +1,5 @@
-// Device files are what a container with an image needs for its GPUs: nodes, mounts, and what hooks
-// make.
+// add_device_files() gives a container with an image the files that it needs for its GPUs: device
+// nodes, mounts, and the files that hooks create.
 #pragma once
 
 #include "backends/linux/containers/common/plan.hpp"
@@ -8,8 +8,9 @@
 
 namespace meseta::init {
 
-// The root must have /dev and /proc, and no volume yet: hooks run as root and follow the links of
-// the image, which could lead them to files of the host.
+// Call this when /dev and /proc are mounted in the container's root, but before any volume is
+// mounted. Hooks run as root and follow the image's symbolic links, which could lead through a
+// volume to files of the host.
 void add_device_files(const ContainerPlan& plan, const Ids& owner, int root, const OwnRoot& own,
                       const ErrorPipe& errors);
 

@@ -26,7 +26,8 @@ namespace {
 constexpr const char* kHookInput = "/state.json";
 constexpr const char* kHookOutput = "/output";
 
-// json_quoted() would bring the JSON parser into each init.
+// Returns `path` as a JSON string. json_quoted() is not used, because it would link the JSON parser
+// into meseta-init.
 std::string quoted_path(const std::string& path) {
   constexpr const char* kDigits = "0123456789abcdef";
   std::string json = "\"";
@@ -41,7 +42,8 @@ std::string quoted_path(const std::string& path) {
   return json + "\"";
 }
 
-// The variables of the task must not reach a program of root.
+// Replaces this process with the hook. The hook gets only its own environment, because the task's
+// variables must not reach a program that runs as root.
 [[noreturn]] void exec_hook(DeviceEdits::Hook hook, const std::string& bundle) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   setpgid(0, 0);
@@ -59,7 +61,8 @@ std::string quoted_path(const std::string& path) {
   ErrorPipe(STDERR_FILENO).fail(strerror(errno));
 }
 
-// The end of the output, on one line.
+// Returns ": " and the end of the hook's output as one line, for an error message. Returns an empty
+// string if the hook printed nothing.
 std::string last_words_of_hook(const std::string& bundle) {
   constexpr std::size_t kBytesMax = 300;
   std::string text = text_of(bundle + kHookOutput);
@@ -78,7 +81,8 @@ void run_hook(const DeviceEdits::Hook& hook, const std::string& bundle, const Er
   const Descriptor process(static_cast<int>(syscall(SYS_pidfd_open, child, 0)));
   errors.check(process.get() >= 0, name);
   pollfd end{.fd = process.get(), .events = POLLIN, .revents = 0};
-  // After a failure the init kills all processes.
+  // A hook that times out need not be killed here, because the init kills all processes after a
+  // failed launch.
   if (poll(&end, 1, static_cast<int>(hook.timeout_seconds) * 1'000) != 1) {
     errors.fail(name + " took longer than its timeout of " + std::to_string(hook.timeout_seconds) +
                 " s" + last_words_of_hook(bundle));

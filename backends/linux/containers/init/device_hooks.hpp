@@ -1,7 +1,9 @@
-// Device hooks are programs of the host that complete a container's root, as in an OCI runtime.
+// Device hooks are programs on the host that add files to a container's root, like the hooks of an
+// OCI runtime.
 //
-// They run as root in the container's namespaces, while the host's files are still visible. Their
-// input is the container's state. It names the bundle, a folder whose config.json names the root.
+// A hook runs as root in the container's namespaces, while the host's files are still visible. It
+// reads the container's OCI state from stdin. The state gives the path of the bundle, which is a
+// folder whose config.json gives the path of the container's root.
 #pragma once
 
 #include <string>

@@ -21,15 +21,16 @@ namespace protocol = init_protocol;
 
 namespace {
 
-constexpr mode_t kUmask = 022;  // Of every container, whatever the agent has.
+constexpr mode_t kUmask = 022;  // The umask of every container, regardless of the agent's umask.
 
-// The agent still reads the report.
+// Returns true if the agent still has the read end of the report pipe open.
 bool has_agent() {
   pollfd report{.fd = protocol::kReportPipe, .events = 0, .revents = 0};
   return poll(&report, 1, 0) == 0;
 }
 
-// Whether the process that started this one is still its parent. `life`: `ends` or `ends PID`.
+// Returns true if the process that started this process is still its parent. `life` is `ends PID`,
+// or `ends`, in which case the parent cannot be checked and the result is true.
 bool has_parent(std::string_view life) {
   const std::size_t space = life.find(' ');
   return space == std::string_view::npos || std::atoi(life.data() + space + 1) == getppid();
@@ -48,15 +49,17 @@ bool begin_duty(const char* life, bool times, sigset_t& signals) {
   umask(kUmask);
   unwrap_variables(environ);
   set_signals(signals);
-  // A socket of the agent would stay open with the task.
+  // Close all other inherited descriptors. Otherwise a socket of the agent would stay open for as
+  // long as the task runs.
   const int last = times ? protocol::kErrorTimes : protocol::kLock;
   close_range(static_cast<unsigned>(last) + 1, UINT_MAX, 0);
   for (int file = protocol::kReportPipe; file <= last; ++file) fcntl(file, F_SETFD, FD_CLOEXEC);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   if (!std::string_view(life).starts_with(protocol::kEndsWithAgent)) return true;
   prctl(PR_SET_PDEATHSIG, SIGQUIT);
-  // If the agent ended before the line above, there is no signal. The kernel gives this process
-  // another parent when the agent's last thread ends, but may close its files somewhat later.
+  // No signal arrives if the agent exited before the prctl() call, so check for that. The pipe
+  // alone is not enough: the kernel reparents this process when the agent's last thread ends, but
+  // may close the agent's files somewhat later.
   return has_parent(life) && has_agent();
 }
 

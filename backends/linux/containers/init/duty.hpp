@@ -1,4 +1,5 @@
-// Start-up and status reports of an init, for any kind of container (see init_protocol.hpp).
+// These functions start up an init process and report its status to the agent. They serve every
+// kind of container (see init_protocol.hpp).
 #pragma once
 
 #include <csignal>
@@ -6,26 +7,31 @@
 
 namespace meseta::init {
 
-// The first thing that an init does. Blocks `signals`, which it waits for from now on, and keeps
-// none of the agent's files open. False: the container should have ended with its agent, which is
-// gone. `times`: the agent has opened the indexes of the output.
+// Sets up an init process, and must be its first call. It fills `signals` with the signals that the
+// init waits for, blocks them, and closes the other descriptors inherited from the agent. `times`
+// is true if the agent passed descriptors for the time indexes of the output. Returns false if the
+// container must end with its agent and the agent has already exited.
 [[nodiscard]] bool begin_duty(const char* life, bool times, sigset_t& signals);
 
-// To the agent, as long as the report pipe is open.
+// Writes `text` to the agent through the report pipe. It has no effect after that pipe has been
+// closed.
 void report(const std::string& text);
 
-// The file is written as a whole, or stays as it was. For the status the agent has reserved room.
+// Replaces the file at `path` atomically, and returns false on failure. For the status file, the
+// agent has reserved the disk space in advance.
 [[nodiscard]] bool write_file(const std::string& path, const std::string& text);
 
 [[nodiscard]] std::string status_text(const char* word, const std::string& rest);
-// `status`: as from waitpid(2).
+// Converts a `status` from waitpid(2) to a text such as `exited 0` or `signaled 9`.
 [[nodiscard]] std::string end_text(int status);
 
-// As begin_duty(), for a command in a container that runs already. It ends with the agent, and
-// keeps the descriptors up to `last`. False: the agent has ended.
+// Sets up this process like begin_duty(), but for running a command in an existing container. The
+// process gets SIGQUIT when the agent exits, and descriptors above `last` are closed. Returns false
+// if the agent has already exited.
 [[nodiscard]] bool begin_command(int last, sigset_t& signals);
 
-// Ends this process with the signal that has ended its program, but without a core dump.
+// Ends this process with the signal `number`, without a core dump. The parent then sees the same
+// signal that ended the container's program.
 [[noreturn]] void end_by_signal(int number);
 
 }  // namespace meseta::init

@@ -22,7 +22,8 @@ namespace meseta::init {
 
 namespace {
 
-// Children of this process, among them processes of the task whose parents have ended.
+// Returns the children of this process, including the task's orphaned processes that it has
+// adopted.
 std::vector<pid_t> children() {
   std::vector<pid_t> found;
   const pid_t self = getpid();
@@ -32,7 +33,8 @@ std::vector<pid_t> children() {
     const int pid = std::atoi(entry->d_name);
     if (pid <= 0) continue;
     const std::string line = text_of_process(pid, "stat");
-    // After the name, which may hold anything: `) S 123`.
+    // The state and the parent's id follow the process name, as in `) S 123`. The name may contain
+    // any character, so search from the end.
     const std::size_t name_end = line.rfind(") ");
     if (name_end != std::string::npos && std::atoi(line.c_str() + name_end + 4) == self) {
       found.push_back(pid);
@@ -44,11 +46,13 @@ std::vector<pid_t> children() {
 
 }  // namespace
 
-// An inner init is root among the task's mounts, and outside of its cgroups. It must not open a
-// device or a pipe of the task's choice.
+// An inner init (see main.cpp) runs as root, sees the task's mounts, and is outside of the task's
+// cgroups. It therefore checks that /proc is genuine, so that the task cannot make it open a device
+// or a pipe.
 std::string text_of_process(pid_t process, const char* name) {
   const std::string path = std::to_string(process) + "/" + name;
-  // The parent of an inner init is outside of its PID namespace, and so has the id 0.
+  // The outer init can trust /proc. An inner init is recognized because it is process 1, or because
+  // its parent is outside of its PID namespace and so has the id 0.
   if (getpid() != 1 && getppid() != 0) return text_of("/proc/" + path);
   const Descriptor all(open("/proc", O_PATH | O_DIRECTORY | O_CLOEXEC));
   struct statfs about {};
@@ -64,8 +68,9 @@ void ask_others(pid_t group, int signal) {
 
 void end_all(const std::vector<ContainerPlan::Cgroup>& cgroups) {
   for (const ContainerPlan::Cgroup& cgroup : cgroups) kill_cgroup(cgroup.folder);
-  // When a child ends, its children become ours, so this goes on until there are none. Mostly there
-  // are none at first, and to look for them takes long where many processes run.
+  // When a child ends, this process adopts the child's children, so repeat until no child is left.
+  // waitpid() is tried first, because usually there are no children, and scanning /proc is slow on
+  // a machine with many processes.
   while (waitpid(-1, nullptr, WNOHANG) >= 0 || errno != ECHILD) {
     for (const pid_t pid : children()) kill(pid, SIGKILL);
     waitpid(-1, nullptr, 0);

@@ -1,4 +1,4 @@
-// Ends all processes of a task, whatever they do against it.
+// These functions end all processes of a task, even processes that try to escape.
 #pragma once
 
 #include <sys/types.h>
@@ -10,15 +10,16 @@
 
 namespace meseta::init {
 
-// A file of /proc/PID. Empty if an image or a volume has put another file in its place.
+// Returns the content of /proc/PID/`name` for `process`. Returns an empty string if an image or a
+// volume has put another file at that path.
 std::string text_of_process(pid_t process, const char* name);
 
-// Asks the children of this process to end that are not in the group. Processes of the task whose
-// parents have ended are children of this process.
+// Sends `signal` to each child of this process that is not in the process group `group`. The
+// children include the task's orphaned processes, which this process adopts.
 void ask_others(pid_t group, int signal);
 
-// Returns when this process has no children left, and the cgroups have no processes. This must be
-// the subreaper of the task's processes.
+// Kills all processes in `cgroups` and all descendants of this process, and returns when none is
+// left. This process must be the subreaper of the task's processes.
 void end_all(const std::vector<ContainerPlan::Cgroup>& cgroups);
 
 }  // namespace meseta::init

@@ -1,4 +1,4 @@
-// ErrorPipe is how a process that should become a task reports why it cannot.
+// An ErrorPipe lets the process that is about to run a task's program report why the launch failed.
 #pragma once
 
 #include <string_view>
@@ -7,10 +7,11 @@ namespace meseta::init {
 
 class ErrorPipe {
  public:
-  // The write end of a pipe. It is closed without a word once the task's program runs.
+  // `pipe` is the write end of a pipe. If the task's program starts, the pipe is closed with
+  // nothing written to it.
   explicit ErrorPipe(int pipe) : pipe_(pipe) {}
 
-  // If not `done`: reports `what` could not be done and why (errno), and ends this process.
+  // If `done` is false, reports `what` followed by the text of errno, and exits the process.
   void check(bool done, std::string_view what) const;
   // Reports the error, and ends this process.
   [[noreturn]] void fail(std::string_view error) const;

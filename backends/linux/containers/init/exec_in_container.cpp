@@ -35,7 +35,7 @@ namespace {
 
 constexpr int kErrors = 2;
 
-// Texts that each end with a zero, as the kernel shows arguments and variables.
+// Reads a file of zero-terminated strings, such as /proc/PID/cmdline or /proc/PID/environ.
 std::vector<std::string> texts_of(const std::string& path) {
   const std::string all = text_of(path);
   std::vector<std::string> texts;
@@ -46,7 +46,7 @@ std::vector<std::string> texts_of(const std::string& path) {
   return texts;
 }
 
-// A variable that is there already stays as it is.
+// Adds the NAME=value strings to the environment. A variable that is already set keeps its value.
 void add_variables(const std::vector<std::string>& variables) {
   for (const std::string& variable : variables) {
     const std::size_t end = variable.find('=');
@@ -55,13 +55,15 @@ void add_variables(const std::vector<std::string>& variables) {
   }
 }
 
-// Any child of the task's init is in the container.
+// Returns a pidfd of a process inside the container, for setns(2). Any child of the task's init is
+// such a process.
 int open_inside(const std::string& init, const char* pid) {
   const int child = std::atoi(text_of(init + "/task/" + pid + "/children").c_str());
   return static_cast<int>(syscall(SYS_pidfd_open, child, 0));
 }
 
-// Sends this process SIGQUIT after so many nanoseconds.
+// Arms a timer that sends SIGQUIT to this process after the number of nanoseconds in `text`. 0
+// means never.
 void set_timeout(const char* text) {
   const long long span = std::atoll(text);
   constexpr long long kSecond = 1'000'000'000;
@@ -74,19 +76,24 @@ void set_timeout(const char* text) {
   if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &once, nullptr);
 }
 
-// A container that runs, as its init shows it.
+// A RunningContainer describes a running container, using what /proc shows about the container's
+// init.
 struct RunningContainer {
-  // Also adds its variables to those of this process.
+  // Reads the container's settings from the init with the pid `init_pid`. Also adds the container's
+  // environment variables to the environment of this process.
   explicit RunningContainer(const char* init_pid)
       : pid(init_pid), init(std::string("/proc/") + pid) {
-    const std::vector<std::string> its = texts_of(init + "/cmdline");  // See init_protocol.hpp.
+    // The init's arguments are described in init_protocol.hpp.
+    const std::vector<std::string> its = texts_of(init + "/cmdline");
     auto found = its.size() > 4 ? read_plan(its[1]) : std::nullopt;
     if (!found) end_by_signal(SIGKILL);  // The task has ended.
     plan = *std::move(found);
-    plan.by_image = false;  // The command names its program.
+    // Do not use the image's entrypoint, because the command names its own program.
+    plan.by_image = false;
     read_image(its[1], plan);
     add_variables(unwrapped_variables(texts_of(init + "/environ")));
-    unsetenv(kSensitiveCommandVariable);  // This command is not the task's.
+    // This variable marks the task's command as secret. It does not apply to this command.
+    unsetenv(kSensitiveCommandVariable);
     add_image_variables(plan);
     folder.resize(static_cast<std::size_t>(
         std::max<ssize_t>(readlink((init + "/cwd").c_str(), folder.data(), folder.size()), 0)));
@@ -98,7 +105,8 @@ struct RunningContainer {
   pid_t start(const Ids& user, const Terminal& terminal, Relay& relay, const std::string& file,
               char** arguments) const {
     const ErrorPipe errors(kErrors);
-    // setns() puts only the children of this process into the namespace of processes.
+    // setns() moves only the future children of this process into a PID namespace, so it must be
+    // called before the fork.
     const auto namespaces = static_cast<int>(plan.namespaces);
     const int inside = namespaces == 0 ? -1 : open_inside(init, pid);
     const int processes = namespaces & CLONE_NEWPID;
@@ -116,21 +124,23 @@ struct RunningContainer {
       exec_program(plan, user, file, arguments, errors);
     }
     errors.check(program > 0, "fork");
-    // A process cannot start a thread while its children go to another namespace.
+    // Switch back to the original PID namespace, because a process cannot start a thread while its
+    // new children would go to another PID namespace.
     const Descriptor own(open("/proc/self/ns/pid", O_RDONLY | O_CLOEXEC));
     errors.check(processes == 0 || setns(own.get(), processes) == 0, "processes");
     return program;
   }
 
   const char* pid;
-  std::string init;  // Its folder in /proc.
+  std::string init;  // The folder of the container's init in /proc.
   ContainerPlan plan;
   std::string folder = std::string(PATH_MAX, '\0');
   Ids owner;
   Output output;
 };
 
-// A program that opens /dev/stdout does so with its own rights.
+// Makes `user` the owner of stdin, stdout and stderr, unless they are character devices. A program
+// that opens /dev/stdout needs the permission to open the underlying file.
 void give_streams(const Ids& user) {
   for (const int file : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
     struct stat about {};
@@ -139,7 +149,8 @@ void give_streams(const Ids& user) {
   }
 }
 
-// Returns the status of waitpid(2), when all output is written.
+// Runs a nested container. Returns its status from waitpid(2) after all its output has been
+// written.
 int nested_status(char** arguments, const sigset_t& signals) {
   const RunningContainer container(arguments[0]);
   const std::string owner = arguments[1];

@@ -27,7 +27,7 @@ bool is_proxy_variable(std::string_view variable) {
 
 }  // namespace
 
-// Not a file on the disk, which may be full.
+// The report is a file in memory, because the disk may be full.
 Fetcher::Fetcher() : report_(memfd_create("fetch", MFD_CLOEXEC)) {}
 
 void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
@@ -35,7 +35,7 @@ void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  // An archive can have the device file of a disk.
+  // Drop CAP_MKNOD, because a fetched archive could contain the device file of a disk.
   if (plan.no_new_privileges && geteuid() == 0 && prctl(PR_CAPBSET_READ, CAP_MKNOD) == 1 &&
       prctl(PR_CAPBSET_DROP, CAP_MKNOD) != 0) {
     ErrorPipe(report_.get()).fail(std::string("cannot drop CAP_MKNOD: ") + strerror(errno));
@@ -62,7 +62,8 @@ void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
 }
 
 std::string Fetcher::failure(int status) const {
-  std::array<char, 2'000> text{};  // The status has room for it.
+  // The size is limited so that the text fits into the task's status.
+  std::array<char, 2'000> text{};
   const ssize_t size = pread(report_.get(), text.data(), text.size(), 0);
   if (size > 0) return {text.data(), static_cast<std::size_t>(size)};
   if (WIFSIGNALED(status)) return "meseta-fetch got signal " + std::to_string(WTERMSIG(status));

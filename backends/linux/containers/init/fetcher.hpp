@@ -1,7 +1,9 @@
-// Fetcher runs the meseta-fetch of a plan, for any kind of container, and says why it failed.
+// Fetcher runs the meseta-fetch command of a container's plan, and reports why it failed. It serves
+// every kind of container.
 //
-// The program has the files of the host, the agent's proxies and none of the task's variables. It
-// changes to the task's user itself: the kernel then hides its environment from that user.
+// meseta-fetch sees the host's files, and gets the agent's proxy variables but none of the task's
+// variables. It switches to the task's user by itself, because the kernel then hides its
+// environment from that user.
 #pragma once
 
 #include <string>
@@ -16,9 +18,11 @@ class Fetcher {
  public:
   Fetcher();
 
-  // A child of the process that has made this object becomes the program.
+  // Replaces the calling process with meseta-fetch. Call it in a child of the process that created
+  // this object.
   [[noreturn]] void exec(const ContainerPlan& plan, const Ids& user) const;
-  // One line for the task's status. `status`: of that child, as from waitpid(2), and not 0.
+  // Returns one line for the task's status that says why the fetch failed. `status` is the non-zero
+  // status from waitpid(2) of the child that called exec().
   [[nodiscard]] std::string failure(int status) const;
 
  private:

@@ -37,15 +37,17 @@ bool is_whole_sandbox(const Mount& mount) {
   return mount.kind == Mount::Kind::Sandbox && mount.source == ".";
 }
 
-// For an image a missing folder is made, as by Docker.
+// Opens `path` on the host with the permissions of `owner`. For a container with an image, a
+// missing folder is created, as Docker does.
 int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& owner) {
   const FileUser user(owner.uid, owner.gid);
   const int found = open(path.c_str(), O_PATH | O_CLOEXEC);
   return found >= 0 || errno != ENOENT || plan.layers.empty() ? found : make_folders(path);
 }
 
-// The owner and mode for a new folder in the sandbox: those of the folder that it replaces. In an
-// image, a task of another user than root owns it, as it may be unknown there.
+// Returns the owner and mode for a new folder in the sandbox that will be mounted at
+// `mount.target`. They are copied from the folder that the mount covers. With an image, a task that
+// does not run as root becomes the owner, because the image may not know the task's user.
 struct stat model_for(const ContainerPlan& plan, const Mount& mount, int root,
                       const struct stat& sandbox) {
   const Descriptor replaced = open_within(root, mount.target, O_PATH, RESOLVE_IN_ROOT);
@@ -65,7 +67,8 @@ int make_as(const Ids& owner, int folder, const std::string& path) {
   return make_beneath(folder, path, true, 0777);
 }
 
-// Follows no link: the owner of the sandbox can put links there at any moment.
+// Opens the source of a mount in the sandbox, and creates it if it is missing. Symbolic links are
+// not followed, because the sandbox's owner can create them at any moment.
 int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
   const int found = open_within(AT_FDCWD, mount.source, O_PATH, kBelowWithoutLinks).release();
   if (found >= 0 || errno != ENOENT) return found;
@@ -78,7 +81,8 @@ int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
                             path.substr(0, slash));
   const std::string name = path.substr(slash + 1);
   if (above < 0) return -1;
-  if (mkdirat(above, name.c_str(), 0700) != 0) {  // A task that shares the sandbox can be first.
+  // Another task that shares the sandbox may have created the folder first.
+  if (mkdirat(above, name.c_str(), 0700) != 0) {
     return errno == EEXIST
                ? open_within(Descriptor(above).get(), name, O_PATH, kBelowWithoutLinks).release()
                : -1;
@@ -90,8 +94,9 @@ int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
   return alike ? made : -1;
 }
 
-// Tasks of several users may share the first folder, so all can write there; other users cannot
-// reach it. Folders below it belong to the user that makes them.
+// Opens `path` in the executor's sandbox `parent`, and creates missing folders. Tasks of different
+// users may share the first folder of `path`, so it is writable for everyone. Unrelated users
+// cannot reach it. The folders below it belong to the user who creates them.
 int open_in_parent(const std::string& parent, const std::string& path, const Ids& owner) {
   const int folder = open(parent.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
   struct stat like {};
@@ -126,7 +131,8 @@ int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner,
   return open_on_host(plan, mount.source, owner);
 }
 
-// Devices work only in a volume that asks for those of the host.
+// Returns true if device files must work in the mount. This is the case only if its source is a
+// device of the host or is in the host's /dev.
 bool has_devices(const Mount& mount, int source) {
   if (mount.kind != Mount::Kind::Host && mount.kind != Mount::Kind::Agent) return false;
   struct stat about {};
@@ -135,7 +141,7 @@ bool has_devices(const Mount& mount, int source) {
          (mount.source + "/").starts_with("/dev/");
 }
 
-// A copy of the source as a mount of its own.
+// Returns a detached bind mount of the mount's source, or -1 on failure.
 int copy_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   const Descriptor source(open_source(plan, mount, owner, root));
   if (source.get() < 0) return -1;
@@ -168,8 +174,9 @@ int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int
   return -1;
 }
 
-// A mount point in the sandbox or in a volume is made with the rights of the owner, and not behind
-// a link. Elsewhere among the host's files it has to exist.
+// Opens the mount point of `mount`. A missing mount point in the sandbox or in a volume is created
+// with the permissions of `owner`, without following symbolic links. Anywhere else on the host, the
+// mount point must already exist.
 int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root,
                 bool is_folder) {
   const auto find = [&](const std::string& path) {
@@ -188,15 +195,16 @@ int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner,
   for (const Mount& outer : plan.mounts) {
     if (!mount.target.starts_with(outer.target + "/")) continue;
     const Descriptor folder(find(outer.target));
-    // A later mount can have covered this outer one.
+    // The outer mount's path may be missing, because a later mount can have covered it.
     if (folder.get() >= 0) return make(folder, mount.target.substr(outer.target.size() + 1));
   }
   return -1;
 }
 
-// A volume that covers the sandbox has the mode of the folder that it replaces, so the task's user
-// may be unable to make the mount point of the sandbox in it. Root makes it then. That is safe,
-// because `tree` is a folder of the sandbox, and no link below it is followed.
+// If `volume` is mounted over a parent folder of the sandbox, creates the sandbox's mount point
+// inside the volume. The volume has the mode of the folder that it covers, so the task's user may
+// be unable to do this, and root then does it. That is safe, because `tree` is a folder of the
+// sandbox and no symbolic link below it is followed.
 void make_way_to_sandbox(const ContainerPlan& plan, const Mount& volume, int tree,
                          const Ids& owner) {
   if (volume.kind != Mount::Kind::Sandbox) return;
@@ -209,12 +217,13 @@ void make_way_to_sandbox(const ContainerPlan& plan, const Mount& volume, int tre
     };
     if (make(owner.uid, owner.gid).get() >= 0) continue;
     const mode_t mask = umask(0);  // The user must be able to pass through these folders.
-    make(geteuid(), getegid());    // After a failure the mount of the sandbox reports the error.
+    // A failure is ignored here, because mounting the sandbox then reports the error.
+    make(geteuid(), getegid());
     umask(mask);
   }
 }
 
-// Completes a mount in the root of an image.
+// Finishes setting up /dev, /proc or /sys after it has been mounted in the root of an image.
 void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& root,
              const ErrorPipe& errors) {
   if (kind == Mount::Kind::Devices) {
@@ -228,8 +237,9 @@ void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& roo
   }
 }
 
-// If the sandbox is mounted again at its own path, the working folder must move to the new mount.
-// The old one leads to what the new one hides, and lacks the mounts that follow.
+// If the sandbox is mounted again at its own path, moves the working folder to the new mount. The
+// old working folder would give access to what the new mount hides, and would lack the later
+// mounts.
 void follow_sandbox(const Mount& mount, const ErrorPipe& errors) {
   if (is_whole_sandbox(mount)) return errors.check(chdir(mount.target.c_str()) == 0, "sandbox");
   if (mount.kind != Mount::Kind::Provided || mount.source != mount.target) return;
@@ -241,7 +251,7 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
   const bool image = !plan.layers.empty();
   OwnRoot own(root, owner);
   if (image) write_root_files(plan, own, errors);
-  // Opened before any is mounted: one may hide the source of another.
+  // Open all sources before mounting any, because one mount may hide the source of another.
   std::vector<std::pair<const Mount*, Descriptor>> trees;
   for (const Mount& mount : plan.mounts) {
     if (is_copied(plan, mount)) continue;
@@ -267,14 +277,16 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
   }
 }
 
-// Mounts the layers as one root, and returns it. The kernel takes at most 4095 bytes of options, so
-// the layers get short names: links in the scratch folder. fsconfig(2) would take only 255.
+// Mounts the image's layers as one overlay, and returns a descriptor of its root. mount(2) accepts
+// at most 4095 bytes of options, so the layers are named by short symbolic links in the scratch
+// folder. fsconfig(2) is not used, because it accepts only 255 bytes.
 int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
-  constexpr const char* kUpper = "upper";  // What the task writes.
-  constexpr const char* kSpare = "spare";  // For the kernel.
-  constexpr const char* kRoot = "merged";  // All layers together.
+  constexpr const char* kUpper = "upper";  // Holds the files that the task writes.
+  constexpr const char* kSpare = "spare";  // The work folder that overlayfs requires.
+  constexpr const char* kRoot = "merged";  // The mount point, which shows all layers together.
   const int before = open(".", O_PATH | O_CLOEXEC);
-  // Closed to the users of the host: it has the task's files, and set-uid programs of the image.
+  // The scratch folder is closed to the host's users, because it holds the task's files and the
+  // image's setuid programs.
   const bool made = mkdir(plan.scratch.c_str(), 0700) == 0 && chdir(plan.scratch.c_str()) == 0;
   errors.check(before >= 0 && made, plan.scratch);
   for (const char* const folder : {kUpper, kSpare, kRoot}) {
@@ -286,7 +298,7 @@ int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& e
     errors.check(symlink(plan.layers[i].c_str(), link.c_str()) == 0, plan.layers[i]);
     options.append(i == 0 ? "" : ":").append(link);
   }
-  // Only for tasks of root may set-uid programs of the image work.
+  // The image's setuid programs take effect only if the task was launched as root.
   const unsigned long flags = MS_NODEV | (owner.uid == 0 ? 0 : MS_NOSUID);
   errors.check(mount("overlay", kRoot, "overlay", flags, options.c_str()) == 0,
                "overlay of " + plan.layers.front());
@@ -294,7 +306,8 @@ int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& e
   errors.check(tree >= 0, plan.scratch);
   errors.check(fchdir(before) == 0, "sandbox");
   close(before);
-  return tree;  // Stays valid when something else is mounted at that path.
+  // The descriptor stays valid even if something else is later mounted at the same path.
+  return tree;
 }
 
 }  // namespace
@@ -302,7 +315,8 @@ int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& e
 void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
   // The host does not see mounts of the container; the container sees later mounts of the host.
   errors.check(mount("", "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0, "mounts");
-  // Drops the groups of root, which could open folders that the owner cannot.
+  // Drop root's supplementary groups, because they could give access to folders that `owner` cannot
+  // open.
   errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
   const int root =
       plan.layers.empty() ? open("/", O_PATH | O_CLOEXEC) : mount_layers(plan, owner, errors);

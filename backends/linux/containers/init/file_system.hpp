@@ -1,4 +1,4 @@
-// Mounts the root and the volumes of a container.
+// These functions mount the root and the volumes of a container.
 #pragma once
 
 #include <string_view>
@@ -9,16 +9,19 @@
 
 namespace meseta::init {
 
-// Call as root in a new mount namespace and, if the plan has one, in the new PID namespace. Folders
-// of the host are opened with the rights of `owner`, so a task cannot mount what its user cannot
-// reach.
+// Makes the mounts of `plan`, and switches to the image's root if there is one. The caller must be
+// root, in a new mount namespace, and in the new PID namespace if the plan has one. Folders of the
+// host are opened with the permissions of `owner`, so a task cannot mount what its user cannot
+// access.
 void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors);
 
-// Enters the working folder of the container's programs, if the plan has one. That of an image is
-// made if it is missing, and may lead into a volume: so it is opened with the rights of `owner`.
+// Changes to the working folder of the container's programs, if the plan has one. An image's
+// working folder is created if it is missing. Its path may lead into a volume, so it is opened with
+// the permissions of `owner`.
 void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors);
 
-// After both. The `Volumes` of the image stay writable, as in Docker.
+// Makes the image's root read-only if the plan asks for that. The image's `Volumes` stay writable,
+// as in Docker. Call it after enter_file_system() and enter_working_folder().
 void protect_root(const ContainerPlan& plan, const ErrorPipe& errors);
 
 }  // namespace meseta::init

@@ -1,4 +1,5 @@
-// FileUser is a scope in which files are opened and made with the rights of another user.
+// While a FileUser exists, files are opened and created with the permissions of the given user and
+// group.
 #pragma once
 
 #include <sys/fsuid.h>

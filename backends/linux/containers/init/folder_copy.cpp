@@ -22,7 +22,8 @@ namespace meseta::init {
 
 namespace {
 
-// It goes by whole paths, so their longest length bounds its depth.
+// FolderCopy copies a folder recursively. It addresses each entry by its whole relative path, so
+// the maximum length of a path limits the depth of the recursion.
 struct FolderCopy {
   int from;
   int to;
@@ -81,7 +82,8 @@ struct FolderCopy {
   }
 };
 
-// A folder that another user than root owns keeps its owner and mode.
+// Moves the entries of the subfolder `from` of `folder` into `to`. If root owns `to`, then `to`
+// also gets the owner and mode of `from`. Otherwise it keeps its owner and mode.
 bool move_entries(int folder, const std::string& from, int to) {
   struct stat source {};
   struct stat target {};

@@ -7,7 +7,7 @@ namespace meseta::init {
 using std::chrono::nanoseconds;
 using std::chrono::seconds;
 
-// If the task is asked again, the shorter time counts.
+// If the task is asked to stop more than once, the earliest deadline applies.
 void Grace::begin(const siginfo_t& asked) {
   if (asked.si_code != SI_QUEUE) return;
   end_ = std::min(end_, Clock::now() + std::chrono::milliseconds(asked.si_value.sival_int));

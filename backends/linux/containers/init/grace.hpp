@@ -1,4 +1,4 @@
-// Grace is the time that a task has to end after it was asked to.
+// Grace tracks the grace period: the time that a task has to exit after it was asked to stop.
 #pragma once
 
 #include <chrono>
@@ -9,11 +9,12 @@ namespace meseta::init {
 
 class Grace {
  public:
-  // The signal that asked the task to end says how long: see SIGTERM in init_protocol.hpp.
+  // Starts the grace period. Its length comes with the signal `asked` (see SIGTERM in
+  // init_protocol.hpp).
   void begin(const siginfo_t& asked);
-  // The time left, but at most so many seconds.
+  // Returns the time left in the grace period, but at most `seconds_max` seconds.
   [[nodiscard]] timespec pause(int seconds_max) const;
-  // True once, when the time is up.
+  // Returns true on the first call after the grace period has ended, and false on all other calls.
   bool expired();
 
  private:

@@ -1,4 +1,5 @@
-// The hostname of a container is also in its /etc/hosts, as many programs resolve their own name.
+// enter_hostname() sets a container's hostname. It also adds the name to the container's
+// /etc/hosts, because many programs resolve their own name.
 #pragma once
 
 #include <string>
@@ -8,8 +9,9 @@
 
 namespace meseta::init {
 
-// Sets the plan's hostname, if it has one. Where the plan mounts the host's /etc/hosts and
-// /etc/hostname, it gets files in `folder` instead.
+// Sets the hostname in `plan`, if there is one. If the plan mounts the host's /etc/hosts or
+// /etc/hostname, writes versions with the new name into `folder` and changes the plan to mount
+// those files instead.
 void enter_hostname(const std::string& folder, ContainerPlan& plan, const ErrorPipe& errors);
 
 }  // namespace meseta::init

@@ -33,7 +33,8 @@ namespace {
 
 constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-// The variables of the task must not reach a program of root.
+// Replaces this process with the pull command. The command gets only the plan's `pull_variables`,
+// because the task's variables must not reach a program that runs as root.
 [[noreturn]] void run_pull(ContainerPlan plan, int output) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   sigset_t none;
@@ -51,12 +52,14 @@ constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
 
 void add(ContainerPlan image, ContainerPlan& plan) {
   plan.layers = std::move(image.layers);
-  if (!plan.image.folder.empty()) image.image.folder = plan.image.folder;  // That of the task.
+  // The task's working folder and stop signal take precedence over the image's.
+  if (!plan.image.folder.empty()) image.image.folder = plan.image.folder;
   if (!plan.image.stop_signal.empty()) image.image.stop_signal = plan.image.stop_signal;
   plan.image = std::move(image.image);
 }
 
-// The file may be a volume, so it is read with the rights of `owner`.
+// Returns the home folder of `user` from /etc/passwd, or "/" if there is none. The file may come
+// from a volume, so it is read with the permissions of `owner`.
 std::string home_of(uid_t user, const Ids& owner) {
   constexpr off_t kBytesMax = 1 << 20;
   const FileUser rights(owner.uid, owner.gid);

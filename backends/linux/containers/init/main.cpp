@@ -1,9 +1,9 @@
-// meseta-init stays with a container from its first to its last process, whatever happens to the
-// agent. How it is started, and what it tells the agent: see container/init_protocol.hpp.
+// meseta-init supervises a container from its first process to its last, even if the agent exits.
+// common/init_protocol.hpp describes how it is started and what it reports to the agent.
 //
-// A container with its own namespace of processes has a second meseta-init inside, which is its
-// first process: when that is killed, the kernel kills all others. If the outer one is killed, so
-// is the task's first process.
+// A container with its own PID namespace has a second meseta-init inside, the inner init. That is
+// the container's first process, so when it is killed, the kernel kills all other processes of the
+// container. If the outer init is killed, the task's first process is killed too.
 #include <fcntl.h>
 #include <poll.h>
 #include <sched.h>
@@ -63,19 +63,21 @@ namespace protocol = init_protocol;
 struct Task {
   std::string folder;
   Ids requested_user;
-  Ids user;  // Of its programs: an image can name another one.
+  // The user that the programs run as. It differs from `requested_user` if the image names a user.
+  Ids user;
   const char* life;
   Output output;
   char** program;
   ContainerPlan plan;
   Progress progress;
-  sigset_t signals;  // That this process waits for.
+  sigset_t signals;  // The blocked signals that this process waits for.
   Terminal* terminal = nullptr;
   Relay* relay = nullptr;
   SharedPids* shared_pids = nullptr;
 };
 
-// Why the container's cgroups could not be made; empty if they are there.
+// Creates and configures the container's cgroups. Returns an error message, or an empty string on
+// success.
 std::string make_cgroups(const ContainerPlan& plan) {
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {
     if (mkdir(cgroup.folder.c_str(), 0755) != 0) return cgroup.folder + ": " + strerror(errno);
@@ -108,7 +110,8 @@ std::string make_cgroups(const ContainerPlan& plan) {
   exec_program(plan, task.user, file.empty() ? task.program[0] : file, task.program, errors);
 }
 
-// The sandbox was made for the user that was asked for.
+// Pulls the image. The sandbox was created for the requested user, so if the image names another
+// user, that user becomes the owner of the sandbox and the output files.
 void pull(Task& task, const ErrorPipe& errors) {
   pull_image(task.folder, task.plan, task.progress, errors);
   task.user = user_of(task.plan, task.requested_user);
@@ -119,7 +122,8 @@ void pull(Task& task, const ErrorPipe& errors) {
   close(sandbox);
 }
 
-// It looks again and again, because a user can have only 128 instances of inotify.
+// Waits until the agent lets the task start, which it does by renaming the link `after`
+// (init_protocol.hpp). It polls, because a user can have only 128 inotify instances.
 void await_turn(const Task& task, const ErrorPipe& errors) {
   constexpr useconds_t kPauseMax = 50'000;
   const std::string link = task.folder + protocol::kAfterLink;
@@ -132,7 +136,8 @@ void await_turn(const Task& task, const ErrorPipe& errors) {
   }
 }
 
-// As the task's user, with the files of the host and without the limits of the container.
+// Runs meseta-fetch as the task's user. The fetcher is in the container's cgroups, but it sees the
+// host's files, and the container's rlimits do not apply to it.
 void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors) {
   if (task.plan.fetch.empty()) return;
   const Fetcher fetcher;
@@ -160,7 +165,7 @@ bool has_inner_init(const ContainerPlan& plan) {
     return child;
   };
   pid_t first = start(ErrorPipe(errors));
-  close(errors);  // The outer init reads it to its end.
+  close(errors);  // The outer init waits for the end of this pipe, so close it.
   close(protocol::kReportPipe);
   close(protocol::kLock);
   if (task.output.has_times()) close_range(protocol::kOutputTimes, protocol::kErrorTimes, 0);
@@ -177,7 +182,8 @@ bool has_inner_init(const ContainerPlan& plan) {
   _exit(0);
 }
 
-// Directly after /dev, so that a volume can replace either.
+// Adds a mount of the task's terminal at /dev/console. It comes directly after the mount of /dev,
+// so that a volume can replace either of them.
 void add_console(Task& task) {
   using Kind = ContainerPlan::Mount::Kind;
   auto& mounts = task.plan.mounts;
@@ -199,7 +205,8 @@ void set_oom_score(const ContainerPlan& plan) {
 }
 
 [[noreturn]] void launch(Task task, int error_pipe, int end_pipe) {
-  prctl(PR_SET_PDEATHSIG, SIGKILL);  // Otherwise it would launch the task without an init.
+  // Exit with the init. Otherwise this process could launch a task that nothing supervises.
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
   const ErrorPipe errors(error_pipe);
   const Membership cgroups(task.plan, errors);
   if (!task.plan.pull.empty()) {
@@ -214,12 +221,15 @@ void set_oom_score(const ContainerPlan& plan) {
     const std::string why = prepare_volume(task.plan, volume, task.user, AT_FDCWD);
     if (!why.empty()) errors.fail(why);
   }
-  // The fetcher sees the files of the host, so other tasks must not find it in their /proc.
+  // Join the shared PID namespace only after the fetch. The fetcher sees the host's files, so other
+  // tasks must not find it in their /proc.
   task.shared_pids->enter(errors);
   const RestartPause pause(task.folder, task.plan);
   set_oom_score(task.plan);
   task.relay->enter();
-  enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
+  // Enter the network only at this point, so that the image and the files are fetched over the
+  // host's network.
+  enter_network(task.plan, errors);
   enter_hostname(task.folder, task.plan, errors);
   set_sysctls(task.plan, errors);
   if ((task.plan.namespaces & CLONE_NEWNS) != 0) {
@@ -234,7 +244,8 @@ void set_oom_score(const ContainerPlan& plan) {
   run_task(task, errors);
 }
 
-// The error of the child, empty once it runs the task. None: SIGTERM or SIGQUIT came before that.
+// Waits until the child has started the task's program or has failed. Returns the child's error,
+// which is empty on success. Returns nothing if SIGTERM or SIGQUIT arrived first.
 std::optional<std::string> await_launch(int errors) {
   sigset_t ends;
   sigemptyset(&ends);
@@ -253,7 +264,7 @@ std::uint64_t new_namespaces(const ContainerPlan& plan) {
                                   : plan.namespaces & ~std::uint64_t{CLONE_NEWPID};
 }
 
-// Returns the status of the container, when none of its processes is left.
+// Runs the container until none of its processes is left. Returns the text for its status file.
 std::string run_container(Task task) {
   Terminal terminal;
   task.terminal = &terminal;
@@ -261,7 +272,8 @@ std::string run_container(Task task) {
     return status_text(protocol::kUnlaunchable, std::string("terminal: ") + strerror(errno));
   }
   OutputWriters writers = task.output.writers();
-  // These programs write to the file themselves.
+  // The fetch and pull programs write to `stderr` directly, so record a timestamp for their output
+  // in advance.
   if (!task.plan.fetch.empty() || !task.plan.pull.empty()) writers.errors.note_time();
   Relay relay(writers);
   task.relay = &relay;
@@ -290,7 +302,7 @@ std::string run_container(Task task) {
   task.progress.enter(Progress::Step::Done);
   unlink((task.folder + protocol::kStartingLink).c_str());
   terminal.start(writers.output);
-  setpgid(first, first);  // The child does so, too, as either may be first.
+  setpgid(first, first);  // The child also calls setpgid(), because either process may run first.
   report(task.progress.text() + protocol::kStarted);
   close(protocol::kReportPipe);
   int status = 0;
@@ -305,7 +317,8 @@ std::string run_container(Task task) {
   end_all(task.plan.cgroups);
   relay.finish();
   task.output.shorten();
-  std::string end = rest_of(end_pipe[0]);  // Written by an inner init.
+  // An inner init, if there is one, writes the program's status to this pipe.
+  std::string end = rest_of(end_pipe[0]);
   if (end.empty()) end = end_text(status);
   return killed ? status_text(protocol::kKilled, end) : end;
 }
@@ -328,7 +341,8 @@ int main(char** arguments) {
     return end(status_text(protocol::kUnlaunchable, folder + protocol::kPlanFile + ": invalid"));
   }
   task.plan = *std::move(plan);
-  // Before the pid: the next agent looks for the cgroups as soon as it knows of this process.
+  // Create the cgroups before writing the pid file, because a restarted agent looks for them as
+  // soon as it finds the pid.
   std::string why = make_cgroups(task.plan);
   if (why.empty()) why = lock_named_volumes(task.plan);
   SharedPids shared_pids;

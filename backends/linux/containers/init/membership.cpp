@@ -22,9 +22,9 @@ pid_t fork_into(int cgroup) {
 
 }  // namespace
 
-// To move a process, the kernel first stops all others from forking, which takes ten milliseconds
-// or more. Version 1 can move a thread instead, and with version 2 a process can begin in the
-// cgroup.
+// Moving a process between cgroups takes ten milliseconds or more, because the kernel first stops
+// all other processes from forking. To avoid that, this class moves only a thread with cgroups
+// version 1, and starts the child directly in the cgroup with version 2.
 Membership::Membership(const ContainerPlan& plan, const ErrorPipe& errors) {
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {
     int members = open((cgroup.folder + "/tasks").c_str(), O_WRONLY | O_CLOEXEC);
@@ -47,8 +47,9 @@ void Membership::enter(const ErrorPipe& errors) const {
 pid_t Membership::fork(const ErrorPipe& errors) const {
   if (folder_ >= 0) {
     const pid_t member = fork_into(folder_);
-    // Seccomp filters refuse clone3(2) with one of these two. Other errors must stand: a process
-    // that is moved passes the cgroup's limit of processes.
+    // Fall back to fork() only after ENOSYS or EPERM, which is how seccomp filters refuse
+    // clone3(2). Other errors must be returned, because moving a process into a cgroup would bypass
+    // the cgroup's process limit.
     if (member >= 0 || (errno != ENOSYS && errno != EPERM)) return member;
   }
   const pid_t child = ::fork();

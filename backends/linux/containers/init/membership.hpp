@@ -1,6 +1,6 @@
-// Membership brings processes into the cgroups of their container.
+// Membership puts processes into the cgroups of their container.
 //
-// It opens the cgroups when it is made, as they may not be visible from inside the container.
+// The constructor opens the cgroups, because they may not be visible from inside the container.
 #pragma once
 
 #include <sys/types.h>
@@ -16,14 +16,17 @@ class Membership {
  public:
   Membership(const ContainerPlan& plan, const ErrorPipe& errors);
 
-  // This process, which has one thread, becomes a member.
+  // Moves this process into the cgroups. The process must have only one thread.
   void enter(const ErrorPipe& errors) const;
-  // fork(), with a child that is a member.
+  // Like fork(), but the child is in the cgroups.
   [[nodiscard]] pid_t fork(const ErrorPipe& errors) const;
 
  private:
-  std::vector<int> members_;  // Files that take new members.
-  int folder_ = -1;           // The cgroup, if it is the only one and of version 2.
+  // For each cgroup, a descriptor of its file `tasks` or `cgroup.procs`.
+  std::vector<int> members_;
+  // A descriptor of the cgroup's folder if the container has exactly one cgroup and it is of
+  // version 2. Otherwise it is -1.
+  int folder_ = -1;
 };
 
 }  // namespace meseta::init

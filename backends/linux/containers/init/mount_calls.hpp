@@ -1,4 +1,5 @@
-// Mount calls are the kernel's calls that mount by descriptors. -1 or false: see errno.
+// These functions wrap the kernel's mount API that works with descriptors. On failure, they return
+// -1 or false and set errno.
 #pragma once
 
 #include <sys/mount.h>
@@ -14,14 +15,16 @@ inline constexpr unsigned kNoPrograms = kHarmless | MOUNT_ATTR_NOEXEC;
 
 [[nodiscard]] bool is_folder(int file);
 
-// A file system that is not mounted yet. `options`: `name`, `value`, ...
+// Creates a file system of `type`, and returns it as a detached mount. `options` alternates between
+// names and values.
 [[nodiscard]] int new_file_system(const char* type, const std::vector<std::string>& options,
                                   unsigned attributes);
-// A copy of `path` in `folder` with all mounts below it, which is not mounted yet.
+// Returns a detached bind mount of `path`, which is relative to `folder`, including all mounts
+// below it. If `follows` is true, later mounts below the original also appear in the copy.
 [[nodiscard]] int copy_tree(int folder, const char* path, unsigned attributes,
                             bool follows = false);
 [[nodiscard]] int attach(int tree, int target);
-// Mounts `tree` at `path` in `folder`, and closes it.
+// Mounts `tree` at `path`, which is relative to `folder`. Always closes `tree`.
 [[nodiscard]] bool attach_at(int tree, int folder, const char* path);
 
 }  // namespace meseta::init

@@ -20,9 +20,12 @@ namespace meseta::init {
 
 namespace {
 
-constexpr int kLinksMax = 40;  // As in the kernel.
+// The most symbolic links that are followed in one path. The kernel has the same limit.
+constexpr int kLinksMax = 40;
 
-// `flags`: O_NOFOLLOW opens a link itself, which is an error otherwise.
+// Creates the file or folder `name` in `folder` if it is missing, and opens it. If `name` is a
+// symbolic link, the link itself is opened when `flags` has O_NOFOLLOW, and the call fails
+// otherwise.
 int make_entry(int folder, const std::string& name, bool is_folder, mode_t mode, unsigned flags) {
   const int made = is_folder ? mkdirat(folder, name.c_str(), mode)
                              : mknodat(folder, name.c_str(), S_IFREG | 0644, 0);
@@ -76,7 +79,8 @@ int OwnRoot::step(int folder, const std::string& name, bool is_folder) const {
   return make_entry(folder, name, is_folder, 0755, O_NOFOLLOW);
 }
 
-// The kernel never sees `..` or follows a link here, so nothing leads out of the root.
+// This function resolves `..` and symbolic links itself instead of passing them to the kernel, so
+// no path can lead out of the root.
 int OwnRoot::make(std::string path, bool is_folder) const {
   std::vector<Descriptor> way;
   for (int links = 0; !path.empty();) {

@@ -1,5 +1,5 @@
-// Mount points are folders and files that are made, with the folders above them, if they are
-// missing. The functions return a descriptor of O_PATH. -1: see errno.
+// These functions open mount points, and create them and their parent folders if they are missing.
+// They return an O_PATH descriptor, or -1 with errno set.
 #pragma once
 
 #include <sys/types.h>
@@ -11,21 +11,23 @@
 
 namespace meseta::init {
 
-// `path` below `folder`. Follows no link.
+// Opens or creates the file or folder `path` below `folder`, without following symbolic links.
 [[nodiscard]] int make_beneath(int folder, const std::string& path, bool is_folder, mode_t mode);
 
-// Follows links, but not those of /proc to the files of a process. This process can use them
-// whatever its FileUser is, and they lead out of a container or into another.
+// Opens or creates the folder `path`. It follows symbolic links, except the magic links in
+// /proc/PID. This process could use those links regardless of its FileUser, and they can lead out
+// of a container or into another container.
 [[nodiscard]] int make_folders(const std::string& path);
 
-// The root of a container with an image. Links are followed as its programs would follow them, also
-// if their target does not exist yet.
+// OwnRoot creates mount points in the root of a container with an image. It resolves symbolic links
+// as the container's programs would, even if a link's target does not exist yet.
 class OwnRoot {
  public:
   OwnRoot(int folder, const Ids& owner);
 
-  // This file system belongs to the container alone, as the root does. Any other is a volume, which
-  // is searched and changed with the rights of the owner.
+  // Declares that the file system `tree` belongs only to the container, like its root. Any other
+  // file system is treated as a volume, which is searched and changed with the permissions of
+  // `owner`.
   void add_own(int tree);
   [[nodiscard]] int make(std::string path, bool is_folder) const;
 

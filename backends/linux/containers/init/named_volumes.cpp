@@ -24,7 +24,8 @@ namespace {
 
 std::string volume_folder(const std::string& data) { return data.substr(0, data.rfind('/')); }
 
-// Negative: the image has no such folder that the owner can read.
+// Opens the folder `target` in the image. Returns an invalid descriptor if the image has no such
+// folder or `owner` cannot read it.
 Descriptor open_in_image(const ContainerPlan& plan, const std::string& target, const Ids& owner,
                          int root) {
   if (plan.layers.empty() || !target.starts_with('/')) return Descriptor();
@@ -88,7 +89,8 @@ void prepare_named_volumes(const ContainerPlan& plan, const Ids& owner, int root
     const auto among = [&](const std::vector<std::string>& sources) {
       return std::find(sources.begin(), sources.end(), mount.source) != sources.end();
     };
-    // The reader of a data folder would keep out the files of the writer's image.
+    // A container that only reads a data folder must not fill it. The folder would then not be
+    // empty, and would never get the files from the image of the container that writes it.
     const auto is_mounted = [&](const PlannedVolume& one) { return one.source() == mount.source; };
     const bool only_reads = mount.read_only && std::ranges::any_of(plan.volumes, is_mounted);
     if (among(plan.local_volumes) && !only_reads) fill_volume(plan, mount, owner, root, errors);

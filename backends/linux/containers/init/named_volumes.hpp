@@ -1,11 +1,12 @@
-// The init's part in named volumes, for which it needs the image and the program's user.
+// These functions lock and fill a container's named volumes. The init does this work, because it
+// requires the image and the program's user.
 //
-// The folder of a local volume has:
+// The folder of a local volume contains:
 //
-//     data     what containers mount. It is never replaced, as another one may have it already
-//     lock     each container holds a shared flock(2) on it
-//     draft    a copy of the image's files that is being made; discarded after a crash
-//     copy     the complete copy, whose entries are being moved to `data`; continued after a crash
+//     data     the folder that containers mount; never replaced, as it may be mounted already
+//     lock     a file on which each container holds a shared flock(2)
+//     draft    an unfinished copy of the image's files; discarded after a crash
+//     copy     the finished copy, while its entries are moved to `data`; resumed after a crash
 #pragma once
 
 #include "backends/linux/containers/common/plan.hpp"
@@ -14,7 +15,8 @@
 
 namespace meseta::init {
 
-// Holds the locks until this process ends. Returns why it cannot, or nothing.
+// Takes a shared lock on each local volume of `plan`, and holds it until this process exits.
+// Returns an error message, or an empty string on success.
 [[nodiscard]] std::string lock_named_volumes(const ContainerPlan& plan);
 
 // Fills empty volumes from the image at `root`, and sets their owners.

@@ -22,7 +22,8 @@ namespace meseta::init {
 
 namespace {
 
-// Returns the status of waitpid(2). `asked` is a signalfd, and `parent` a pidfd of INIT.
+// Waits for `child` and forwards signals to it. Returns its status from waitpid(2). `asked` is a
+// signalfd, and `parent` is a pidfd of the task's init.
 int await_nested(pid_t child, int asked, int parent, bool& killed) {
   std::array<pollfd, 2> watched{{{asked, POLLIN, 0}, {parent, POLLIN, 0}}};
   int status = 0;
@@ -45,7 +46,8 @@ int await_nested(pid_t child, int asked, int parent, bool& killed) {
 
 void keep_nested(char** arguments) {
   const std::string folder = arguments[0];
-  // A socket of the agent would stay open with the container.
+  // Close all other inherited descriptors. Otherwise a socket of the agent would stay open for as
+  // long as the container runs.
   close_range(init_protocol::kWindowPipe + 1, UINT_MAX, 0);
   sigset_t signals;
   sigemptyset(&signals);

@@ -1,4 +1,5 @@
-// enter_network() moves this process into the network of its container, if that has its own.
+// enter_network() moves this process into the container's network namespace, if the container has
+// its own network.
 #pragma once
 
 #include "backends/linux/containers/common/plan.hpp"
@@ -6,7 +7,8 @@
 
 namespace meseta::init {
 
-// The process must still see the files of the host.
+// Call this while the process still sees the host's files, because it opens the namespace by its
+// path on the host.
 void enter_network(const ContainerPlan& plan, const ErrorPipe& errors);
 
 }  // namespace meseta::init

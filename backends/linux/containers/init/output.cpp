@@ -12,7 +12,9 @@ namespace meseta::init {
 
 namespace {
 
-constexpr std::int64_t kFast = 100'000'000;  // Bytes a second. Hardly any task writes more.
+// An output rate, in bytes per second, that hardly any task exceeds.
+constexpr std::int64_t kFast = 100'000'000;
+// The seconds between two size checks if there is no limit.
 constexpr int kSeldom = 3600;
 
 }  // namespace

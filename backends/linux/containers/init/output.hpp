@@ -1,4 +1,4 @@
-// Output keeps a task's `stdout` and `stderr`, and their indexes of times, below their largest
+// Output keeps a task's files `stdout` and `stderr`, and their time indexes, below their maximum
 // sizes (see long_output.hpp).
 #pragma once
 
@@ -11,23 +11,26 @@ namespace meseta::init {
 
 class Output {
  public:
-  // No limit.
+  // Creates an Output without size limits.
   Output() = default;
-  // `sizes`: see OUTPUT in init_protocol.hpp.
+  // `sizes` is the argument OUTPUT of meseta-init, which init_protocol.hpp describes.
   explicit Output(const char* sizes);
 
-  // For a process that has other files than the task's init.
+  // Returns a copy with the same size limits but without time indexes. It is for a process that
+  // writes to other files than the task's init does.
   [[nodiscard]] Output without_times() const;
   [[nodiscard]] bool has_times() const { return has_times_; }
   [[nodiscard]] OutputWriters writers() const;
 
-  // Seconds between two looks, so few that hardly a file grows far beyond its size.
+  // Returns the number of seconds to wait between two calls of shorten(). The interval is short
+  // enough that a file rarely grows far beyond its limit.
   [[nodiscard]] int pause() const;
-  // Shortens descriptors 1 and 2, which are the task's, if they are too long.
+  // Shortens the task's output files, which are descriptors 1 and 2, if they exceed their limits.
   void shorten() const;
 
  private:
-  std::array<std::int64_t, 2> bytes_max_{};  // 0: no limit.
+  // The size limits of `stdout` and `stderr`. 0 means no limit.
+  std::array<std::int64_t, 2> bytes_max_{};
   bool has_times_ = false;
 };
 

@@ -1,4 +1,4 @@
-// An OutputWriter puts what a program has written into descriptor 1 or 2 of this process.
+// An OutputWriter writes a program's output to descriptor 1 or 2 of this process.
 #pragma once
 
 #include <unistd.h>
@@ -15,17 +15,22 @@ namespace meseta::init {
 class OutputWriter {
  public:
   struct Options {
-    int times = -1;              // The descriptor of its index; negative: none.
-    std::int64_t bytes_max = 0;  // The file is shortened at each write; 0: never.
+    // The descriptor of the file's time index, or a negative value if there is no index.
+    int times = -1;
+    // The size limit that is enforced before each write. With 0, the writer never shortens the
+    // file.
+    std::int64_t bytes_max = 0;
   };
   explicit OutputWriter(int file) : file_(file), times_(file, -1) {}
   OutputWriter(int file, Options options)
       : file_(file), times_(file, options.times), bytes_max_(options.bytes_max) {}
 
   [[nodiscard]] int file() const { return file_; }
-  // Returns how many bytes were written. If not all, see errno.
+  // Writes `text` and returns the number of bytes written. If that is less than the whole text,
+  // errno says why.
   [[nodiscard]] std::size_t write(std::string_view text);
-  // Gives the present time to what others will write to the file.
+  // Records the current time in the time index, for output that other processes are about to write
+  // directly to the file.
   void note_time() { times_.note(0); }
 
  private:
@@ -39,8 +44,9 @@ struct OutputWriters {
   OutputWriter errors{STDERR_FILENO};
 };
 
-// Chooses descriptors 1 and 2 for the command of a check (exec_in_container.hpp). `init`: the
-// folder in /proc of the container's init. `timeout`: the argument TIMEOUT.
+// Returns the writers for the output of a check's command (exec_in_container.hpp). Unless
+// `timeout`, the argument TIMEOUT, ends with `,own`, it first redirects descriptors 1 and 2 to the
+// task's `stderr`. `init` is the folder of the container's init in /proc.
 [[nodiscard]] OutputWriters check_writers(const std::string& init, std::string_view timeout);
 
 }  // namespace meseta::init

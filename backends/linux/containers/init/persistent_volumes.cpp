@@ -21,7 +21,9 @@ namespace meseta::init {
 
 namespace {
 
-// Another task may have made the entry. To remove a folder would unmount the volume of that task.
+// Creates a volume's mount point or link in a sandbox that several tasks share. Another task may
+// already have created it. An existing folder is reused, because removing it would unmount that
+// task's volume.
 bool make_shared_entry(const ContainerPlan& plan, const std::string& source, bool of_folder,
                        int above, const std::string& name) {
   if (links_volumes(plan)) {
@@ -36,14 +38,15 @@ bool make_shared_entry(const ContainerPlan& plan, const std::string& source, boo
   if (entry.get() < 0) return false;
   DIR* const folder = fdopendir(openat(entry.get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (folder == nullptr) return !of_folder;
-  int names = 0;  // With `.` and `..`.
+  int names = 0;  // The count includes `.` and `..`.
   while (names <= 2 && readdir(folder) != nullptr) ++names;
   closedir(folder);
   errno = ENOTEMPTY;
   return names <= 2;
 }
 
-// The volume would hide what is there, unless that is an empty folder.
+// Creates the volume's mount point or link in the sandbox. Fails if the path holds anything but an
+// empty folder, because the volume would hide it.
 bool make_volume_entry(const ContainerPlan& plan, const PlannedVolume& volume, bool of_folder,
                        int sandbox) {
   struct stat about {};
@@ -63,7 +66,9 @@ bool make_volume_entry(const ContainerPlan& plan, const PlannedVolume& volume, b
   return Descriptor(make_beneath(above.get(), name, of_folder, 0755)).get() >= 0;
 }
 
-// Only a writer creates the folder. A reader would keep out the files of the writer's image.
+// Prepares the subpath of `volume`, and returns an error message or an empty string. Only a
+// container that writes creates the folder. If a reader created it, the volume would not be empty,
+// and would never get the files from the writer's image.
 std::string prepare_subpath(const PlannedVolume& volume, const Ids& user, int source) {
   if (!volume.read_only) Descriptor(make_beneath(source, volume.subpath, true, 0755));
   const Descriptor folder = open_subpath(volume);
@@ -123,7 +128,8 @@ std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volum
   if (source.get() < 0) return failed(volume.inner);
   if (!volume.subpath.empty()) return prepare_subpath(volume, user, source.get());
   const bool of_folder = is_folder(source.get());
-  // The modes of folders that another user has closed stay as they are.
+  // Give the user access to the inner folder only if everyone may already enter it. A folder that
+  // another user has made private keeps its permissions.
   struct stat part {};
   if (!volume.inner.empty() && of_folder && fstat(source.get(), &part) == 0 &&
       (part.st_mode & S_IXOTH) != 0 && !open_volume_to(user, volume, source.get())) {

@@ -39,16 +39,19 @@ void set_limits(const ContainerPlan& plan, const ErrorPipe& errors) {
   }
 }
 
-// Drops all others for good, also for programs that are marked with them.
+// Permanently drops every capability that is not in `allowed` from the bounding set. Not even a
+// program with file capabilities can regain them.
 void bound(std::uint64_t allowed, const ErrorPipe& errors) {
   for (int capability = 0; capability < kCapabilitiesMax; ++capability) {
     if (has(allowed, capability)) continue;
-    const bool dropped = prctl(PR_CAPBSET_DROP, capability) == 0 || errno == EINVAL;  // Unknown.
+    // EINVAL means that the kernel does not know this capability.
+    const bool dropped = prctl(PR_CAPBSET_DROP, capability) == 0 || errno == EINVAL;
     errors.check(dropped, "bounding set");
   }
 }
 
-// Also in the ambient set, so that they are still there once the program runs.
+// Gives this process exactly the capabilities in `set`. They are also added to the ambient set, so
+// that they survive execve(2).
 void keep_only(std::uint64_t set, const ErrorPipe& errors) {
   __user_cap_header_struct header{.version = _LINUX_CAPABILITY_VERSION_3, .pid = 0};
   __user_cap_data_struct data[2]{};
@@ -102,13 +105,13 @@ void drop_privileges(const ContainerPlan& plan, const Ids& owner, const ErrorPip
   set_limits(plan, errors);
   if (plan.bounding) bound(*plan.bounding, errors);
   if (plan.capabilities) {
-    // Otherwise root would have all of the bounding set again once the program runs.
+    // Without SECBIT_NOROOT, root would regain all capabilities of the bounding set at execve(2).
     constexpr unsigned long kNoRoot = SECBIT_KEEP_CAPS | SECBIT_NOROOT | SECBIT_NOROOT_LOCKED;
     errors.check(prctl(PR_SET_SECUREBITS, kNoRoot) == 0, "secure bits");
   }
   set_ids(owner, plan.device_groups, errors);
   if (plan.capabilities) keep_only(*plan.capabilities, errors);
-  // The task ends with its init. A change of user has reset this.
+  // The task must end with its init. Set the signal again, because changing the user resets it.
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (plan.no_new_privileges || !plan.seccomp.empty()) {
     errors.check(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0, "no_new_privs");

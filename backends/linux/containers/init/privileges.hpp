@@ -1,4 +1,4 @@
-// Sets the user, limits, capabilities and seccomp filter that a task runs with.
+// drop_privileges() sets the user, rlimits, capabilities and seccomp filter that a task runs with.
 #pragma once
 
 #include <sys/types.h>
@@ -15,13 +15,15 @@ struct Ids {
   uid_t uid = 0;
   gid_t gid = 0;
   std::vector<gid_t> groups;
-  bool same = false;  // The user of this process: nothing is changed.
+  // True if these are the ids of this process, so that no change of user is needed.
+  bool same = false;
 };
 
-// `text`: see OWNER in init_protocol.hpp.
+// Parses the argument OWNER of meseta-init, which init_protocol.hpp describes.
 [[nodiscard]] Ids parse_ids(std::string_view text);
 
-// The last step before the task's program runs. It cannot be undone.
+// Applies the plan's restrictions and switches to `owner`. It is the last step before the task's
+// program runs, and cannot be undone.
 void drop_privileges(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors);
 
 }  // namespace meseta::init

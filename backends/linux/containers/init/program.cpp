@@ -56,11 +56,13 @@ std::optional<ContainerPlan> read_plan(const std::string& folder) {
   const int plan =
       open((folder + init_protocol::kPlanFile).c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
   if (plan >= 0) return parse_container_plan(rest_of(plan));
-  // After any other error a task must not run without its container.
+  // Only a missing file means a plain process. After any other error, the task must not run without
+  // its container.
   return errno == ENOENT ? std::optional(ContainerPlan()) : std::nullopt;
 }
 
-// Not with clone3(2): a seccomp filter cannot read its flags, so that of Docker refuses it always.
+// This uses clone(2) instead of clone3(2). A seccomp filter cannot read the flags of clone3(2), so
+// Docker's filter always refuses that call.
 pid_t fork_with(std::uint64_t namespaces) {
   return static_cast<pid_t>(
       syscall(SYS_clone, namespaces | SIGCHLD, nullptr, nullptr, nullptr, nullptr));
@@ -68,8 +70,9 @@ pid_t fork_with(std::uint64_t namespaces) {
 
 namespace {
 
-// The agent has raised its own limit. A program that uses select(2) would write beyond its memory
-// with descriptors above these; others can raise the limit again.
+// Lowers the soft limit on open files, which the agent has raised for itself, to FD_SETSIZE. A
+// program that uses select(2) would corrupt its memory with higher descriptors. Other programs can
+// raise the limit again.
 void lower_file_limit() {
   rlimit files{};
   getrlimit(RLIMIT_NOFILE, &files);
@@ -77,8 +80,9 @@ void lower_file_limit() {
   setrlimit(RLIMIT_NOFILE, &files);
 }
 
-// execve(2) would close them only after it has followed the program's path, which can lead through
-// /proc/self/fd. Among them are folders of the host.
+// Closes all descriptors except 0, 1, 2 and the error pipe. Close-on-exec is not enough: execve(2)
+// first resolves the program's path, which could lead through /proc/self/fd to an open folder of
+// the host.
 void close_files_except(const ErrorPipe& errors) {
   const auto kept = static_cast<unsigned>(errors.descriptor());
   if (kept > STDERR_FILENO + 1) close_range(STDERR_FILENO + 1, kept - 1, 0);
@@ -97,7 +101,8 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  // A shell ignores the last two for an agent that it starts in the background, and nohup SIGHUP.
+  // Restore the signals that may be ignored. The init ignores SIGPIPE and SIGXFSZ, nohup ignores
+  // SIGHUP, and a shell ignores SIGINT and SIGQUIT for an agent that it starts in the background.
   for (const int number : {SIGPIPE, SIGXFSZ, SIGHUP, SIGINT, SIGQUIT}) signal(number, SIG_DFL);
   close_files_except(errors);
   lower_file_limit();

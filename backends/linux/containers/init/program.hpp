@@ -1,4 +1,5 @@
-// Runs a program in a task's container.
+// These functions run a program in a task's container, and read and write the small files that the
+// init needs.
 #pragma once
 
 #include <sys/types.h>
@@ -21,20 +22,24 @@ namespace meseta::init {
 
 // Reads the file to its end, and closes it.
 [[nodiscard]] std::string rest_of(int file);
-// Empty if the file cannot be read.
+// Returns the content of the file at `path`, or an empty string if it cannot be read.
 [[nodiscard]] std::string text_of(const std::string& path);
 [[nodiscard]] std::vector<std::string_view> parts_of(std::string_view text, char separator);
-// Returns how many bytes were written. If not all, see errno.
+// Writes `text` to `file` and returns the number of bytes written. If that is less than the whole
+// text, errno says why.
 [[nodiscard]] std::size_t write_all(int file, std::string_view text);
 
-// The plan in a container's folder; an empty one if there is no file. None: it cannot be read.
+// Reads the plan from a container's `folder`. Returns an empty plan if there is no plan file, and
+// nothing if the file is unreadable or invalid.
 [[nodiscard]] std::optional<ContainerPlan> read_plan(const std::string& folder);
 
-// fork(), with new namespaces for the child. They are flags of clone(2), such as CLONE_NEWPID.
+// Like fork(), but the child gets new namespaces. `namespaces` holds flags of clone(2), such as
+// CLONE_NEWPID.
 [[nodiscard]] pid_t fork_with(std::uint64_t namespaces);
 
-// This process becomes the program `file`. If that is a name without a slash, it is searched in the
-// working folder and then in $PATH; that of an image first in $PATH.
+// Drops privileges and replaces this process with the program `file`. A name without a slash is
+// looked up in the working folder and then in $PATH. For the program of an image, $PATH is searched
+// first.
 [[noreturn]] void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string& file,
                                char** arguments, const ErrorPipe& errors);
 

@@ -17,7 +17,9 @@ namespace {
 using Instant = std::chrono::steady_clock::time_point;
 
 using init_protocol::kSteps;
-constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report at once.
+// The most bytes of a failure text in the report. The report must be short, because the agent reads
+// it in one call.
+constexpr std::size_t kFailureMax = 400;
 
 }  // namespace
 
@@ -44,7 +46,7 @@ void Progress::note_denied() const { marks_->denied = true; }
 std::string Progress::text(const std::string& failure) const {
   std::string text;
   for (std::size_t i = 0; i < std::size(kSteps) && i <= marks_->step; ++i) {
-    if (marks_->begun[i] == Instant()) continue;  // Left out.
+    if (marks_->begun[i] == Instant()) continue;  // This step was skipped.
     std::size_t next = i + 1;
     while (next < marks_->step && marks_->begun[next] == Instant()) ++next;
     const Instant end = i < marks_->step ? marks_->begun[next] : std::chrono::steady_clock::now();

@@ -1,4 +1,5 @@
-// Progress measures the steps of a launch, for the report to the agent (see init_protocol.hpp).
+// Progress measures how long each step of a launch takes, for the report to the agent (see
+// init_protocol.hpp).
 #pragma once
 
 #include <cstdint>
@@ -10,19 +11,23 @@ class Progress {
  public:
   enum class Step : std::uint8_t { Isolate, Pull, Fetch, Execute, Done };
 
-  // The first step begins. Processes that are forked from now on share the steps.
+  // Starts the first step. Processes that are forked afterwards share this object's state.
   Progress();
 
-  // Steps in between are left out.
+  // Starts `step`, which ends the current step. Any steps between the two are left out of the
+  // report.
   void enter(Step step) const;
   // Records that the registry has refused the pull for lack of a login.
   void note_denied() const;
-  // Lines of the report. `failure`: why the last step that has begun failed.
+  // Returns the lines of the report. If `failure` is not empty, it is reported as the reason why
+  // the current step failed.
   [[nodiscard]] std::string text(const std::string& failure = "") const;
 
  private:
   struct Marks;
-  Marks* marks_;  // In memory that these processes share; it is freed with the last of them.
+  // The recorded steps, in memory that is shared with the forked processes. The memory is freed
+  // when the last of those processes exits.
+  Marks* marks_;
 };
 
 }  // namespace meseta::init

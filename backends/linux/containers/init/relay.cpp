@@ -22,8 +22,9 @@ bool Relay::open(const sigset_t& signals, bool named) {
     if (fstat(stream.to.file(), &about) != 0 || !S_ISREG(about.st_mode)) continue;
     const bool opened = (named && stream.open_named()) || stream.open_unnamed();
     if (!opened) return false;
-    // A program opens /dev/stdout as the user that it has become. The only way to the pipe is
-    // /proc/PID/fd, which is closed to other users.
+    // The program opens /dev/stdout as the task's user, so the pipe must be open to all users. That
+    // is safe, because the pipe can be reached only through /proc/PID/fd, which is closed to other
+    // users.
     fchmod(stream.writer.get(), 0666);
   }
   signals_ = Descriptor(signalfd(-1, &signals, SFD_CLOEXEC));
@@ -67,7 +68,8 @@ void Relay::finish() {
   }
 }
 
-// The name is removed at once. Until then, the owner of the folder can put something else there.
+// Creates a named pipe, opens it, and removes its name immediately. The folder's owner could
+// replace the pipe before it is opened, so the opened file is checked.
 bool Relay::Stream::open_named() {
   const std::string path = std::string(name) + ".pipe";
   if (mkfifo(path.c_str(), 0600) != 0) return false;
@@ -93,7 +95,9 @@ bool Relay::Stream::open_unnamed() {
 }
 
 ssize_t Relay::Stream::copy() {
-  static std::array<char, 65'536> part;  // What a pipe holds. Only pages in use take memory.
+  // The buffer is as large as a pipe's capacity. It is static, so only the pages that are used take
+  // memory.
+  static std::array<char, 65'536> part;
   const ssize_t size = read(reader.get(), part.data(), part.size());
   if (size <= 0) return size;
   const std::string_view text(part.data(), static_cast<std::size_t>(size));

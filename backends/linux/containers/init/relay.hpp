@@ -1,10 +1,10 @@
-// Relay is the way of a program's output into its files.
+// Relay copies a program's output from pipes into the output files.
 //
 //     program --> pipe --> this process --> `stdout`, and the same for `stderr`
 //
-// A program that had the files themselves would empty them by `> /dev/stdout`. What a file does not
-// take is dropped, so a full disk stops nobody. A line in `stderr` says how much, when there is
-// room.
+// The program does not get the files themselves, because `> /dev/stdout` would truncate them.
+// Output that cannot be written is dropped, so a full disk never blocks the program. When the disk
+// has space again, a line in `stderr` says how much was lost.
 #pragma once
 
 #include <array>
@@ -22,18 +22,22 @@ class Relay {
   explicit Relay(const OutputWriters& to = {})
       : streams_{{{to.output, "stdout"}, {to.errors, "stderr"}}} {}
 
-  // Makes a pipe for each of the descriptors 1 and 2 that is a regular file. False: see errno.
-  // Without this call there is nothing to copy.
-  // `named`: /proc shows the pipes as `stdout.pipe` and `stderr.pipe` in the working folder, if
-  // that can have pipes. So an agent finds the task's processes without this one
-  // (leftover_processes.hpp).
+  // Creates a pipe for each of the descriptors 1 and 2 that is a regular file. Without this call,
+  // nothing is copied. On failure, returns false and sets errno.
+  //
+  // If `named` is true and the working folder supports named pipes, /proc shows the pipes as
+  // `stdout.pipe` and `stderr.pipe` in that folder. This lets an agent find the task's processes
+  // even after the init is gone (leftover_processes.hpp).
   [[nodiscard]] bool open(const sigset_t& signals, bool named = false);
-  // In a child: the pipes become its descriptors 1 and 2, and it copies nothing itself.
+  // Makes the pipes descriptors 1 and 2 of the calling process. Call it in a child, whose copy of
+  // the relay then copies nothing.
   void enter();
 
-  // sigtimedwait(2) for the signals of open(), which copies output meanwhile.
+  // Waits for one of `signals` like sigtimedwait(2), and copies output meanwhile. `signals` must be
+  // the set that was passed to open().
   int wait(const sigset_t& signals, siginfo_t& asked, const timespec& pause);
-  // Copies what the pipes hold now. A process outside of the container could write for ever.
+  // Copies the output that is in the pipes at this moment. It does not wait for more, because a
+  // process outside of the container could keep writing forever.
   void finish();
 
  private:
@@ -41,13 +45,14 @@ class Relay {
     OutputWriter to;
     const char* name;
     Descriptor reader{};
-    Descriptor writer{};     // Stays open, so that the pipe never ends.
-    std::uint64_t lost = 0;  // Bytes.
-    int reason = 0;          // Why they were lost, an errno.
+    // The write end stays open, so that the reader never sees the end of the pipe.
+    Descriptor writer{};
+    std::uint64_t lost = 0;  // The number of dropped bytes that have not been reported yet.
+    int reason = 0;          // The errno of the last failed write.
 
     bool open_named();
     bool open_unnamed();
-    ssize_t copy();  // Returns what read(2) does.
+    ssize_t copy();  // Copies one chunk from the pipe to the file. Returns the result of read(2).
     void tell_loss();
   };
 

@@ -1,6 +1,7 @@
-// A RestartPause is the wait before a program that has failed starts again in its container.
+// A RestartPause is the delay before a failed program is restarted in its container.
 //
-// The wait doubles from 1 s to 32 s. It is 1 s again after the program has run for over 32 s.
+// The delay doubles with each restart, from 1 s up to 32 s. It is reset to 1 s when the program has
+// run for more than 32 s.
 #pragma once
 
 #include <chrono>
@@ -12,18 +13,21 @@ namespace meseta::init {
 
 class RestartPause {
  public:
-  // Opens files of the host, so it comes before the container's file system is entered.
+  // The constructor opens files on the host, so call it before entering the container's file
+  // system.
   RestartPause(const std::string& folder, const ContainerPlan& plan);
 
-  // Tells the task's log and the agent how the program has ended. False: SIGTERM or SIGQUIT has
-  // come, which must be blocked.
+  // Reports the failure to the task's log and to the agent, and then waits for the delay. `end`
+  // says how the program ended. Returns false if SIGTERM or SIGQUIT arrived. The caller must have
+  // blocked both signals.
   [[nodiscard]] bool wait(const std::string& end);
 
  private:
   [[nodiscard]] unsigned long kills_of_cgroup() const;
 
   int counts_file_ = -1;
-  int events_file_ = -1;  // Of the cgroup for memory.
+  // The file of the memory cgroup that counts OOM kills, or -1 if there is none.
+  int events_file_ = -1;
   unsigned long restarts_ = 0;
   unsigned long memory_kills_ = 0;
   unsigned long kills_seen_ = 0;

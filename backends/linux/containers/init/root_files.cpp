@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::string_view kEtc = "/etc/";
 
-// A link of the image is replaced, too: it may lead into a volume, or to a folder such as /run.
+// Writes `text` as the new file `name` in /etc. If the image has a symbolic link there, the link is
+// replaced and not followed, because it may lead into a volume or to a folder such as /run.
 void replace_file(int etc, const std::string& name, std::string_view text,
                   const ErrorPipe& errors) {
   unlinkat(etc, name.c_str(), 0);
@@ -41,7 +42,8 @@ void write_root_files(const ContainerPlan& plan, const OwnRoot& root, const Erro
   utsname names{};
   uname(&names);
   replace_file(etc.get(), "hostname", std::string(names.nodename) + "\n", errors);
-  std::map<std::string, std::string> texts;  // By the name of the file.
+  // The contents of the files to write in /etc, by file name.
+  std::map<std::string, std::string> texts;
   for (const ContainerPlan::Mount& mount : plan.mounts) {
     if (!is_copied(plan, mount)) continue;
     const int source = open(mount.source.c_str(), O_RDONLY | O_CLOEXEC);

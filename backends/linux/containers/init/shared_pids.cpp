@@ -66,11 +66,12 @@ pid_t find_keeper(int locks) {
   _exit(1);
 }
 
-// Returns when the keeper is ready. The result is its error, or an empty text.
+// Starts the keeper and waits until it is ready. Returns an error message, or an empty string on
+// success.
 std::string start_keeper(int locks) {
   std::array<int, 2> errors{};
   if (pipe2(errors.data(), O_CLOEXEC) != 0) return std::string("pipe: ") + strerror(errno);
-  // An init ends all its children together with its task, so it must not adopt the keeper.
+  // An init kills all its children when its task ends, so it must not adopt the keeper.
   prctl(PR_SET_CHILD_SUBREAPER, 0);
   const pid_t child = fork();
   if (child == 0) fork_keeper(locks, errors[1]);
@@ -85,7 +86,7 @@ std::string start_keeper(int locks) {
 
 std::string SharedPids::join(const std::string& path) {
   locks_ = Descriptor(open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
-  // If a keeper is about to end, the second lock waits for that.
+  // If a keeper is about to exit, taking the Members lock waits until it has exited.
   if (locks_.get() < 0 || !set_byte_lock(locks_.get(), LockByte::Joining, F_WRLCK) ||
       !set_byte_lock(locks_.get(), LockByte::Members, F_RDLCK)) {
     return path + ": " + strerror(errno);
@@ -95,7 +96,8 @@ std::string SharedPids::join(const std::string& path) {
   }
   const pid_t keeper = find_keeper(locks_.get());
   keeper_ = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, keeper, 0)));
-  // The second look proves that no other process had got that id before it was opened.
+  // Look up the keeper again, to prove that its pid was not reused by another process before
+  // pidfd_open().
   if (keeper_.get() < 0 || find_keeper(locks_.get()) != keeper) return "its process 1 was killed";
   set_byte_lock(locks_.get(), LockByte::Joining, F_UNLCK);
   std::array<int, 2> ends{};
@@ -132,7 +134,8 @@ int keep_shared_pids() {
   if (getpid() != 1) return 2;
   const ErrorPipe errors(kKeeperErrors);
   prctl(PR_SET_NAME, "meseta-init");
-  signal(SIGCHLD, SIG_IGN);  // The kernel then collects the orphans that this process adopts.
+  // With SIGCHLD ignored, the kernel reaps the orphans that this process adopts.
+  signal(SIGCHLD, SIG_IGN);
   const int empty = new_file_system("tmpfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY);
   errors.check(empty >= 0 && fchdir(empty) == 0 && chroot(".") == 0, "root of the keeper");
   errors.check(set_byte_lock(kKeeperLocks, LockByte::Keeper, F_WRLCK), "lock of the keeper");

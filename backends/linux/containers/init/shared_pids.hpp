@@ -1,16 +1,17 @@
 // SharedPids is the PID namespace that several tasks of one executor have in common.
 //
-// The default executor has no process, and a namespace ends with its process 1. So the init of the
-// first such task starts a keeper, which is process 1 until the last of these inits has ended. The
-// keeper does not depend on the agent. They find each other by locks on three bytes of one file:
+// The default executor has no process of its own, and a PID namespace ends with its process 1. So
+// the init of the first such task starts a keeper, which is process 1 until the inits of all these
+// tasks have exited. The keeper does not depend on the agent. The inits and the keeper coordinate
+// through locks on three bytes of one file:
 //
 //     byte 0   An init locks it while it looks for the keeper or starts one.
-//     byte 1   Each init has a read lock for its whole life. The keeper waits for the write lock,
-//              and ends as soon as it has that.
-//     byte 2   The keeper locks it, so that the kernel can tell its process id.
+//     byte 1   Each init holds a read lock for its whole life. The keeper waits for the write
+//              lock, and exits as soon as it gets it.
+//     byte 2   The keeper locks it, so that an init can ask the kernel for the keeper's pid.
 //
-// Tasks can see the keeper in /proc. It therefore has an empty root folder, a network of its own,
-// and neither the arguments nor the environment of a task.
+// Tasks can see the keeper in /proc. The keeper therefore has an empty root folder and its own
+// network namespace, and has neither the arguments nor the environment of any task.
 #pragma once
 
 #include <sys/types.h>
@@ -24,22 +25,24 @@ namespace meseta::init {
 
 class SharedPids {
  public:
-  // Keeps the namespace of this lock file alive for as long as this object exists, and creates the
-  // namespace if there is none. Returns the error, or an empty text.
+  // Keeps the namespace that belongs to the lock file `path` alive for as long as this object
+  // exists, and creates the namespace if there is none. Returns an error message, or an empty
+  // string on success.
   [[nodiscard]] std::string join(const std::string& path);
 
-  // For a child of the process that has called join(). The child ends, and this call returns in a
-  // copy of it that is in the namespace and has the same parent.
+  // Enters the namespace. Call it in a child of the process that called join(). The child forks and
+  // exits, and the call returns in the forked copy, which is in the namespace and has the same
+  // parent as the child.
   void enter(const ErrorPipe& errors);
 
-  // For the process that has called join(), after its `child` has launched the task. Collects the
-  // child, and returns the process id of the copy. Returns `child` if there is no copy.
+  // Reaps `child` and returns the pid of the copy that enter() forked from it. Returns `child` if
+  // there is no copy. Call it in the process that called join(), after the task has been launched.
   [[nodiscard]] pid_t successor_of(pid_t child);
 
  private:
   Descriptor locks_;
   Descriptor keeper_;  // A pidfd of the keeper.
-  // The two ends of the pipe on which a child reports the process id of its copy.
+  // The two ends of the pipe on which enter() reports the pid of the process that it has forked.
   Descriptor successor_reader_;
   Descriptor successor_writer_;
 };

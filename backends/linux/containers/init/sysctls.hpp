@@ -1,4 +1,4 @@
-// Sysctls are the settings of the kernel that a container has in its own namespaces.
+// set_sysctls() applies the kernel settings (sysctls) that a container has in its own namespaces.
 #pragma once
 
 #include "backends/linux/containers/common/plan.hpp"

@@ -13,7 +13,8 @@ namespace meseta::init {
 
 namespace {
 
-// Covers it with an empty folder or file, if the kernel has it.
+// Hides `path` in `folder` by mounting an empty folder or /dev/null over it. Does nothing if the
+// path does not exist.
 void hide(int folder, const char* path, const ErrorPipe& errors) {
   struct stat about {};
   if (fstatat(folder, path, &about, 0) != 0) return;
@@ -33,7 +34,8 @@ int new_terminals() {
 
 }  // namespace
 
-// Mounts the host's devices: to make new ones takes a right that a container may not have.
+// The devices are bind mounts from the host, because creating device nodes needs a privilege that
+// may be missing inside a container.
 void fill_devices(int folder, const ErrorPipe& errors) {
   for (const char* const name : {"null", "zero", "full", "random", "urandom", "tty"}) {
     const std::string host = std::string("/dev/") + name;
@@ -50,7 +52,8 @@ void fill_devices(int folder, const ErrorPipe& errors) {
   if (access("/proc/kcore", F_OK) == 0) symlinkat("/proc/kcore", folder, "core");
   errors.check(mkdirat(folder, "pts", 0755) == 0 && attach_at(new_terminals(), folder, "pts"),
                "/dev/pts");
-  // The kernel may have no queues, or they belong to another user namespace.
+  // Skip /dev/mqueue if the kernel has no POSIX message queues, or if they belong to another user
+  // namespace.
   const int queues = new_file_system("mqueue", {}, kNoPrograms);
   if (queues < 0 && (errno == ENODEV || errno == EPERM)) return;
   errors.check(mkdirat(folder, "mqueue", 0755) == 0 && attach_at(queues, folder, "mqueue"),

@@ -18,9 +18,12 @@ namespace meseta::init {
 
 namespace {
 
-constexpr int kLastReadsMax = 1'024;  // A process outside of the container could write for ever.
+// The most reads after the container has ended. It is limited, because a process outside of the
+// container could keep writing forever.
+constexpr int kLastReadsMax = 1'024;
 
-// It is open for writing too, so that it does not end when an agent closes it.
+// Creates and opens a named pipe. It is also opened for writing, so that reading does not reach the
+// end of the pipe when an agent closes it.
 Descriptor named_pipe(const std::string& path) {
   if (mkfifo(path.c_str(), 0600) != 0) return Descriptor();
   return Descriptor(open(path.c_str(), O_RDWR | O_CLOEXEC));
@@ -97,7 +100,9 @@ void Terminal::copy(OutputWriter output) const {
     if (all[0].revents != 0) break;
     if (all[1].revents != 0) {
       if (const auto size = read_window_size(window)) ioctl(outside_.get(), TIOCSWINSZ, &*size);
-      continue;  // A program must have the new size before what was typed after the change.
+      // Handle size changes first, so that the program has the new size before it gets any input
+      // that was typed after the change.
+      continue;
     }
     if (all[2].revents != 0) {
       const ssize_t size = read(input, typed.data(), typed.size());

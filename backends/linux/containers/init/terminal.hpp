@@ -3,8 +3,8 @@
 //     input ---> | terminal | ---> stdout of this process
 //     window --> |          |
 //
-// The init holds it, so it stays when the agent ends, and the agent needs only pipes. See
-// init_protocol.hpp for what they carry.
+// The init holds the terminal, so the terminal survives when the agent exits, and the agent needs
+// only the pipes `input` and `window`. init_protocol.hpp describes the data on these pipes.
 #pragma once
 
 #include <sys/types.h>
@@ -21,26 +21,32 @@ namespace meseta::init {
 class Terminal {
  public:
   Terminal() = default;
-  // Copies the rest of the output.
+  // Copies the remaining output and stops the thread.
   ~Terminal();
   Terminal(const Terminal&) = delete;
   Terminal& operator=(const Terminal&) = delete;
 
-  // `size`: `ROWS,COLUMNS`. False: see errno. Without this call the program has no terminal.
+  // Creates the terminal with the `size` `ROWS,COLUMNS`. Without this call, the program has no
+  // terminal. On failure, returns false and sets errno.
   [[nodiscard]] bool open(const std::string& size, Descriptor input, Descriptor window);
-  // The same, with named pipes that it makes in the folder of a container.
+  // Like open(), but creates the named pipes `input` and `window` in the container's `folder` and
+  // uses them.
   [[nodiscard]] bool open_in(const std::string& folder, const std::string& size);
 
-  // Its device on the host; empty: there is no terminal.
+  // Returns the path of the terminal's device on the host, or an empty string if there is no
+  // terminal.
   [[nodiscard]] std::string path() const;
-  // In the program's process: begins a process group, with the terminal if there is one.
+  // Starts a new process group, and attaches the terminal to it if there is one. Call it in the
+  // process that will run the program.
   void enter(uid_t user, const ErrorPipe& errors) const;
-  // Begins to copy, in a thread. So it must come after the last fork.
+  // Starts a thread that copies the terminal's input and output. Because of the thread, call it
+  // after the last fork.
   void start(OutputWriter output = OutputWriter(STDOUT_FILENO));
 
  private:
   void copy(OutputWriter output) const;
-  bool copy_output(OutputWriter& output) const;  // False: there was none.
+  // Copies one chunk of the terminal's output. Returns false if there was no output.
+  bool copy_output(OutputWriter& output) const;
 
   Descriptor outside_;
   Descriptor inside_;

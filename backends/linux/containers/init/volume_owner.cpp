@@ -25,14 +25,17 @@ namespace meseta::init {
 
 namespace {
 
-// As the kernel stores it. Few systems have libacl as a static library.
+// An ACL in the kernel's binary format. libacl is not used, because few systems have it as a static
+// library.
 struct StoredAccessList {
-  static constexpr std::size_t kEntriesMax = 500;  // What fits into a block of ext4.
+  // The number of entries that fit into one ext4 block.
+  static constexpr std::size_t kEntriesMax = 500;
   posix_acl_xattr_header header{htole32(POSIX_ACL_XATTR_VERSION)};
   std::array<posix_acl_xattr_entry, kEntriesMax> entries{};
 };
 
-// The owner is listed, too, for the files that the others make.
+// Grants `access` to `user` in the ACL `name` of the folder at `path`. The folder's owner is added
+// too, so that the owner can access the files that other users create.
 bool add_to_list(const char* name, const std::string& path, const struct stat& folder, uid_t user,
                  unsigned access) {
   constexpr unsigned kNoId = ~0U;
@@ -61,7 +64,9 @@ bool add_to_list(const char* name, const std::string& path, const struct stat& f
                   0) == 0;
 }
 
-// Files with several names stay as they are: one of the names can be outside the volume.
+// Makes `user` the owner of the files below `folder` that belong to the folder's previous owner.
+// Files with several hard links are left unchanged, because one of the links may be outside the
+// volume.
 void give_files_below(const std::string& folder, const struct stat& before, const Ids& user) {
   const auto give = [&](int above, const char* name, const struct stat& seen) {
     if (above == AT_FDCWD || seen.st_uid != before.st_uid) return;
@@ -76,8 +81,9 @@ void give_files_below(const std::string& folder, const struct stat& before, cons
   visit_tree(folder + "/.", {.found = give});
 }
 
-// Containers that share a volume start at once. The lock is not on the volume, which databases
-// lock, and the wait ends, since any user may be able to take it.
+// Takes a lock that serializes containers which share a volume and start at the same time. It locks
+// the parent folder, because databases lock the volume itself. It stops waiting after about two
+// seconds, because any user may be able to hold that lock.
 Descriptor take_turn_at(const PlannedVolume& volume) {
   Descriptor above(open((volume.folder + "/..").c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   for (int i = 0; i < 2'000 && flock(above.get(), LOCK_EX | LOCK_NB) != 0 && errno == EAGAIN; ++i) {
@@ -96,7 +102,9 @@ bool open_volume_to(const Ids& user, const PlannedVolume& volume, int folder) {
   if (about.st_uid == user.uid) return true;
   const std::string path = "/proc/self/fd/" + std::to_string(folder);
   if (geteuid() == 0 && !volume.read_only && (!volume.shared || about.st_uid == 0)) {
-    // The agent cannot wait for a walk. The folder is last, so a crash makes the next launch go on.
+    // The tree is not walked in the state Changing, because the caller is then the agent, which
+    // cannot wait that long. The folder itself changes owner last, so that after a crash the next
+    // launch resumes the walk.
     if (!volume.shared && volume.state != PlannedVolume::State::Changing)
       give_files_below(path, about, user);
     return fchownat(folder, "", user.uid, user.gid, AT_EMPTY_PATH) == 0;

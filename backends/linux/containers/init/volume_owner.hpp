@@ -1,12 +1,13 @@
-// Opens a persistent volume to the user of a container.
+// open_volume_to() gives the user of a container access to a persistent volume. What it does
+// depends on who the user is:
 //
-//     root                               nothing changes: an entrypoint may have chosen the owner
-//     the owner of its folder            nothing changes
-//     the only user, who writes          gets the folder, and the files of the folder's last owner
-//     the first writer of a shared one   gets the folder
-//     any other                          is added to the folder's access lists (acl(5))
+//     root                                 nothing, as an entrypoint may have chosen the owner
+//     the owner of the folder              nothing
+//     a writer of an unshared volume       gets the folder, and the files of its previous owner
+//     the first writer of a shared volume  gets the folder
+//     any other user                       is added to the folder's ACLs (acl(5))
 //
-// So only a change of the user costs more than a few system calls.
+// The call therefore costs more than a few system calls only when the volume's user changes.
 #pragma once
 
 #include "backends/linux/containers/common/planned_volume.hpp"
@@ -14,7 +15,8 @@
 
 namespace meseta::init {
 
-// `folder`: a descriptor of the volume or of a folder in it. False: see errno.
+// Gives `user` access to `folder`, which is a descriptor of the volume or of a folder in it. On
+// failure, returns false and sets errno.
 [[nodiscard]] bool open_volume_to(const Ids& user, const PlannedVolume& volume, int folder);
 
 }  // namespace meseta::init

@@ -18,7 +18,8 @@ namespace meseta::init {
 
 namespace {
 
-// `sh -c`, or a script without a trap for the signal.
+// Returns true if `process` is a shell that would not forward `signal`: either `sh -c`, or a script
+// without a trap for that signal.
 bool is_plain_shell(pid_t process, int signal) {
   const std::string line = text_of_process(process, "cmdline");
   const std::vector<std::string_view> words = parts_of(line, '\0');
@@ -49,7 +50,8 @@ bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Outp
     int signal = relay.wait(signals, asked, pause);
     if (signal < 0 && errno == EAGAIN && agent.expired()) signal = SIGQUIT;
     if (signal == SIGTERM) grace.begin(asked);
-    // An agent that has restarted asks again, and many programs take a second signal as "at once".
+    // Do not forward a repeated request to stop. A restarted agent sends the request again, and
+    // many programs treat a second signal as an order to exit immediately.
     if (signal == SIGTERM && killed && asked.si_code == SI_QUEUE) signal = 0;
     if (grace.expired()) signal = SIGQUIT;
     if (signal == SIGTERM || signal == SIGQUIT) {
@@ -58,7 +60,7 @@ bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Outp
       const int how = signal == SIGTERM ? stop_signal : SIGKILL;
       if (!ended) alone = !forced && !plan.layers.empty() && !is_plain_shell(child, how);
       if (!ended && (alone || kill(-child, how) != 0 || how == SIGKILL))
-        kill(child, how);  // It may have left its group.
+        kill(child, how);  // The child may have left its process group.
     }
     int of_one = 0;
     pid_t one = 0;

@@ -1,4 +1,4 @@
-// Waiting is what an init does while its program runs.
+// wait_for() is the main loop of an init while the container's program runs.
 #pragma once
 
 #include <sys/types.h>
@@ -12,15 +12,18 @@
 
 namespace meseta::init {
 
-// Waits until this child has ended. SIGQUIT ends its process group, and SIGTERM asks the group to
-// end. Then the child's descendants may go on as well until the grace is over: a
-// shell that waits for a program ends at once, while the program still cleans up. True: one of the
-// signals came, or `agent` expired. `signals`: those two and SIGCHLD, which are blocked. Meanwhile
-// `relay` copies, and `output` is kept short.
+// Waits until `child` has ended, and stores its status from waitpid(2) in `status`. Meanwhile,
+// `relay` copies the output and `output` limits its size. `signals` must be SIGTERM, SIGQUIT and
+// SIGCHLD, and they must be blocked. Returns true if SIGTERM or SIGQUIT arrived, or if `agent`
+// expired.
 //
-// If `plan` has an image, it is asked by the image's signal, and as under Docker only the child
-// gets it: a server ends its workers itself. The group follows when the child has ended, or at once
-// if that is a shell, which passes nothing on.
+// SIGQUIT kills the child's process group, and SIGTERM asks the group to stop. After SIGTERM, the
+// child's descendants may keep running until the grace period ends. This matters because a shell
+// that waits for a program exits immediately, while the program is still cleaning up.
+//
+// If `plan` has an image, the image's stop signal is used. As in Docker, only the child gets that
+// signal at first, because a server stops its workers itself. The rest of the group gets it when
+// the child has ended, or immediately if the child is a shell, which does not forward signals.
 bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Output& output,
               Relay& relay, const ContainerPlan& plan, int& status);
 
