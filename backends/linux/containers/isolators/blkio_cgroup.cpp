@@ -14,8 +14,8 @@ namespace meseta {
 
 namespace {
 
-// The sum over all disks of the number after `key`, in lines such as `8:0 Read 4096` (version 1) or
-// `8:0 rbytes=4096 wbytes=0` (version 2).
+// Returns the sum, over all disks, of the number that follows `key` in the file at `path`. The file
+// has lines such as `8:0 Read 4096` (version 1) or `8:0 rbytes=4096 wbytes=0` (version 2).
 ContainerUsage::Number sum_of(const std::string& path, std::string_view key) {
   auto text = read_file(path);
   if (!text) return std::nullopt;
@@ -31,12 +31,13 @@ ContainerUsage::Number sum_of(const std::string& path, std::string_view key) {
 
 }  // namespace
 
-// With version 1, newer kernels count only for disks that were given a limit. 0 means no limit.
+// With cgroups version 1, newer kernels count I/O only for disks that have been given a limit. So
+// each disk gets the limit 0, which means unlimited.
 BlkioCgroup::BlkioCgroup(Cgroups::Controller controller) : controller_(std::move(controller)) {
   if (controller_.version == 2) return;
   std::error_code error;
   for (const auto& disk : std::filesystem::directory_iterator("/sys/block", error)) {
-    std::string number;  // As `8:0`.
+    std::string number;  // The device number, such as `8:0`.
     std::ifstream(disk.path() / "dev") >> number;
     std::ofstream(controller_.folder + "/blkio.throttle.read_bps_device") << number << " 0";
   }

@@ -1,7 +1,7 @@
-// `cgroups/blkio` counts what a container reads from disks and writes to them.
+// The isolator `cgroups/blkio` measures how much a container reads from and writes to disks.
 //
-// Reads from the page cache do not count. With cgroups of version 1, neither do writes that the
-// kernel delays.
+// Reads that the page cache serves are not counted. With cgroups version 1, buffered writes that
+// the kernel performs later are not counted either.
 #pragma once
 
 #include "backends/linux/containers/common/cgroups.hpp"
@@ -11,7 +11,7 @@ namespace meseta {
 
 class BlkioCgroup final : public Isolator {
  public:
-  // Makes the kernel count for all disks of this computer.
+  // Enables the kernel's I/O accounting for all disks of this machine.
   explicit BlkioCgroup(Cgroups::Controller controller);
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,

@@ -6,7 +6,7 @@ Result<void> CapabilitySets::prepare(const ContainerConfig& container, Container
   const api::Container& wants = container.wants;
   plan.capabilities = wants.capabilities ? wants.capabilities : effective_;
   plan.bounding = wants.bounding ? wants.bounding : bounding_;
-  // A task that only narrows its bounds keeps what is left of the default.
+  // A task that sets only a bounding set keeps the default capabilities that are within that set.
   if (!wants.capabilities && plan.capabilities && wants.bounding)
     *plan.capabilities &= *wants.bounding;
   // By default a task can never get more capabilities than it begins with.

@@ -1,5 +1,5 @@
-// `linux/capabilities` gives a task the capabilities that it asks for, also if its user is not
-// root, and limits those that it can ever get.
+// The isolator `linux/capabilities` gives a task the capabilities that it requests, even if its
+// user is not root. It also limits which capabilities the task can ever gain.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"
@@ -8,7 +8,9 @@ namespace meseta {
 
 class CapabilitySets final : public Isolator {
  public:
-  // For tasks that ask for none; nullopt: the capabilities of their user.
+  // `effective` and `bounding` are the defaults for tasks that request no capabilities. With
+  // nullopt, such a task has the normal capabilities of its user. `bounding` is also the most that
+  // any task may request.
   CapabilitySets(std::optional<std::uint64_t> effective, std::optional<std::uint64_t> bounding)
       : effective_(effective), bounding_(bounding) {}
 

@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::int64_t kSharesPerRevocableCpu = 10;  // As in Mesos.
+// The shares that a revocable CPU gets, as in Mesos.
+constexpr std::int64_t kSharesPerRevocableCpu = 10;
 constexpr std::int64_t kSharesMax = 262'144;
 constexpr std::int64_t kQuotaMicrosMin = 1'000;
 constexpr double kMicros = 1e6;
@@ -72,7 +73,7 @@ void CpuCgroup::measure(const ContainerPlan& plan, ContainerUsage& usage) const 
   const ContainerPlan::Cgroup* const accounts = find_cgroup(accounts_, plan);
   if (cgroup == nullptr || accounts == nullptr) return;
   const char* const quota = controller_.version == 1 ? "/cpu.cfs_quota_us" : "/cpu.max";
-  // The file has no number if there is no limit.
+  // Without a limit, the file contains no usable number, and `cpus_limit` stays unset.
   if (const auto most = Cgroups::read_number(cgroup->folder + quota)) {
     usage.cpus_limit = static_cast<double>(*most) / kPeriodMicros;
   }

@@ -1,9 +1,9 @@
-// `cgroups/cpu` shares processors in proportion to the `cpus` of containers. With
-// --cgroups-enable-cfs no container gets more than its `cpus`, even if processors are idle.
+// The isolator `cgroups/cpu` divides CPU time among containers in proportion to their `cpus`. With
+// --cgroups-enable-cfs, no container gets more than its `cpus`, even if CPUs are idle.
 //
-// The figures are those of Mesos: 1024 shares a processor, at least 2; a quota of at least 1 ms in
-// each period of 100 ms. Version 2 has weights from 1 to 10,000 instead of shares, converted as in
-// the kernel's documentation.
+// The numbers are the same as in Mesos. A container gets 1024 shares per CPU and at least 2 shares,
+// and a quota of at least 1 ms in each period of 100 ms. Cgroups version 2 has weights from 1 to
+// 10,000 instead of shares, which are converted as the kernel's documentation describes.
 #pragma once
 
 #include "backends/linux/containers/common/cgroups.hpp"
@@ -13,7 +13,8 @@ namespace meseta {
 
 class CpuCgroup final : public Isolator {
  public:
-  // `accounts`: the controller that counts time: the same one, except with version 1.
+  // `accounts` is the controller that measures CPU time. It differs from `controller` only with
+  // cgroups version 1. `quota` enables the hard limit.
   CpuCgroup(Cgroups::Controller controller, Cgroups::Controller accounts, bool quota)
       : controller_(std::move(controller)), accounts_(std::move(accounts)), quota_(quota) {}
 

@@ -1,8 +1,9 @@
-// `cgroups/devices` lets a container use and make only harmless devices: null, zero, full, random,
-// urandom, tty, console and terminals.
+// The isolator `cgroups/devices` lets a container use and create only harmless devices: null, zero,
+// full, random, urandom, tty, console and terminals.
 //
-// Mesos lets a container make any device, since it cannot use it. But other processes of the host
-// could use a device in its sandbox.
+// Mesos lets a container create any device node, because the container cannot use it. Meseta
+// forbids that, because other processes on the host could use a device node in the container's
+// sandbox.
 #pragma once
 
 #include <utility>

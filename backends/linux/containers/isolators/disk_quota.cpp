@@ -11,21 +11,24 @@ namespace meseta {
 
 namespace {
 
-constexpr std::uint64_t kBlock = 512;  // The unit of stat(2), whatever the blocks of the disk are.
+// The unit of st_blocks in stat(2), regardless of the disk's block size.
+constexpr std::uint64_t kBlock = 512;
 
 std::uint64_t used_by(const ContainerPlan& plan) {
   std::set<std::string> folders{plan.disk_folder};
   if (!plan.scratch.empty()) folders.insert(plan.scratch);
   if (!plan.shared_sandbox.empty()) folders.insert(plan.shared_sandbox);
   for (const ContainerPlan::Mount& mount : plan.mounts) {
-    // Counts for each task that shares it, but once: such a folder may be inside another.
+    // A shared folder counts for each task that mounts it. Only its top folder is added, so that
+    // nested mounts are not counted twice.
     if (mount.kind != ContainerPlan::Mount::Kind::Parent) continue;
     folders.insert(plan.parent + "/" + mount.source.substr(0, mount.source.find('/')));
   }
   return disk_use({folders.begin(), folders.end()});
 }
 
-// A volume can have several places.
+// Returns each persistent volume of `plan` once. The plan lists a volume once for each path where
+// it is mounted.
 std::vector<PlannedVolume> distinct_volumes(const ContainerPlan& plan) {
   std::vector<PlannedVolume> volumes;
   std::set<std::string> seen;
@@ -47,7 +50,8 @@ Limitation over_quota(std::uint64_t used, std::uint64_t quota, const std::string
 
 std::uint64_t disk_use(const std::vector<std::string>& folders) {
   std::uint64_t blocks = 0;
-  std::set<ino_t> linked;  // Files with several names.
+  // The inodes of the files with several hard links that have already been counted.
+  std::set<ino_t> linked;
   const auto count = [&](int, const char*, const struct stat& about) {
     const bool again =
         !S_ISDIR(about.st_mode) && about.st_nlink > 1 && !linked.insert(about.st_ino).second;
@@ -66,7 +70,8 @@ Result<void> DiskQuota::prepare(const ContainerConfig& container, ContainerPlan&
 }
 
 std::optional<Limitation> DiskQuota::inspect(const ContainerPlan& plan) const {
-  // A module may have asked for the inspection.
+  // inspect() can be called although the limit is not enforced, because a module may have requested
+  // inspections.
   if (!interval_) return std::nullopt;
   for (const PlannedVolume& volume : distinct_volumes(plan)) {
     const auto writes = [&](const auto& place) {

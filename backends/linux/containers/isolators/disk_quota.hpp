@@ -1,9 +1,10 @@
-// `disk/du` ends a container whose sandbox takes more than the `disk` it asked for, if that is
-// enforced. A container that asked for no disk has no limit.
+// The isolator `disk/du` kills a container whose sandbox uses more than the `disk` that it
+// requested, if the limit is enforced. A container that requested no disk has no limit.
 //
-// The usage is checked at intervals, so for a while a container can have more. What it writes over
-// its image counts, too. Folders that the tasks of a group share count for each of them; volumes of
-// the host do not count. Each persistent volume has its own size as its limit.
+// Usage is checked periodically, so a container can exceed its limit for a while. Files that the
+// container writes on top of its image also count. A folder that the tasks of a group share counts
+// for each of the tasks, and host volumes do not count. Each persistent volume is limited to its
+// own size.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,8 @@ namespace meseta {
 
 class DiskQuota final : public Isolator {
  public:
-  // `interval`: between two checks; nullopt: the limit is not enforced.
+  // `interval` is the time between two checks. With nullopt, usage is measured but the limit is not
+  // enforced.
   explicit DiskQuota(std::optional<Duration> interval) : interval_(interval) {}
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
@@ -30,8 +32,9 @@ class DiskQuota final : public Isolator {
   std::optional<Duration> interval_;
 };
 
-// Bytes that these folders take on their disks, counted as du(1) does: in blocks, and a file with
-// several names once. Does not follow links or enter other mounts.
+// Returns the disk space that `folders` use, in bytes. Like du(1), it counts allocated blocks, and
+// counts a file with several hard links once. It does not follow symbolic links or enter other
+// mounts.
 [[nodiscard]] std::uint64_t disk_use(const std::vector<std::string>& folders);
 
 }  // namespace meseta

@@ -9,7 +9,8 @@ namespace meseta {
 Result<void> GpuCards::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   using Reach = Gpus::Reach;
   auto devices = gpus_->plan(container, container.is_executor ? Reach::AllCards : Reach::Allocated);
-  // An executor does not fail for cards that it may never need.
+  // If not all cards can be planned, plan only the allocated cards. An executor must not fail
+  // because of cards that it may never need.
   if (container.is_executor && (!devices || !devices->edits.others.empty())) {
     devices = gpus_->plan(container, Reach::Allocated);
   }

@@ -1,7 +1,9 @@
-// `gpu/cdi` and `gpu/nvidia` let a container use the cards that it was allocated, and no others.
+// The isolators `gpu/cdi` and `gpu/nvidia` let a container use the GPU cards that were allocated to
+// it, and no others.
 //
-// The cgroup decides. So an executor can have the files of all cards from its start, and use those
-// of its present tasks. It plans after `cgroups/devices`, whose rules it widens.
+// The devices cgroup controls the access. An executor can therefore get the device files of all
+// cards when it starts, and use only the cards of its current tasks. This isolator must plan after
+// `cgroups/devices`, because it adds to that isolator's rules.
 #pragma once
 
 #include <memory>

@@ -1,5 +1,5 @@
-// `namespaces/ipc` gives a container its own message queues, semaphores, shared memory and
-// `/dev/shm`.
+// The isolator `namespaces/ipc` gives a container its own message queues, semaphores, shared memory
+// and `/dev/shm`.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"
@@ -8,7 +8,8 @@ namespace meseta {
 
 class IpcNamespace final : public Isolator {
  public:
-  // As PidNamespace::check().
+  // Fails if the container asks to share an IPC namespace in an unsupported way: within a task
+  // group, or together with its own `shm_size`.
   [[nodiscard]] static Result<void> check(const ContainerConfig& container);
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,

@@ -29,12 +29,13 @@ const MemoryFiles& files_of(const Cgroups::Controller& controller) {
   return kFiles[controller.version - 1];
 }
 
-// Version 1 limits memory and swap together.
+// With cgroups version 1, this file limits the sum of memory and swap.
 constexpr const char* kBoth = "memory.memsw.limit_in_bytes";
 constexpr const char* kSwap = "memory.swap.max";
 
-// The kernel also ends processes of containers within their limits, if the whole computer runs out
-// of memory.
+// Returns true if the kernel killed a process because the container reached its own limit. An OOM
+// kill alone does not prove that, because the kernel also kills processes when the whole machine
+// runs out of memory.
 bool has_exceeded(const Cgroups::Controller& controller, const std::string& folder) {
   const char* const kills = files_of(controller).kills;
   if (Cgroups::read_number(folder + kills, "oom_kill").value_or(0) == 0) return false;
@@ -64,7 +65,7 @@ void measure_kernel_memory(int version, const std::string& cgroup, ContainerUsag
   usage.mem_kmem_tcp_usage_bytes = Cgroups::read_number(file, "sock");
   usage.mem_kmem_usage_bytes = Cgroups::read_number(file, "kernel");
   if (usage.mem_kmem_usage_bytes) return;
-  // Linux has only the parts of the sum before version 5.18.
+  // Before version 5.18, Linux has no entry `kernel`, so add up its parts.
   for (const char* const part : {"kernel_stack", "pagetables", "percpu", "slab"}) {
     if (const auto bytes = Cgroups::read_number(file, part))
       usage.mem_kmem_usage_bytes = usage.mem_kmem_usage_bytes.value_or(0) + *bytes;
@@ -82,7 +83,8 @@ std::optional<std::uint64_t> oom_score_of(const ContainerConfig& container,
 }
 
 Result<void> MemoryCgroup::check_swap_limit(const Cgroups::Controller& controller) {
-  // With version 2 only cgroups below the first have the file, and that of the containers is one.
+  // With cgroups version 2, the root cgroup lacks this file, but the containers' parent cgroup,
+  // which is checked here, has it.
   const std::string file = controller.folder + "/" + (controller.version == 1 ? kBoth : kSwap);
   if (access(file.c_str(), F_OK) == 0) return {};
   return refuse("--cgroups-limit-swap needs a kernel that counts swap; " + file + " is missing");
@@ -102,8 +104,8 @@ Result<void> MemoryCgroup::prepare(const ContainerConfig& container, ContainerPl
     settings.emplace_back(controller_.version == 1 ? kBoth : kSwap,
                           controller_.version == 1 ? std::to_string(hard) : "0");
   }
-  // The kernel ends all processes of the container: some of them could not go on without the
-  // others.
+  // Make the kernel kill all processes of the container together, because some of them could not
+  // continue without the others.
   if (controller_.version == 2) settings.emplace_back("memory.oom.group", "1");
   return {};
 }
@@ -114,10 +116,11 @@ void MemoryCgroup::resize(const ContainerPlan& plan, const ContainerConfig& cont
   const MemoryFiles& files = files_of(controller_);
   const std::string folder = cgroup->folder + "/";
   const auto bytes = static_cast<std::uint64_t>(std::max(container.mem_bytes, kMemoryMin));
-  const auto hard = Cgroups::read_number(folder + files.hard);  // Nullopt: no limit.
+  // `hard` is nullopt if the container has no limit.
+  const auto hard = Cgroups::read_number(folder + files.hard);
   const auto most = static_cast<std::uint64_t>(updated_memory_max(container));
   if (hard && *hard < most) {
-    // Memory alone cannot have a higher limit than both together.
+    // Raise the limit on memory plus swap first, because the memory limit cannot exceed it.
     if (swap_limited_ && controller_.version == 1) {
       Cgroups::write(folder + kBoth, std::to_string(most));
     }
@@ -129,7 +132,9 @@ void MemoryCgroup::resize(const ContainerPlan& plan, const ContainerConfig& cont
 
 std::optional<Limitation> MemoryCgroup::limitation(const ContainerPlan& plan, bool alarmed) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
-  if (cgroup == nullptr || plan.restarts) return std::nullopt;  // The kernel ends its program.
+  // A container that restarts its program is not ended. The kernel kills the program, and the init
+  // starts it again.
+  if (cgroup == nullptr || plan.restarts) return std::nullopt;
   const MemoryFiles& files = files_of(controller_);
   const std::string folder = cgroup->folder + "/";
   if (!alarmed && !has_exceeded(controller_, folder)) return std::nullopt;
@@ -140,7 +145,8 @@ std::optional<Limitation> MemoryCgroup::limitation(const ContainerPlan& plan, bo
                  " Maximum Used: " + megabytes(Cgroups::read_number(folder + files.most))};
 }
 
-// With version 1 the kernel ends only one process, and notifies the agent through a descriptor.
+// With cgroups version 1, the kernel kills only one process of the container, and notifies the
+// agent through the returned descriptor.
 int MemoryCgroup::alarm(const ContainerPlan& plan) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
   if (cgroup == nullptr || controller_.version != 1 || plan.restarts) return -1;

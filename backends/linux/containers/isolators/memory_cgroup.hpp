@@ -1,10 +1,10 @@
-// `cgroups/mem` ends a container that needs more memory than its limit, and reports how much it
-// used.
+// The isolator `cgroups/mem` kills a container that needs more memory than its limit, and reports
+// how much memory it used.
 //
-// The task's `mem` is the soft limit, which counts when the computer runs out of memory. The hard
-// limit is the same, or `mem` in the task's `limits`. Neither is below 32 MiB, as in Mesos. When a
-// running task is given less memory, only the soft limit is lowered, as the memory may be in use.
-// Swap counts as memory if it is limited, too.
+// The task's `mem` is the soft limit, which takes effect when the machine runs out of memory. The
+// hard limit is `mem` in the task's `limits`, or else equal to the soft limit. As in Mesos, neither
+// limit is below 32 MiB. When a running task's memory is reduced, only the soft limit is lowered,
+// because the memory may be in use. If swap is limited, it counts as memory.
 #pragma once
 
 #include <map>
@@ -26,7 +26,7 @@ class MemoryCgroup final : public Isolator {
       : controller_(std::move(controller)),
         swap_limited_(swap_limited),
         protection_(std::make_shared<MemoryProtection>()) {}
-  // Refused: this computer cannot limit swap.
+  // Fails if the kernel of this machine cannot limit swap.
   [[nodiscard]] static Result<void> check_swap_limit(const Cgroups::Controller& controller);
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
@@ -41,17 +41,20 @@ class MemoryCgroup final : public Isolator {
  private:
   Cgroups::Controller controller_;
   bool swap_limited_;
-  std::shared_ptr<MemoryProtection> protection_;  // With version 2.
+  // Protects the containers' soft limits. It is used only with cgroups version 2.
+  std::shared_ptr<MemoryProtection> protection_;
   mutable std::mutex mutex_;
-  mutable std::map<std::string, std::weak_ptr<MemoryPressure>> pressures_;  // By cgroup.
+  // The pressure counters by the folder of the cgroup, with cgroups version 1.
+  mutable std::map<std::string, std::weak_ptr<MemoryPressure>> pressures_;
 };
 
-// Reads the memory that the kernel uses for the cgroup in this folder, which has version 1 or 2.
+// Reads into `usage` how much memory the kernel uses for the cgroup in the folder `cgroup`.
+// `version` is the version of cgroups, 1 or 2.
 void measure_kernel_memory(int version, const std::string& cgroup, ContainerUsage& usage);
 
-// Returns the `oom_score_adj` of a task whose limit exceeds its request. The kernel adds the
-// thousandths of the machine's memory that a process uses, so the sum passes 1000 when the task
-// exceeds its request. Other tasks and custom executors get no value.
+// Returns the `oom_score_adj` for a task whose memory limit exceeds its request. The kernel adds to
+// this score the thousandths of the machine's memory that a process uses, so the sum passes 1000
+// when the task exceeds its request. Returns nothing for other tasks and for custom executors.
 [[nodiscard]] std::optional<std::uint64_t> oom_score_of(const ContainerConfig& container,
                                                         std::int64_t machine_bytes);
 

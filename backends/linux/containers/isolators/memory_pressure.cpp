@@ -23,7 +23,7 @@ void MemoryPressure::measure(ContainerUsage& usage) {
   for (std::size_t i = 0; i < levels_.size(); ++i) {
     Level& level = levels_[i];
     if (level.event < 0) continue;
-    std::uint64_t more = 0;  // Since it was last read.
+    std::uint64_t more = 0;  // The number of events since the eventfd was last read.
     if (read(level.event, &more, sizeof more) > 0) level.count += more;
     *counters[i] = level.count;
   }

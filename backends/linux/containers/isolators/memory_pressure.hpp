@@ -4,9 +4,9 @@
 //     medium      much of the memory that it tried to reclaim was in use
 //     critical    nearly all of it was in use
 //
-// An event counts for its level and the levels above it in this list. This is for cgroups of
-// version 1, where events count from when this object is made. Version 2 keeps its own counters:
-// how often a container reached its limit (low) and had nothing to reclaim (critical).
+// An event counts for its own level and for all milder levels. This class is for cgroups version 1,
+// and counts the events since the object was created. Version 2 has its own counters instead: how
+// often a container reached its limit (low), and how often it had nothing to reclaim (critical).
 #pragma once
 
 #include <array>
@@ -24,12 +24,12 @@ class MemoryPressure {
   MemoryPressure& operator=(const MemoryPressure&) = delete;
   ~MemoryPressure();
 
-  // Not thread-safe.
+  // Stores the event counts in `usage`. This function is not thread-safe.
   void measure(ContainerUsage& usage);
 
  private:
   struct Level {
-    int event = -1;  // See Cgroups::event().
+    int event = -1;  // The eventfd from Cgroups::event(), or -1 if this level cannot be watched.
     std::uint64_t count = 0;
   };
   std::array<Level, 3> levels_;

@@ -90,7 +90,7 @@ Result<void> ModuleIsolator::create(const ContainerPlan& plan) const {
   return is_in(plan) ? module_->create(place_in(plan)) : Result<void>();
 }
 
-// A module that fails does not end the container.
+// If the module's inspection itself fails, the container keeps running.
 std::optional<Limitation> ModuleIsolator::inspect(const ContainerPlan& plan) const {
   if (!is_in(plan)) return std::nullopt;
   const auto why = module_->inspect(place_in(plan)).value_or(std::nullopt);

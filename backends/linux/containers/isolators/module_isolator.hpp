@@ -1,7 +1,8 @@
-// ModuleIsolator is the isolator for a module: it writes the module's ContainerSetup into the plan.
+// ModuleIsolator adapts a module to the Isolator interface. It writes the module's ContainerSetup
+// into the container's plan.
 //
-// The plan also names the module. So a module hears only of containers that it has prepared, also
-// if the agent was restarted with other flags.
+// The plan also records the module's name. The module is therefore called only for containers that
+// it has prepared, even if the agent was restarted with different flags.
 #pragma once
 
 #include <memory>
@@ -13,7 +14,7 @@
 
 namespace meseta {
 
-// What a module is shown of a container.
+// Returns the description of `container` that is passed to a module.
 [[nodiscard]] NewContainer new_container(const ContainerConfig& container);
 
 class ModuleIsolator final : public Isolator {
@@ -23,7 +24,8 @@ class ModuleIsolator final : public Isolator {
         isolator_(its.get()),
         module_(std::move(its)),
         cgroups_(std::move(cgroups)) {}
-  // For a containerizer, which calls add() instead of prepare().
+  // Creates the isolator for a containerizer module. The containerizer calls add() instead of
+  // prepare().
   ModuleIsolator(std::string name, std::shared_ptr<const ContainerizerModule> its, Cgroups cgroups)
       : name_(std::move(name)), module_(std::move(its)), cgroups_(std::move(cgroups)) {}
 

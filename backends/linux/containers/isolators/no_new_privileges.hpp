@@ -1,4 +1,5 @@
-// `linux/nnp` keeps a task from getting more privileges by a program, such as one that is set-uid.
+// The isolator `linux/nnp` keeps a task from gaining privileges by running a program, such as a
+// setuid program.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"

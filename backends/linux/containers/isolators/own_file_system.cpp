@@ -21,19 +21,23 @@ namespace {
 
 using MountKind = ContainerPlan::Mount::Kind;
 
-constexpr const char* kSandbox = "/mnt/mesos/sandbox";  // The path that tasks of Mesos expect.
-constexpr std::size_t kLayersMax = 125;                 // As for Docker.
-constexpr std::size_t kLoginsMax = 100'000;  // Bytes. The kernel takes variables of 128 KiB.
+// The path of the sandbox in a container with an image, which Mesos tasks expect.
+constexpr const char* kSandbox = "/mnt/mesos/sandbox";
+constexpr std::size_t kLayersMax = 125;  // The most layers that an image can have, as in Docker.
+// The maximum size of the logins in bytes. They are passed in an environment variable, which the
+// kernel limits to 128 KiB.
+constexpr std::size_t kLoginsMax = 100'000;
 
 // Files that a container needs to resolve host names.
 constexpr const char* kNameFiles[]{"/etc/resolv.conf", "/etc/hosts"};
 
-// The name of one entry, not a path.
+// Returns true if `name` is the name of a single directory entry, and not a path.
 bool is_name(std::string_view name) {
   return !name.empty() && name != "." && name != ".." && name.find('/') == std::string_view::npos;
 }
 
-// An archive begins with the header of its first file.
+// Returns true if the file at `path` is a tar archive, which has the mark "ustar" in its first
+// header.
 bool is_archive(const std::string& path) {
   constexpr std::string_view kMark = "ustar";
   constexpr std::streamoff kPlace = 257;
@@ -44,7 +48,8 @@ bool is_archive(const std::string& path) {
   return file && mark == kMark;
 }
 
-// Docker takes the configuration itself or the name of its file.
+// Returns the registry logins from --docker-config. `config` is either the JSON configuration
+// itself or the path of a file that contains it.
 Result<std::string> logins_of(const std::string& config) {
   std::string logins = config;
   if (!config.empty() && config.find('{') == std::string::npos) {
@@ -58,7 +63,7 @@ Result<std::string> logins_of(const std::string& config) {
 
 }  // namespace
 
-// Containers are made in another folder, so a relative path would lead elsewhere.
+// The images folder is made absolute, because containers are created in a different working folder.
 OwnFileSystem::OwnFileSystem(const ImageOptions& images) : images_(images) {
   if (!images.folder.empty()) images_.folder = std::filesystem::absolute(images.folder).string();
 }
@@ -74,11 +79,12 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
     TRY(plan_pull(wants, plan));
   plan.scratch = container.sandbox + ".root";
   plan.namespaces |= CLONE_NEWNS | CLONE_NEWUTS;
-  // Through the host's processes, /proc would lead to the host's root.
+  // The container needs its own PID namespace, because /proc/PID/root of a host process would lead
+  // to the host's root.
   PidNamespace::plan_namespace(container, plan);
   mount_once({.kind = MountKind::Proc, .target = "/proc"}, plan);
   mount_once({.kind = MountKind::Sys, .target = "/sys"}, plan);
-  // First, or it would hide the /dev/shm of `namespaces/ipc`.
+  // /dev must be the first mount. Otherwise it would hide the /dev/shm of `namespaces/ipc`.
   plan.mounts.insert(plan.mounts.begin(), {.kind = MountKind::Devices, .target = "/dev"});
   mount_once({.kind = MountKind::Memory, .target = "/dev/shm"}, plan);
   for (const char* const file : kNameFiles) {
@@ -124,7 +130,8 @@ Result<std::optional<std::vector<std::string>>> OwnFileSystem::layers_of(
   return layers;
 }
 
-// InitStart adds the folders of the program and of the store.
+// Plans the meseta-pull command for the image. InitStart later adds the folder of the program and
+// the folder of the image store.
 Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan& plan) const {
   if (wants.appc) return refuse("no such image in --images-dir: " + wants.image);
   TRY(parse_image_reference(wants.image, images_.registry));
@@ -140,7 +147,7 @@ Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan
   TRY(logins);
   if (logins->empty()) return {};
   plan.pull_variables.push_back("DOCKER_AUTH_CONFIG=" + *logins);
-  for (const char* const name : {"PATH", "HOME"}) {  // Credential helpers need these.
+  for (const char* const name : {"PATH", "HOME"}) {  // Credential helpers need PATH and HOME.
     if (const char* const value = std::getenv(name))
       plan.pull_variables.push_back(std::string(name) + "=" + value);
   }

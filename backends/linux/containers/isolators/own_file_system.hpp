@@ -1,9 +1,11 @@
-// `filesystem/linux` gives a container the image that it asks for as its root, and volumes.
+// The isolator `filesystem/linux` gives a container its requested image as its root, and mounts its
+// volumes.
 //
-// An image is a folder in --images-dir, or a text file there with the names of such folders, one a
-// line, the topmost layer first. Any other is an image of Docker, which meseta-pull gets before the
-// container's root is mounted. What the task writes outside of its sandbox and its volumes is kept
-// in a folder beside the sandbox, `RUN.root`, and is removed with it.
+// An image can be a folder in --images-dir, or a text file there that lists such folders, one per
+// line, with the topmost layer first. Any other image is a Docker image, which meseta-pull
+// downloads before the container's root is mounted. Files that the task writes outside of its
+// sandbox and volumes are stored in the folder `RUN.root` next to the sandbox, and are removed with
+// the sandbox.
 #pragma once
 
 #include <optional>
@@ -16,7 +18,7 @@
 namespace meseta {
 
 struct ImageOptions {
-  std::string folder;  // See IsolationOptions for these.
+  std::string folder;  // The agent's --images-dir. IsolationOptions describes all three fields.
   std::string registry;
   std::string logins;
 };
@@ -29,7 +31,8 @@ class OwnFileSystem final : public Isolator {
                                      ContainerPlan& plan) const override;
 
  private:
-  // None: there is no such folder or text file.
+  // Returns the layer folders of an image that is a folder or a text file in --images-dir. Returns
+  // nothing for any other image, which has to be pulled.
   [[nodiscard]] Result<std::optional<std::vector<std::string>>> layers_of(
       const std::string& image) const;
   [[nodiscard]] Result<void> plan_pull(const api::Container& wants, ContainerPlan& plan) const;

@@ -45,7 +45,8 @@ Descriptor open_perf_counter(const PerfEvent& event, const Descriptor& cgroup, i
                                              PERF_FLAG_PID_CGROUP | PERF_FLAG_FD_CLOEXEC)));
 }
 
-// The kernel refuses a CPU that is offline and an event that the machine lacks. Both are left out.
+// Opens a counter for each event and CPU. Offline CPUs and events that the machine does not support
+// are skipped, because the kernel refuses them.
 std::vector<PerfCounter> open_perf_counters(const std::vector<PerfEvent>& events,
                                             const std::string& folder, int cpus) {
   const Descriptor cgroup = open_cgroup_folder(folder);

@@ -1,8 +1,9 @@
-// `cgroups/perf_event` counts events of the kernel and the processor for each container.
+// The isolator `cgroups/perf_event` counts kernel and processor events for each container.
 //
-// A sample begins at each interval and lasts for the duration. The statistics have the latest one.
-// A counter needs a descriptor for each event and CPU. The counters get at most a quarter of the
-// agent's descriptors, and containers take turns if that is not enough for all of them.
+// A sample starts once per --perf-interval and lasts for --perf-duration. A container's statistics
+// show its latest sample. Counting needs one descriptor for each event and CPU. The counters use at
+// most a quarter of the agent's descriptors. If that is not enough for all containers, the
+// containers are sampled in turns.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +20,8 @@ namespace meseta {
 
 class PerfCgroup final : public Isolator {
  public:
-  // Refuses invalid options, and a kernel that does not let this process count events.
+  // Creates the isolator. Fails if the options are invalid, or if the kernel does not let this
+  // process count events.
   [[nodiscard]] static Result<std::unique_ptr<const Isolator>> make(Cgroups::Controller controller,
                                                                     const PerfOptions& options);
 
@@ -32,11 +34,13 @@ class PerfCgroup final : public Isolator {
   explicit PerfCgroup(Cgroups::Controller controller) : controller_(std::move(controller)) {}
 
   Cgroups::Controller controller_;
-  // The keys are the folders of the cgroups. It is null if there is no event to count.
+  // Holds the latest sample of each container, by the folder of its cgroup. It is null if there are
+  // no events to count.
   std::unique_ptr<Sampler<PerfSample>> sampler_;
 };
 
-// Returns the cgroups whose samples are the oldest, and at most `cgroups_max` of them.
+// Returns up to `cgroups_max` cgroups, those with the oldest samples first. `began` maps each
+// cgroup to the start time of its latest sample.
 [[nodiscard]] std::vector<std::string> next_to_sample(const std::map<std::string, Duration>& began,
                                                       std::size_t cgroups_max);
 

@@ -10,7 +10,7 @@
 namespace meseta {
 
 struct PerfEvent {
-  std::string field;  // Its name in Mesos' PerfStatistics.
+  std::string field;  // The name of the event's field in the Mesos message PerfStatistics.
   std::uint32_t type = 0;
   std::uint64_t config = 0;
   friend bool operator==(const PerfEvent&, const PerfEvent&) = default;
@@ -20,15 +20,16 @@ struct PerfEvent {
 // twice is returned once. Refuses an event for which PerfStatistics has no field.
 [[nodiscard]] Result<std::vector<PerfEvent>> parse_perf_events(const std::string& list);
 
-// What the kernel reports for one counter, in the order of its fields.
+// The data that read(2) returns for one counter. The order of the fields must match the kernel's
+// format.
 struct PerfReading {
   std::uint64_t count = 0;
   std::uint64_t enabled_ns = 0;
   std::uint64_t running_ns = 0;
 };
 
-// Events take turns if the processor has too few counters. This estimates the count for the whole
-// time in which the event was enabled.
+// Returns the count, scaled up to the whole time in which the event was enabled. If the processor
+// has too few counters, the kernel counts each event for only a part of that time.
 [[nodiscard]] std::uint64_t estimated_count(const PerfReading& reading);
 
 }  // namespace meseta

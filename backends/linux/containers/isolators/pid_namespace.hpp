@@ -1,8 +1,8 @@
-// `namespaces/pid` lets a container see and signal only its own processes. When the first of them
-// ends, the kernel ends the others.
+// The isolator `namespaces/pid` lets a container see and signal only its own processes. When the
+// container's first process ends, the kernel kills the others.
 //
-// The tasks of an executor that set `share_pid_namespace` have one namespace together, which is
-// separate from the agent's namespace. See init/shared_pids.hpp.
+// The tasks of an executor that set `share_pid_namespace` share one namespace, which is separate
+// from the agent's namespace. See init/shared_pids.hpp.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"

@@ -1,4 +1,4 @@
-// `cgroups/pids` limits the number of processes and threads of a container.
+// The isolator `cgroups/pids` limits the number of processes and threads in a container.
 #pragma once
 
 #include "backends/linux/containers/common/cgroups.hpp"

@@ -1,4 +1,4 @@
-// `posix/rlimits` sets the limits of setrlimit(2) that a task asks for.
+// The isolator `posix/rlimits` applies the setrlimit(2) limits that a task requests.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"

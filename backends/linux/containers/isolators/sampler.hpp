@@ -22,7 +22,8 @@ namespace meseta {
 template <class State>
 class Sampler {
  public:
-  // The thread calls `round` once in each interval. A round that is late delays the next ones.
+  // Starts a thread that calls `round` once per `interval`. A call that runs late delays the
+  // following calls.
   Sampler(Duration interval, std::function<void(Sampler&)> round)
       : thread_([this, interval, round = std::move(round)] { run(interval, round); }) {}
   Sampler(const Sampler&) = delete;
@@ -36,7 +37,8 @@ class Sampler {
     thread_.join();
   }
 
-  // The key has a state for as long as any caller holds the result.
+  // Starts sampling `key`, with the initial state `first` unless the key already has a state. The
+  // key is removed when no caller holds the returned handle any more.
   [[nodiscard]] std::shared_ptr<const void> add(const std::string& key, State first) {
     const std::lock_guard lock(mutex_);
     std::erase_if(states_, [](const auto& each) { return each.second.expired(); });
@@ -45,7 +47,8 @@ class Sampler {
     return state;
   }
 
-  // Calls `use(key, state)` for each key. Other threads wait meanwhile.
+  // Calls `use(key, state)` for each key. The sampler's lock is held meanwhile, so other threads
+  // wait.
   template <class Use>
   void for_each(const Use& use) {
     const std::lock_guard lock(mutex_);
@@ -54,7 +57,7 @@ class Sampler {
     }
   }
 
-  // Returns a copy of the state, or nothing if the key has none.
+  // Returns a copy of the state of `key`, or nothing if the key is not being sampled.
   [[nodiscard]] std::optional<State> find(const std::string& key) {
     const std::lock_guard lock(mutex_);
     const auto found = states_.find(key);
@@ -62,20 +65,22 @@ class Sampler {
     return state ? std::optional(*state) : std::nullopt;
   }
 
-  // Waits within a round. Returns false at once if the sampler is being destroyed.
+  // Sleeps for `span`, and may be called from the `round` function. Returns false immediately if
+  // the sampler is being destroyed.
   [[nodiscard]] bool pause(Duration span) {
     std::unique_lock lock(mutex_);
     return !stop_.wait_for(lock, std::chrono::nanoseconds(span.ns), [this] { return stopping_; });
   }
 
-  // Returns the time of a clock that never jumps.
+  // Returns the current time of a monotonic clock.
   [[nodiscard]] static Time now() {
     return {std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count()};
   }
 
  private:
   void run(Duration interval, const std::function<void(Sampler&)>& round) {
-    // A command can block signals later in order to wait for them, so this thread must take none.
+    // Block all signals in this thread. The main program may later block signals in order to wait
+    // for them, and this thread must not receive them instead.
     sigset_t all;
     sigfillset(&all);
     pthread_sigmask(SIG_BLOCK, &all, nullptr);
@@ -88,7 +93,8 @@ class Sampler {
   std::condition_variable stop_;
   bool stopping_ = false;
   std::map<std::string, std::weak_ptr<State>> states_;
-  std::thread thread_;  // It is the last member, because it uses the others from its start.
+  // This must be the last member, because the thread uses the other members as soon as it starts.
+  std::thread thread_;
 };
 
 }  // namespace meseta

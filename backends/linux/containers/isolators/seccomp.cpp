@@ -23,13 +23,15 @@ namespace {
 
 using Filter = std::unique_ptr<void, decltype(&seccomp_release)>;
 
-// Those that Docker gives its containers. Its profiles expect no others unless a container says so.
+// The capabilities that Docker gives a container by default. Docker's profiles assume these unless
+// a container specifies its own.
 constexpr cap_value_t kUsualCapabilities[]{
     CAP_AUDIT_WRITE, CAP_CHOWN,   CAP_DAC_OVERRIDE,     CAP_FOWNER,    CAP_FSETID,
     CAP_KILL,        CAP_MKNOD,   CAP_NET_BIND_SERVICE, CAP_NET_RAW,   CAP_SETFCAP,
     CAP_SETGID,      CAP_SETPCAP, CAP_SETUID,           CAP_SYS_CHROOT};
 
-constexpr std::uint32_t kProgramMax = 1U << 18U;  // Bytes; the kernel takes no more.
+// The most bytes of a compiled filter that are read. The kernel accepts no larger program.
+constexpr std::uint32_t kProgramMax = 1U << 18U;
 
 #if defined(__x86_64__)
 constexpr std::string_view kArchitecture = "amd64";
@@ -48,7 +50,8 @@ std::uint64_t number_of_key(const JsonValue& object, const char* key, std::uint6
   return number;
 }
 
-// An action such as `SCMP_ACT_ERRNO`, which takes the error code from `code`.
+// Parses the action, such as `SCMP_ACT_ERRNO`, in the field `key` of `rule`. The field `code` holds
+// the error code for `SCMP_ACT_ERRNO`. Returns nothing for a missing or unknown action.
 std::optional<std::uint32_t> action_of(const JsonValue& rule, const char* key, const char* code) {
   const JsonValue* const action = rule.find(key);
   if (action == nullptr) return std::nullopt;
@@ -87,14 +90,16 @@ bool has_item(const JsonValue& list, std::string_view text) {
                      [&](const JsonValue& item) { return item.text == text; });
 }
 
-// libcap also reads numbers and lower case, and ignores what follows a name. Profiles do not.
+// Returns true if `set` has the capability `name`. The name is checked first, because libcap also
+// accepts numbers, lower case and trailing text, which are not valid in a profile.
 bool has_capability(std::uint64_t set, const std::string& name) {
   cap_value_t capability = 0;
   return name.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string::npos &&
          cap_from_name(name.c_str(), &capability) == 0 && (set >> capability & 1U) != 0;
 }
 
-// `{"caps": [...], "arches": [...]}`: the task has all of `caps`, the computer is one of `arches`.
+// Returns true if the condition `{"caps": [...], "arches": [...]}` in `whom` holds: the task has
+// all of `caps`, and this machine's architecture is one of `arches`.
 bool is_for(const JsonValue& whom, std::uint64_t capabilities) {
   if (const JsonValue* const arches = whom.find("arches")) {
     if (!arches->items.empty() && !has_item(*arches, kArchitecture)) return false;
@@ -119,7 +124,8 @@ std::uint64_t usual_capabilities() {
   return all;
 }
 
-// `SCMP_ARCH_X86_64`. Zero: unknown.
+// Returns libseccomp's token for an architecture name such as `SCMP_ARCH_X86_64`, or 0 if the name
+// is unknown.
 std::uint32_t architecture_of(const std::string& name) {
   constexpr std::string_view kPrefix = "SCMP_ARCH_";
   if (!name.starts_with(kPrefix)) return 0;
@@ -129,7 +135,8 @@ std::uint32_t architecture_of(const std::string& name) {
   return seccomp_arch_resolve_name(known.c_str());
 }
 
-// Rules hold for the architectures that are there when they are added. Programs of others are
+// Adds the profile's architectures to `filter`. Call it before adding rules, because a rule applies
+// only to the architectures that the filter already has. Programs of any other architecture are
 // killed.
 void add_architectures(const Filter& filter, const JsonValue& profile) {
   const auto add = [&](const JsonValue* names) {
@@ -196,8 +203,8 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
   if (!otherwise) return refuse("expected a defaultAction such as SCMP_ACT_ERRNO");
   const Filter filter(seccomp_init(*otherwise), seccomp_release);
   if (!filter) return refuse("cannot make a filter with this defaultAction");
-  // A tree in place of a list. At each start the kernel runs the filter for each call that there
-  // is.
+  // Compile the rules as a binary tree instead of a list. This speeds up each launch, because the
+  // kernel evaluates a new filter once for every existing system call.
   seccomp_attr_set(filter.get(), SCMP_FLTATR_CTL_OPTIMIZE, 2);
   add_architectures(filter, *profile);
   if (const JsonValue* const rules = profile->find("syscalls")) {

@@ -1,8 +1,8 @@
-// `linux/seccomp` lets a task make only the system calls that its profile allows.
+// The isolator `linux/seccomp` lets a task make only the system calls that its profile allows.
 //
-// Profiles are files in the format of Docker, in one folder. A task names its profile, has that of
-// the agent, or is `unconfined`. A profile also sets no_new_privs, which the kernel requires for a
-// filter unless the process is root.
+// Profiles are files in Docker's format, all in one folder. A task names its profile, uses the
+// agent's default profile, or is `unconfined`. A profile also sets no_new_privs, because the kernel
+// requires that for a filter unless the process is root.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,8 @@ namespace meseta {
 
 class Seccomp final : public Isolator {
  public:
-  // `profile`: of tasks that name none; empty: they run without a profile.
+  // `folder` holds the profiles. `profile` is the default for tasks that name no profile. If it is
+  // empty, such tasks run without a profile.
   Seccomp(std::string folder, std::string profile)
       : folder_(std::move(folder)), profile_(std::move(profile)) {}
 
@@ -28,7 +29,8 @@ class Seccomp final : public Isolator {
     std::string name;
     std::string json;
   };
-  // None: the container runs without one.
+  // Reads the profile that applies to `container`. Returns nothing if the container runs without a
+  // profile.
   [[nodiscard]] Result<std::optional<Profile>> profile_of(const ContainerConfig& container) const;
 
  private:
@@ -36,9 +38,9 @@ class Seccomp final : public Isolator {
   std::string profile_;
 };
 
-// Compiles the profile to a BPF program for this computer. Some rules depend on the `capabilities`
-// of the task; nullopt: nothing is said about them, and those of Docker's containers count. Rules
-// about system calls that this computer does not know are left out.
+// Compiles the profile `json` to a BPF program for this machine. Some rules depend on the task's
+// `capabilities`. With nullopt, Docker's default capabilities are assumed. Rules for system calls
+// that are unknown on this machine are skipped.
 [[nodiscard]] Result<std::string> compile_seccomp_profile(
     std::string_view json, std::optional<std::uint64_t> capabilities);
 

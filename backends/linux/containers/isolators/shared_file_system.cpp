@@ -11,7 +11,8 @@ Result<void> SharedFileSystem::prepare(const ContainerConfig& container,
     return refuse("container.mesos.image: needs --isolation=filesystem/linux on this agent");
   }
   TRY(add_volumes(container, plan));
-  // A set-uid program must not trust a folder such as /etc that its caller has replaced.
+  // Disable setuid programs, because they would trust a folder such as /etc that the task has
+  // replaced with a volume.
   const bool root = !container.owner || container.owner->uid == 0;
   if (!container.wants.volumes.empty() && !root) plan.no_new_privileges = true;
   return {};

@@ -1,6 +1,6 @@
-// `filesystem/shared` lets a container see the host's files, except for folders that its volumes
-// replace. So `{"container_path": "/var/tmp", "host_path": "tmp"}` gives it its own /var/tmp, which
-// is in its sandbox.
+// The isolator `filesystem/shared` lets a container see the host's files, except for the folders
+// that its volumes cover. For example, `{"container_path": "/var/tmp", "host_path": "tmp"}` gives
+// the container its own /var/tmp, which is stored in its sandbox.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"

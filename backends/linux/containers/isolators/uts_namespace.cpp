@@ -27,7 +27,8 @@ Result<void> plan_hostname(const ContainerConfig& container, ContainerPlan& plan
   }
   plan.hostname = chosen.empty() ? container.id : chosen;
   plan.namespaces |= CLONE_NEWUTS | CLONE_NEWNS;
-  // A set-uid program such as sudo must not trust a hostname that its caller has chosen.
+  // Disable setuid programs such as sudo, because they would trust a hostname that the task has
+  // chosen.
   if (!chosen.empty() && container.owner && container.owner->uid != 0)
     plan.no_new_privileges = true;
   return {};
@@ -36,7 +37,8 @@ Result<void> plan_hostname(const ContainerConfig& container, ContainerPlan& plan
 Result<void> UtsNamespace::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   const api::Container& wants = container.wants;
   if (wants.hostname.empty() || !wants.networks.empty()) return {};
-  // The init writes the name into copies of these. An image has them anyway.
+  // The init writes the hostname into copies of these two files. A container with an image gets
+  // such copies anyway.
   for (const char* const file : {"/etc/hosts", "/etc/hostname"}) {
     if (!wants.image.empty() || access(file, R_OK) != 0) continue;
     plan.mounts.push_back({.kind = ContainerPlan::Mount::Kind::Agent,

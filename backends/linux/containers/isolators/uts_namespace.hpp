@@ -1,4 +1,5 @@
-// `namespaces/uts` gives a container in the host's network the hostname that it asks for.
+// The isolator `namespaces/uts` gives a container that uses the host's network the hostname that it
+// requests.
 #pragma once
 
 #include "backends/linux/containers/common/isolator.hpp"
@@ -11,7 +12,8 @@ class UtsNamespace final : public Isolator {
                                      ContainerPlan& plan) const override;
 };
 
-// The hostname that the container asks for, or else its id. Refused: invalid hostname.
+// Plans a UTS namespace with the hostname that the container requests, or with the container's id
+// if it requests none. Fails if the hostname is invalid.
 [[nodiscard]] Result<void> plan_hostname(const ContainerConfig& container, ContainerPlan& plan);
 
 }  // namespace meseta

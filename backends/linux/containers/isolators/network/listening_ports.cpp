@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-using PortsBySocket = std::map<std::string, std::uint16_t>;  // By the link in /proc/PID/fd.
+// Maps the text of a socket's link in /proc/PID/fd, such as `socket:[123]`, to the socket's port.
+using PortsBySocket = std::map<std::string, std::uint16_t>;
 
 Result<PortsBySocket> listening_among(const Ranges& ports) {
   const auto sockets = netlink::tcp_sockets(netlink::TcpSocket::State::Listening);
@@ -25,7 +26,8 @@ Result<PortsBySocket> listening_among(const Ranges& ports) {
   return all;
 }
 
-// The process can end at any moment.
+// Adds the ports on which the process `pid` listens to `ports`. Errors are ignored, because the
+// process can exit at any moment.
 void add_ports_of(int pid, const PortsBySocket& listening, std::vector<Range>& ports) {
   std::error_code error;
   std::filesystem::directory_iterator file("/proc/" + std::to_string(pid) + "/fd", error);
@@ -35,7 +37,8 @@ void add_ports_of(int pid, const PortsBySocket& listening, std::vector<Range>& p
   }
 }
 
-// An init adopts the orphans of its container, so all of its processes are below it.
+// Returns the ports on which the descendants of `init` listen. An init adopts its container's
+// orphans, so all processes of the container are its descendants.
 Ranges ports_below(int init, std::map<int, std::vector<int>>& children,
                    const PortsBySocket& listening) {
   std::vector<Range> ports;
@@ -49,7 +52,8 @@ Ranges ports_below(int init, std::map<int, std::vector<int>>& children,
   return Ranges(std::move(ports));
 }
 
-// None: the container is not watched, or its plan cannot be read.
+// Returns the ports that are allocated to the container. Returns nothing if the container is not
+// watched or its plan cannot be read.
 std::optional<Ranges> owned_ports(const InitFolder& folder) {
   const ContainerPlan::Network network = folder.plan().network;
   if (!network.folder.empty() || network.ports.empty()) return std::nullopt;
@@ -63,7 +67,7 @@ Result<std::unique_ptr<const Isolator>> ListeningPorts::make(const PortWatchOpti
     return refuse(
         "--check-agent-port-range-only and --container-ports-isolated-range cannot be combined");
   }
-  TRY(listening_among(Ranges()));  // A kernel can lack socket diagnostics.
+  TRY(listening_among(Ranges()));  // Fail early if the kernel does not support socket diagnostics.
   return std::make_unique<ListeningPorts>(options);
 }
 
@@ -80,7 +84,8 @@ Ranges ListeningPorts::checked_ports() const {
   return options_.isolated.empty() ? Ranges({{0, UINT16_MAX}}) : Ranges(options_.isolated);
 }
 
-// An executor can get or lose a port during the search, so its ports count from before and after.
+// An executor can gain or lose a port during the search, so a port is allowed if the container owns
+// it either before or after the search.
 Result<ListeningPorts::Violations> ListeningPorts::find_violations(
     const Containers& containers) const {
   std::map<int, Ranges> owned;

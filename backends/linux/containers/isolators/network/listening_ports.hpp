@@ -1,8 +1,9 @@
-// `network/ports` is the isolator that finds containers which listen on TCP ports that they do not
-// own. It is for containers in the host's network.
+// The isolator `network/ports` finds containers that listen on TCP ports which were not allocated
+// to them. It applies to containers that use the host's network.
 //
-// The kernel lists the sockets that listen. A socket belongs to a container if a process below the
-// container's init has it open. PortWatch asks at intervals, for all containers at once.
+// The kernel provides the list of listening sockets. A socket belongs to a container if a
+// descendant of the container's init has it open. PortWatch runs the check periodically, for all
+// containers at once.
 #pragma once
 
 #include <map>
@@ -21,13 +22,14 @@ class ListeningPorts final : public Isolator {
       const PortWatchOptions& options);
   explicit ListeningPorts(PortWatchOptions options) : options_(std::move(options)) {}
 
-  // Comes after the isolators that give a container a network of its own.
+  // Records the container's ports in the plan. It must run after the isolators that give a
+  // container its own network.
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
 
   [[nodiscard]] const PortWatchOptions& options() const { return options_; }
 
-  // Both are by the pid of a container's init.
+  // The key of both maps is the pid of a container's init.
   using Containers = std::map<int, InitFolder>;
   using Violations = std::map<int, Limitation>;
   [[nodiscard]] Result<Violations> find_violations(const Containers& containers) const;

@@ -17,7 +17,8 @@ namespace {
 constexpr const char* kSharedNetwork =
     "the container has no network of its own; see --isolation=network/port_mapping";
 
-// Removes the text up to the separator, and returns it.
+// Removes the text up to and including the first `separator` from `text`, and returns the part
+// before the separator.
 std::string_view cut_at(char separator, std::string_view& text) {
   const std::string_view part = text.substr(0, text.find(separator));
   text.remove_prefix(std::min(part.size() + 1, text.size()));
@@ -30,7 +31,8 @@ std::int64_t leading_number(std::string_view text) {
   return number;
 }
 
-// Each protocol has a line of names and a line of values.
+// Parses the text of /proc/net/snmp, in which each protocol has a line of names followed by a line
+// of values.
 void read_protocols(std::string_view snmp, NetworkUsage& usage) {
   constexpr std::pair<std::string_view, const char*> kKnown[]{
       {"Ip:", "ip"}, {"Icmp:", "icmp"}, {"Tcp:", "tcp"}, {"Udp:", "udp"}};
@@ -51,7 +53,8 @@ void read_protocols(std::string_view snmp, NetworkUsage& usage) {
   }
 }
 
-// A kernel without socket diagnostics has all other statistics.
+// Adds the percentiles of the TCP round-trip times to `usage`. A failure is ignored, so that the
+// other statistics are still reported on a kernel without socket diagnostics.
 void measure_round_trips(NetworkUsage& usage) {
   const auto sockets = tcp_sockets(netlink::TcpSocket::State::Established);
   if (!sockets || sockets->empty()) return;

@@ -1,4 +1,5 @@
-// measure_networks() reads the statistics of network namespaces, whichever program has made them.
+// measure_networks() reads the statistics of network namespaces, regardless of which program
+// created them.
 #pragma once
 
 #include <string>
@@ -8,8 +9,9 @@
 
 namespace meseta {
 
-// For each path of a namespace. An empty one stands for the host's network, which does not count
-// the traffic of a container apart. Refused: why there are no statistics. Any thread may call it.
+// Returns, for each path in `namespaces`, the statistics of that network namespace or the reason
+// why there are none. An empty path stands for the host's network, and gives an error because a
+// container's traffic is not counted separately there. Any thread may call this function.
 [[nodiscard]] std::vector<Result<NetworkUsage>> measure_networks(
     const std::vector<std::string>& namespaces);
 

@@ -25,7 +25,9 @@ Result<void> PrivateNetwork::prepare(const ContainerConfig& container, Container
   TRY(plan_private_network(container, plan));
   if (!container.parent.empty()) plan_shared_network(container, plan.network);
   TRY(plan_names(container, plan));
-  for (ContainerPlan::Mount& mount : plan.mounts) {  // A copy would miss later names.
+  // Mount the file `hosts` instead of copying it, because a copy would miss the names that are
+  // added later.
+  for (ContainerPlan::Mount& mount : plan.mounts) {
     if (mount.source != plan.network.folder + "/hosts") continue;
     mount.kind = ContainerPlan::Mount::Kind::Provided;
     mount.read_only = container.wants.image.empty() || container.wants.read_only;

@@ -1,5 +1,5 @@
-// `network/private` is the isolator that joins a container with the label meseta.private_address to
-// the private network. The tasks of a group share one place there.
+// The isolator `network/private` connects a container that has the label meseta.private_address to
+// the private network. The tasks of a task group share one network namespace and address.
 #pragma once
 
 #include <array>
@@ -10,12 +10,14 @@
 
 namespace meseta {
 
-// The settings below /proc/sys/net that a container in the private network has before its own
-// sysctls. As in Docker, an image then needs no capability for port 80 or for ping.
+// The settings below /proc/sys/net that a container in the private network starts with, before its
+// own sysctls are applied. As in Docker, they let a program listen on port 80 and use ping without
+// any capability.
 inline constexpr auto kPrivateNetworkSettings = std::to_array<std::pair<const char*, const char*>>(
     {{"ipv4/ip_unprivileged_port_start", "0"}, {"ipv4/ping_group_range", "0 2147483647"}});
 
-// For both containerizers: the folder of the network and the hostname.
+// Plans the container's private address, network folder, name resolution and hostname. Both the
+// Mesos and the Docker containerizer use it.
 [[nodiscard]] Result<void> plan_private_network(const ContainerConfig& container,
                                                 ContainerPlan& plan);
 

@@ -17,10 +17,12 @@ namespace meseta {
 
 namespace {
 
-// In the network's folder. It names the process that has last run ADD or CHECK.
+// A file in the network's folder that holds the id of the agent process which last ran ADD or
+// CHECK.
 constexpr const char* kCheckedByFile = "/checked_by";
 
-// The agent that runs DEL may have another working folder.
+// Makes each folder in a colon-separated list absolute, because the agent that later runs DEL may
+// have a different working folder.
 std::string absolute_folders(const std::string& folders) {
   std::string all;
   std::istringstream list(folders);
@@ -31,7 +33,8 @@ std::string absolute_folders(const std::string& folders) {
   return all;
 }
 
-// A file that has become invalid stops only the tasks that need it.
+// Returns the configuration of the network `name`. Errors in other files are ignored, so that a
+// file that has become invalid fails only the tasks that need it.
 Result<CniConfig> network_named(const std::string& name, const CniConfigs& configs) {
   const auto found = configs.networks.find(name);
   if (found != configs.networks.end()) return found->second;
@@ -59,7 +62,8 @@ Result<void> check_port_mapping(const api::Container::Docker::Port& port, const 
                 ": expected tcp, udp or sctp");
 }
 
-// Returns the resolv.conf of the first network that has default settings, or an empty text.
+// Returns the resolv.conf text for the first of the plan's networks that has default settings in
+// `dns`, or an empty string if none has.
 std::string default_resolver(const ContainerPlan& plan, const DefaultDns& dns) {
   for (const ContainerPlan::Cni::Joined& network : plan.cni.networks) {
     const auto config = CniConfig::parse(network.config);
@@ -116,7 +120,8 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
       TRY(check_port_mapping(port, owned, shared ? "executor" : "task"));
     TRY(config->add_request(request));
     plan.cni.networks.push_back({.config = config->text(), .info = request.info});
-    // Labels can make it too large to be read again.
+    // Check that the stored configuration can be parsed again, because the task's labels can make
+    // it too large.
     if (const auto stored = CniConfig::parse(plan.cni.networks.back().config); !stored) {
       return refuse("network '" + request.name +
                     "' with the task's NetworkInfo: " + stored.error().message);

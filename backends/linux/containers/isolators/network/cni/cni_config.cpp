@@ -38,7 +38,8 @@ std::string serialized(const JsonValue& value) {
   return json_array(value.items, serialized);
 }
 
-// `object` is JSON, or empty. It keeps its other fields.
+// Sets the field `name` in `object`, which is the text of a JSON object or is empty. The other
+// fields are kept.
 void set_field(std::string& object, const char* name, const std::string& json) {
   CniConfig::Fields fields = object_fields(parse_json(object).value_or(JsonValue()));
   fields[name] = json;
@@ -50,7 +51,8 @@ bool is_true_in(const JsonValue* object, std::string_view name) {
   return field != nullptr && field->text == "true";
 }
 
-// Names of networks and of plugins become names of files.
+// Returns the name in `field`. Only a few characters are allowed, because the names of networks and
+// plugins are used as file names.
 Result<std::string> name_field(const JsonValue& object, const std::string& field) {
   std::string name = string_field(object, field);
   const auto allowed = [](unsigned char c) {
@@ -67,7 +69,8 @@ std::string port_mapping_json(const api::Container::Docker::Port& port) {
                                        {"protocol", json_quoted(port.protocol)}});
 }
 
-// The column of a JSON error counts from the beginning of the text, but editors show lines.
+// Formats an error in the file at `path`. A JSON syntax error gets a line number, because the
+// parser reports only an offset from the start of the text.
 std::string error_in_file(const std::string& path, std::string_view text,
                           const std::string& error) {
   const auto found = find_json_fault(text);
@@ -129,7 +132,7 @@ std::string CniConfig::text() const {
 Result<void> CniConfig::add_request(const api::Container::Network& request) {
   bool mapped = request.ports.empty();
   for (Plugin& plugin : plugins) {
-    // Plugins that were written for Mesos look for labels here.
+    // Plugins that were written for Mesos look for the task's labels in this field.
     set_field(plugin.fields["args"], "org.apache.mesos",
               json_object({{"network_info", request.info}}));
     if (!plugin.maps_ports || request.ports.empty()) continue;

@@ -1,7 +1,8 @@
 // CniConfig is the configuration of one CNI network: its name and its plugins.
 //
-// A file has either one plugin (.conf) or a list of them (.conflist). Both become a list here.
-// Fields that only plugins know are passed on as they are.
+// A configuration file has either one plugin (.conf) or a list of plugins (.conflist), and both
+// forms are stored here as a list. Fields that only the plugins understand are passed to them
+// unchanged.
 #pragma once
 
 #include <map>
@@ -16,40 +17,47 @@
 namespace meseta {
 
 struct CniConfig {
-  using Fields = std::map<std::string, std::string>;  // Of an object. The values are JSON.
+  // The fields of a JSON object by name. Each value is JSON text.
+  using Fields = std::map<std::string, std::string>;
 
   struct Plugin {
-    std::string type;  // The name of its program.
+    std::string type;  // The name of the plugin's program.
     bool maps_ports = false;
     Fields fields;
   };
 
   std::string name;
-  std::string version;  // Of the CNI specification.
+  std::string version;  // The version of the CNI specification.
   bool check_enabled = true;
-  std::vector<Plugin> plugins;  // At least one, in the order of ADD.
+  // The plugins, in the order in which ADD runs them. There is at least one.
+  std::vector<Plugin> plugins;
 
   [[nodiscard]] static Result<CniConfig> parse(std::string_view json);
-  // What parse() reads as the same configuration.
+  // Returns this configuration as JSON that parse() can read back.
   [[nodiscard]] std::string text() const;
 
-  // Passes what a container asks of this network on to the plugins.
+  // Adds a container's NetworkInfo and port mappings to the plugins' configurations. Fails if no
+  // plugin can map the requested ports.
   [[nodiscard]] Result<void> add_request(const api::Container::Network& request);
-  // The standard input of a plugin. `result`: of an earlier ADD, or empty.
+  // Returns the JSON for the standard input of `plugin`. `result` is the result of an earlier ADD,
+  // or empty if there is none.
   [[nodiscard]] std::string input_of(const Plugin& plugin, const std::string& result) const;
-  // Version 0.4.0 has added CHECK, and gives DEL the result of ADD.
+  // Returns true for CNI versions before 0.4.0. They have no CHECK, and do not pass the result of
+  // ADD to DEL.
   [[nodiscard]] bool before_check() const { return version < "0.4.0"; }
 };
 
-// The files .conf, .conflist and .json of a folder.
+// CniConfigs holds the networks that the .conf, .conflist and .json files in a folder define.
 struct CniConfigs {
-  std::map<std::string, CniConfig> networks;  // By name.
-  std::vector<std::string> errors;            // One for each file that cannot be used.
+  // The configuration of each network, by the network's name.
+  std::map<std::string, CniConfig> networks;
+  std::vector<std::string> errors;  // One error message for each file that cannot be used.
 
   [[nodiscard]] static CniConfigs read(const std::string& folder);
 };
 
-// Empty if the object has no such field, or if that is not a string.
+// Returns the string in the field `name` of `object`, or an empty string if the field is missing or
+// has another type.
 [[nodiscard]] std::string string_field(const JsonValue& object, std::string_view name);
 
 }  // namespace meseta

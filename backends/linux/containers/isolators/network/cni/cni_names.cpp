@@ -25,7 +25,8 @@ void mount_name_file(const std::string& name, const api::Container& wants, Conta
     return place == target + "/" || place == "/etc/";
   };
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), covers)) return;
-  // A mount needs a file to cover, and none is made in the host's /etc.
+  // Without an image, skip a file that the host lacks. A mount needs an existing file as its mount
+  // point, and Meseta creates no files in the host's /etc.
   if (wants.image.empty() && access(target.c_str(), F_OK) != 0) return;
   std::erase_if(plan.mounts, [&](const auto& mount) { return mount.target == target; });
   plan.mounts.push_back({.kind = ContainerPlan::Mount::Kind::Agent,

@@ -1,8 +1,8 @@
-// The names of a container in CNI networks are its hostname and three files of /etc: `hostname`,
-// `hosts` and `resolv.conf`.
+// These functions set up name resolution for a container in CNI networks: its hostname, and the
+// files `hostname`, `hosts` and `resolv.conf` in /etc.
 //
-// The files are in the network's folder. They are planned before the addresses are known, and
-// written after ADD.
+// The files are stored in the network's folder. Their mounts are planned before the container's
+// addresses are known, and the files are written after ADD.
 #pragma once
 
 #include <vector>
@@ -13,11 +13,13 @@
 
 namespace meseta {
 
-// The plan must have its file system and its network's folder. Refused: invalid hostname.
+// Plans the hostname and the mounts of the three files. The container's file system and network
+// folder must already be planned. Fails if the hostname is invalid.
 [[nodiscard]] Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan);
 
-// `default_resolver` is the resolv.conf for results without a name server. If it is empty, too, the
-// container gets the name servers of the host.
+// Writes the three files from the `results` of ADD. If no result has a name server,
+// `default_resolver` is used as resolv.conf. If that is also empty, the container gets the host's
+// name servers.
 [[nodiscard]] Result<void> write_names(const ContainerPlan& plan,
                                        const std::vector<CniResult>& results,
                                        const std::string& default_resolver = {});

@@ -20,7 +20,8 @@ constexpr const char* kCniLockFile = "/cni.lock";
 
 std::string cni_interface(std::size_t index) { return "eth" + std::to_string(index); }
 
-// Plugins refuse a plain file, which is what remains without the mount.
+// Returns true if a network namespace is mounted at `path`. Without the mount, only a plain file
+// remains, and plugins refuse such a path.
 bool holds_namespace(const std::string& path) {
   struct statfs about {};
   return statfs(path.c_str(), &about) == 0 && about.f_type == NSFS_MAGIC;
@@ -35,7 +36,8 @@ Result<void> store_cni_file(const std::string& path, const std::string& text) {
 
 CniNetworks::CniNetworks(const ContainerPlan& plan)
     : folder_(plan.network.folder), plan_(plan.cni) {
-  // A shared network has the configuration that its first member has found.
+  // Use the copy in the network's folder if the plan has no networks, or if the network is shared.
+  // A shared network keeps the configuration with which its first member created it.
   if ((!plan_.networks.empty() && plan.network.member.empty()) || folder_.path().empty()) return;
   const auto copy = parse_container_plan(read_file(folder_.path() + kCniPlanFile).value_or(""));
   if (copy && !copy->cni.networks.empty()) plan_ = copy->cni;
@@ -53,7 +55,7 @@ Result<std::vector<CniResult>> CniNetworks::add() const {
   return results;
 }
 
-// Each plugin gets the result of the one before it.
+// Runs ADD for one network. Each plugin gets the result of the previous plugin.
 Result<CniResult> CniNetworks::add(std::size_t index) const {
   const auto config = CniConfig::parse(plan_.networks[index].config);
   TRY(config);
@@ -100,7 +102,8 @@ Result<void> CniNetworks::remove(std::size_t index) const {
   Result<void> outcome;
   for (auto plugin = config->plugins.rbegin(); plugin != config->plugins.rend(); ++plugin) {
     const auto done = run("DEL", index, *config, *plugin, passed);
-    // A configuration that ADD has refused fails each DEL, too. It must not keep the namespace.
+    // Ignore a failed DEL if ADD never succeeded. A configuration that ADD refused also fails every
+    // DEL, and would keep the namespace from ever being removed.
     if (!done && result) outcome = tl::unexpected(done.error());
   }
   if (outcome) ::unlink(result_path(index).c_str());

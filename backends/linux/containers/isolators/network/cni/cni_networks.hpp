@@ -1,11 +1,12 @@
-// CniNetworks are the CNI networks of one container. The first is its eth0, the second its eth1.
+// CniNetworks manages the CNI networks of one container. The first network is the container's eth0,
+// the second is eth1, and so on.
 //
-// They need only the plan, which has the configurations as they were at the launch. So a container
-// leaves its networks whatever files and flags the agent has by then, and also after the computer
-// has restarted. The network's folder (network_folder.hpp) has:
+// The class needs only the container's plan, which has the configurations as they were at the
+// launch. A container can therefore be disconnected even after the agent's files or flags have
+// changed, or the machine has restarted. The network's folder (network_folder.hpp) contains:
 //
-//     cni         a copy of that part of the plan, for a network whose task has no folder any more
-//     cni.lock    see cni_plugin.hpp
+//     cni         a copy of the plan's CNI part, for when the task's folder has been removed
+//     cni.lock    the lock that running plugins hold (see cni_plugin.hpp)
 //     ethN        the result of ADD, until DEL has succeeded
 #pragma once
 
@@ -21,16 +22,19 @@
 
 namespace meseta {
 
-// All functions but status() wait for plugins. Without CNI networks they do nothing.
+// All functions except status() run plugins and block until they have exited. For a container
+// without CNI networks, the functions do nothing.
 class CniNetworks {
  public:
   explicit CniNetworks(const ContainerPlan& plan);
 
-  // ADD. Refused: remove() undoes what was done so far.
+  // Runs ADD for each network, and returns the results. After a failure, call remove() to undo the
+  // steps that succeeded.
   [[nodiscard]] Result<std::vector<CniResult>> add() const;
-  // CHECK, where the configuration allows it.
+  // Runs CHECK for each network whose configuration supports it.
   [[nodiscard]] Result<void> check() const;
-  // DEL, in reverse order. It runs every plugin, also after an error, and can be repeated.
+  // Runs DEL for each network, in reverse order. It runs every plugin even after an error, and can
+  // be called repeatedly.
   [[nodiscard]] Result<void> remove() const;
 
   [[nodiscard]] std::vector<api::NetworkStatus> status() const;

@@ -33,9 +33,12 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kPluginOutputMax = kJsonSizeMax;  // Bytes, of stdout and of stderr each.
-constexpr std::size_t kPluginMessageMax = 1'000;        // Bytes.
-constexpr int kPluginLock = 3;                          // The descriptor in the plugin.
+// The most bytes that a plugin may write to stdout, and also to stderr.
+constexpr std::size_t kPluginOutputMax = kJsonSizeMax;
+// The most bytes of a plugin's error message that are reported.
+constexpr std::size_t kPluginMessageMax = 1'000;
+// The number of the descriptor at which a plugin inherits the container's lock.
+constexpr int kPluginLock = 3;
 
 class PluginDeadline {
  public:
@@ -52,8 +55,9 @@ class PluginDeadline {
   std::chrono::steady_clock::time_point end_;
 };
 
-// A pipe from the plugin. The agent keeps both ends open: it waits for the end of the plugin, not
-// for that of the pipe, which a daemon of the plugin may hold.
+// A pipe that collects a plugin's output. The agent keeps both ends open and waits for the plugin
+// to exit. It cannot wait for the end of the pipe, because a daemon that the plugin started may
+// keep the pipe open.
 struct PluginOutput {
   Descriptor reader;
   Descriptor writer;
@@ -67,7 +71,7 @@ struct PluginOutput {
     return fcntl(reader.get(), F_SETFL, O_NONBLOCK) == 0;
   }
 
-  // False: the plugin has written too much.
+  // Appends the available output to `text`. Returns false if the plugin has written too much.
   [[nodiscard]] bool read_available() {
     std::array<char, 4'096> part{};
     while (text.size() <= kPluginOutputMax) {
@@ -80,7 +84,9 @@ struct PluginOutput {
 };
 
 struct PluginStreams {
-  Descriptor input;  // A file, so that the agent need not wait for the plugin to read it.
+  // The plugin's stdin. It is a file instead of a pipe, so that the agent does not have to wait for
+  // the plugin to read it.
+  Descriptor input;
   PluginOutput output;
   PluginOutput errors;
 
@@ -92,7 +98,8 @@ struct PluginStreams {
     return refuse(strerror(errno));
   }
 
-  // Refused: the plugin may still run.
+  // Collects the output until the process `pid` exits. After an error, such as a timeout, the
+  // plugin may still be running.
   [[nodiscard]] Result<void> read_until_exit(int pid, Duration timeout) {
     const Descriptor process(static_cast<int>(syscall(SYS_pidfd_open, pid, 0)));
     if (process.get() < 0) return refuse(strerror(errno));
@@ -110,7 +117,8 @@ struct PluginStreams {
                   " (--network-cni-plugin-timeout)");
   }
 
-  // A plugin should report an error as JSON on stdout. One that crashes does not.
+  // Returns the error message of a failed plugin. A plugin should report errors as JSON on stdout.
+  // If it did not, as after a crash, the message has its exit status and raw output.
   [[nodiscard]] std::string failure(int status) const {
     const JsonValue error = parse_json(output.text).value_or(JsonValue());
     std::string message = string_field(error, "msg");
@@ -144,7 +152,8 @@ Result<Descriptor> take_plugin_lock(const std::string& path, Duration timeout) {
   return await_lock(path).map([](int file) { return Descriptor(file); });
 }
 
-// Plugins run programs such as iptables, which the path of a service may lack.
+// Returns the environment for a plugin. The system folders are added to PATH, because plugins run
+// programs such as iptables, which the PATH of a system service may not include.
 std::vector<std::string> plugin_variables(const CniCall& call) {
   const char* const path = std::getenv("PATH");
   const std::string own = path == nullptr || *path == '\0' ? "" : std::string(path) + ":";
@@ -188,10 +197,13 @@ Result<std::string> CniCall::run(const std::string& plugin, const std::string& i
   const auto pid = spawn_plugin(*program, *this, streams, held->get());
   TRY(pid);
   const auto ended = streams.read_until_exit(*pid, timeout);
-  if (!ended) ::kill(-*pid, SIGKILL);  // With the plugins that it has started.
+  // Kill the whole process group, which includes any plugins that this plugin has started.
+  if (!ended) ::kill(-*pid, SIGKILL);
   int status = 0;
   while (waitpid(*pid, &status, 0) < 0 && errno == EINTR) continue;
-  if (held->get() >= 0) flock(held->get(), LOCK_UN);  // A daemon of the plugin would keep it.
+  // Unlock explicitly, because a daemon that the plugin started would otherwise keep holding the
+  // lock.
+  if (held->get() >= 0) flock(held->get(), LOCK_UN);
   TRY(ended);
   if (status != 0) return refuse(streams.failure(status));
   return std::move(streams.output.text);

@@ -1,8 +1,9 @@
-// CniCall is one run of a CNI plugin, with limits on its time and on its output.
+// A CniCall is one run of a CNI plugin, with limits on its time and on the size of its output.
 //
-// A plugin goes on when its agent is killed, and could take an address after the next agent's DEL.
-// So each plugin inherits a lock of its container. The next call waits for that lock, and kills a
-// plugin that keeps it for longer than the time limit.
+// A plugin keeps running when its agent is killed, and could allocate an address after the
+// restarted agent has run DEL. To prevent that, each plugin inherits a lock that belongs to its
+// container. The next call waits for this lock, and kills a plugin that holds it for longer than
+// the time limit.
 #pragma once
 
 #include <string>
@@ -13,19 +14,23 @@
 namespace meseta {
 
 struct CniCall {
-  std::string command;         // ADD, DEL or CHECK.
-  std::string container;       // Its id.
-  std::string namespace_path;  // Empty: the namespace is gone.
+  std::string command;    // The CNI command: ADD, DEL or CHECK.
+  std::string container;  // The id of the container.
+  // The path of the container's network namespace, or empty if the namespace has been removed.
+  std::string namespace_path;
   std::string interface;
-  std::string folders;  // Of the plugins, separated by colons.
-  std::string lock;     // Path of the container's lock. Empty: no other plugin can be running.
+  std::string folders;  // The folders that contain the plugins, separated by colons.
+  // The path of the container's lock file. It is empty if no other plugin can be running, so that
+  // no lock is needed.
+  std::string lock;
   Duration timeout;
 
-  // Returns the standard output of the plugin, when it has ended.
+  // Runs `plugin` with `input` on its standard input, waits for it to exit, and returns its
+  // standard output.
   [[nodiscard]] Result<std::string> run(const std::string& plugin, const std::string& input) const;
 };
 
-// The path of the plugin in the first of the folders that has it.
+// Returns the path of `plugin` in the first of the colon-separated `folders` that contains it.
 [[nodiscard]] Result<std::string> find_cni_plugin(const std::string& plugin,
                                                   const std::string& folders);
 

@@ -52,7 +52,8 @@ Result<CniResult> CniResult::parse(std::string_view json) {
   for (const JsonValue& ip : list_field(*root, "ips")) {
     TRY(add_cni_address(string_field(ip, "address"), result));
   }
-  for (const char* const family : {"ip4", "ip6"}) {  // Before version 0.3.0.
+  // CNI versions before 0.3.0 have these fields instead of `ips`.
+  for (const char* const family : {"ip4", "ip6"}) {
     const JsonValue* const ip = root->find(family);
     if (ip == nullptr || ip->kind == JsonValue::Kind::Null) continue;
     TRY(add_cni_address(string_field(*ip, "ip"), result));

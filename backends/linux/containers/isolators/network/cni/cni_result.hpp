@@ -1,4 +1,5 @@
-// CniResult is what the plugins of a network have given a container: addresses and name servers.
+// CniResult holds the addresses and name servers that the plugins of a network have assigned to a
+// container.
 #pragma once
 
 #include <string>
@@ -10,10 +11,11 @@
 namespace meseta {
 
 struct CniResult {
-  std::vector<std::string> addresses;  // Without the lengths of their prefixes.
-  std::string resolver;                // As in resolv.conf(5). Empty: there is no name server.
+  std::vector<std::string> addresses;  // The IP addresses, without prefix lengths.
+  // The DNS settings in the format of resolv.conf(5), or empty if there is no name server.
+  std::string resolver;
 
-  // Reads the answer to ADD, in any version of the specification.
+  // Parses a plugin's output for ADD, in any version of the CNI specification.
   [[nodiscard]] static Result<CniResult> parse(std::string_view json);
 };
 

@@ -12,7 +12,8 @@ constexpr netlink::Handle kShaper = 0x1'0000;
 constexpr netlink::Handle kRateClass = 0x1'0001;
 constexpr netlink::Handle kQueue = 0x2'0000;
 
-// What is sent in a tenth of a second. A timer that comes late by less costs no bandwidth.
+// Returns the bytes that are sent at `rate` in a tenth of a second, between `bytes_min` and 64 MiB.
+// With a burst of this size, a kernel timer that fires up to 0.1 s late costs no bandwidth.
 std::uint32_t tenth_of(std::int64_t rate, std::int64_t bytes_min) {
   constexpr std::int64_t kBytesMax = 64U << 20U;
   return static_cast<std::uint32_t>(std::clamp(rate / 10, bytes_min, kBytesMax));
@@ -35,7 +36,8 @@ std::int64_t rate_per_cpu(std::int64_t link_speed, std::int64_t cpus_milli) {
 Result<void> limit_bandwidth(netlink::Socket& socket, const netlink::Link& link, std::int64_t rate,
                              QueueKind queue) {
   constexpr std::int64_t kBurstBytesMin = 1'600;
-  constexpr std::int64_t kQueueBytesMin = 256U << 10U;  // A local packet can have 64 KiB.
+  // The queue must hold several local packets, each of which can have 64 KiB.
+  constexpr std::int64_t kQueueBytesMin = 256U << 10U;
   const bool limited = link.qdisc == "htb";
   if (rate == 0) return limited ? remove_qdisc(socket, link, netlink::kRoot) : Result<void>();
   if (!limited)

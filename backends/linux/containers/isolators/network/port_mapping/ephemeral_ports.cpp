@@ -9,7 +9,8 @@ namespace meseta::port_mapping {
 Result<PortBlock> EphemeralPorts::take(PortSwitch& ports) {
   const std::scoped_lock lock(mutex_);
   for (; !free_.empty(); free_.pop_back()) {
-    const auto taken = ports.is_taken(free_.back());  // By another agent on this computer.
+    // Another agent on this machine may have taken the block.
+    const auto taken = ports.is_taken(free_.back());
     TRY(taken);
     if (!*taken) break;
   }

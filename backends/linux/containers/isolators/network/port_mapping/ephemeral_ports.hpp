@@ -1,8 +1,10 @@
-// EphemeralPorts is the pool from which each container gets a block for its outgoing connections.
+// EphemeralPorts is the pool from which each container gets a block of ports for its outgoing
+// connections.
 //
-// It hands out all free blocks in turn, and then asks the kernel which are free again. So nothing
-// is given back or recovered. A block also rests for a while before its next use, which is good
-// because peers remember closed connections.
+// The pool hands out all free blocks in order, and then asks the kernel which blocks have become
+// free. Blocks therefore never have to be returned, or recovered after a restart. A block also
+// stays unused for a while before it is reused, which helps because peers remember closed
+// connections.
 #pragma once
 
 #include <mutex>
@@ -18,14 +20,16 @@ class EphemeralPorts {
   EphemeralPorts(std::vector<Range> pool, std::uint32_t block_size)
       : pool_(std::move(pool)), block_size_(block_size) {}
 
-  // The caller attaches a container with the block before it gives up the switch.
+  // Returns a free block. The caller must attach a container with the block before it releases the
+  // PortSwitch `ports`.
   [[nodiscard]] Result<PortBlock> take(PortSwitch& ports);
 
  private:
   const std::vector<Range> pool_;
   const std::uint32_t block_size_;
   std::mutex mutex_;
-  std::vector<PortBlock> free_;  // The last one is next.
+  // The blocks that are still to be handed out. The last element is used next.
+  std::vector<PortBlock> free_;
 };
 
 }  // namespace meseta::port_mapping

@@ -8,7 +8,7 @@ using netlink::Filter;
 using Action = Filter::Action;
 using Key = Filter::Key;
 
-// Lower priorities are left to the operator's own filters.
+// Lower priority numbers, which are tried first, are left for the operator's own filters.
 constexpr netlink::FilterTable kIpRoot{5'051, netlink::Protocol::Ip};
 constexpr netlink::FilterTable kArpRoot{5'052, netlink::Protocol::Arp};
 constexpr netlink::FilterTable kPortTable{kIpRoot.priority, kIpRoot.protocol, 0x501};
@@ -16,13 +16,16 @@ constexpr netlink::FilterTable kCopyTable{kIpRoot.priority, kIpRoot.protocol, 0x
 constexpr netlink::FilterTable kSourceTable{kIpRoot.priority, kIpRoot.protocol, 0x503};
 constexpr std::uint32_t kBuckets = kPorts / kBucketPorts;
 
-// Offsets in a packet of IPv4.
+// Byte offsets in an IPv4 packet.
 constexpr int kSourceAt = 12;
 constexpr int kDestinationAt = 16;
-constexpr int kPortsAt = 20;  // That of the source is the upper half.
+// The source port is the upper half of this word, and the destination port is the lower half.
+constexpr int kPortsAt = 20;
 
-constexpr Key kNoOptions{{0, 0xff00'0000}, 0x4500'0000};  // Options would move the ports.
-constexpr Key kFirstFragment{{4, 0x1fff}, 0};             // Later ones have data in their place.
+// Matches a packet without IP options. Options would shift the ports to another offset.
+constexpr Key kNoOptions{{0, 0xff00'0000}, 0x4500'0000};
+// Matches the first fragment of a packet. Later fragments have payload where the ports would be.
+constexpr Key kFirstFragment{{4, 0x1fff}, 0};
 constexpr Key kIcmp{{8, 0xff'0000}, 1U << 16U};
 constexpr Key kTcp{{8, 0xff'0000}, 6U << 16U};
 constexpr Key kUdp{{8, 0xff'0000}, 17U << 16U};
@@ -50,14 +53,16 @@ Filter by_destination_port(Key protocol, Key address) {
   return jump({protocol, address, kNoOptions, kFirstFragment}, kPortTable, kByDestinationPort);
 }
 
-// `root` gets the places of the root table for IP, in order. The others have theirs.
+// Gives the filters in `root` consecutive positions in the root table for IP, and returns them
+// followed by `others`, which already have positions.
 std::vector<Filter> in_order(std::vector<Filter> root, const std::vector<Filter>& others = {}) {
   for (std::uint32_t i = 0; i < root.size(); ++i) root[i].place = {kIpRoot, 0, i + 1};
   root.insert(root.end(), others.begin(), others.end());
   return root;
 }
 
-// The blocks of a bucket form a binary tree, and are numbered as in a heap.
+// Returns the position of the filter for `ports`. The possible blocks in a bucket form a binary
+// tree, and are numbered like the nodes of a binary heap.
 netlink::FilterPlace place_of_block(PortBlock ports) {
   return {kPortTable, ports.first / kBucketPorts,
           (kBucketPorts + ports.first % kBucketPorts) / ports.size};
@@ -70,12 +75,13 @@ FixedFilters public_link_filters(const HostNetwork& host) {
   return {{{kPortTable, kBuckets}, {kCopyTable, 1}},
           in_order(
               {
-                  // These sources are forged. The host drops them; a container would not.
+                  // Packets from outside with these source addresses are forged. Pass them to the
+                  // host, which drops them, whereas a container would accept them.
                   pass({host_at(kSourceAt, host)}),
                   pass({localhost_at(kSourceAt)}),
                   by_destination_port(kTcp, to_host),
                   by_destination_port(kUdp, to_host),
-                  pass({kIcmp, kEchoRequest, kFirstFragment}),  // Only the host answers.
+                  pass({kIcmp, kEchoRequest, kFirstFragment}),  // Only the host answers pings.
                   jump({kIcmp, to_host, kNoOptions}, kCopyTable),
               },
               {at({kArpRoot}, jump({}, kCopyTable))})};
@@ -102,7 +108,8 @@ FixedFilters veth_filters(const HostNetwork& host) {
                   jump({kTcp, from_host, kNoOptions, kFirstFragment}, kSourceTable),
                   jump({kUdp, from_host, kNoOptions, kFirstFragment}, kSourceTable),
                   redirect({kIcmp, from_host}, outside),
-                  // The host drops all else, but the later fragments of UDP.
+                  // Pass everything else to the host, which drops it. The exception is the later
+                  // fragments of UDP packets, which have no ports and are sent out.
                   pass({kFirstFragment}),
                   redirect({kUdp, from_host}, outside),
               },

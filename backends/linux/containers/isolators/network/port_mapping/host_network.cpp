@@ -8,7 +8,8 @@ namespace meseta::port_mapping {
 
 namespace {
 
-// The kernel lists the preferred route first.
+// Returns the link `name`, or the link of the default route if `name` is empty. Among several
+// default routes it takes the first, because the kernel lists the preferred route first.
 Result<netlink::Link> find_public_link(netlink::Socket& socket, const std::string& name,
                                        const std::vector<netlink::Route>& routes) {
   const auto links = netlink::links(socket);

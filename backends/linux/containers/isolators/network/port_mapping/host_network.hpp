@@ -1,4 +1,5 @@
-// HostNetwork is the part of a computer's network that containers share: one link, one address.
+// HostNetwork describes the part of a machine's network that containers share: one link and one
+// address.
 #pragma once
 
 #include <string>
@@ -8,16 +9,18 @@
 
 namespace meseta::port_mapping {
 
-// The loopback link has the first index in each namespace.
+// Returns the loopback link, which has index 1 in every network namespace.
 [[nodiscard]] inline netlink::Link loopback() { return {.index = 1, .name = "lo"}; }
 
 struct HostNetwork {
-  netlink::Link link;  // The public link. It has a MAC address.
+  // The public link, through which the host reaches other machines. It always has a MAC address.
+  netlink::Link link;
   netlink::Address address;
-  std::vector<netlink::Route> routes;  // Through the link.
+  std::vector<netlink::Route> routes;  // The routes that go through `link`.
   std::vector<netlink::Neighbour> neighbours;
 
-  // `link`: its name; empty: the link of the default route.
+  // Reads the settings of the link with the name `link`. If the name is empty, the link of the
+  // default route is used.
   [[nodiscard]] static Result<HostNetwork> read(netlink::Socket& socket, const std::string& link);
 };
 

@@ -13,14 +13,17 @@ namespace meseta::port_mapping {
 
 namespace {
 
-// In the network's folder. It is a symbolic link, as that is never half written.
+// A file in the network's folder that records the name of the public link. The name is stored as
+// the target of a symbolic link, because a link is created atomically.
 constexpr const char* kPublicLinkFile = "/public_link";
 
 Result<netlink::Socket> socket_in(const NetworkNamespace& inside) {
   return inside.run([] { return netlink::Socket::open(); });
 }
 
-// The name has only the beginning of the id, which another container may share.
+// Returns the container's veth, or nothing if it has none. The veth's name holds only the beginning
+// of the container's id, which another container may share, so the full id in the alias is checked
+// too.
 Result<std::optional<netlink::Link>> find_veth(netlink::Socket& socket,
                                                const NetworkFolder& folder) {
   auto veth = find_link(socket, veth_name(folder.container()));
@@ -32,8 +35,8 @@ std::string veth_of(const ContainerPlan& plan) {
   return veth_name(NetworkFolder(plan.network.folder).container());
 }
 
-// One request gets the counters of all containers. If it fails, the next sample covers both
-// intervals.
+// Takes one rate sample for all containers with a single netlink request. If the request fails, the
+// next sample covers both intervals.
 void sample_rates(Sampler<RateHistory>& sampler) {
   auto socket = netlink::Socket::open();
   if (!socket) return;
@@ -85,7 +88,8 @@ Result<void> PortMapping::prepare(const ContainerConfig& container, ContainerPla
   return check_managed(Ranges(container.executor_ports));
 }
 
-// Other ports belong to the host, or are the ephemeral ones of containers.
+// Fails unless all `ports` are among the agent's `ports` resource. Other ports belong to the host,
+// or are ephemeral ports of containers.
 Result<void> PortMapping::check_managed(const Ranges& ports) const {
   Ranges foreign = ports;
   foreign.subtract(Ranges(options_.ports));
@@ -106,7 +110,8 @@ Result<void> PortMapping::connect(const ContainerPlan& plan) const {
   TRY(share_address(*socket, host_, *inside, folder.container()));
   auto inner = socket_in(*inside);
   TRY(inner);
-  // After both ends are up: when it is asked, the kernel notes at once that the link can send.
+  // Query the veth after both of its ends are up. The query makes the kernel notice immediately
+  // that the link can send.
   const auto veth = get_link(*socket, veth_name(folder.container()));
   TRY(veth);
 
@@ -170,13 +175,14 @@ Result<void> PortMapping::disconnect(const NetworkFolder& folder) {
   const auto veth = find_veth(*socket, folder);
   TRY(veth);
   {
-    // If the public link is gone, only lo has filters.
+    // If the public link has been removed, only lo has filters left to remove.
     auto ports = PortSwitch::open(*socket, public_link->value_or(loopback()));
     TRY(ports);
     if (!*veth) return ports->remove_dead_filters();
     TRY(ports->detach(**veth));
   }
-  return remove_link(*socket, **veth);  // It takes long, so others can use the switch meanwhile.
+  // Removing a link is slow, so it is done after the PortSwitch has been released.
+  return remove_link(*socket, **veth);
 }
 
 }  // namespace meseta::port_mapping

@@ -1,7 +1,9 @@
-// PortMapping is the isolator `network/port_mapping`: each container has a network namespace of its
-// own, but the address of the host. The port of a packet decides which of them gets it.
+// PortMapping is the isolator `network/port_mapping`. Each container gets its own network
+// namespace, but uses the host's IP address. A packet's destination port decides which container
+// receives it.
 //
-// So traffic can be counted and limited for each container, and tasks need no change.
+// This allows traffic to be measured and limited for each container, without any change to the
+// tasks.
 #pragma once
 
 #include <memory>
@@ -21,15 +23,16 @@ class PortMapping final : public Isolator {
   [[nodiscard]] static Result<std::unique_ptr<const Isolator>> make(
       const PortMappingOptions& options);
 
-  // Leaves a container alone for which another isolator has planned a network.
+  // Plans the container's network, unless another isolator has already planned a network for it.
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
   [[nodiscard]] Result<void> connect(const ContainerPlan& plan) const override;
-  // Gives the container the ports of its plan, and the limits of this agent.
+  // Updates a running container to the ports in its plan and to this agent's bandwidth limits.
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const override;
   [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const override;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;
-  // Does nothing if the network was made by another isolator.
+  // Removes the filters and the veth of the network in `folder`. Does nothing if another isolator
+  // created that network.
   [[nodiscard]] static Result<void> disconnect(const NetworkFolder& folder);
 
  private:
@@ -43,7 +46,8 @@ class PortMapping final : public Isolator {
   const HostNetwork host_;
   const QueueKind queue_;
   mutable EphemeralPorts ephemeral_;
-  // The keys are the names of the veths. It is null unless the options ask for rate statistics.
+  // The rate history of each container, by the name of its veth. It is null unless the options
+  // enable rate statistics.
   std::unique_ptr<Sampler<RateHistory>> rates_;
 };
 

@@ -15,7 +15,8 @@ namespace meseta::port_mapping {
 
 namespace {
 
-// `replace`: also if another filter has the place.
+// Adds `filter` to `link`. If a different filter is at its position, that filter is replaced if
+// `replace` is true, and kept otherwise.
 Result<void> put_filter(netlink::Socket& socket, const netlink::Link& link,
                         const netlink::Filter& filter, bool replace = true) {
   const auto there = find_filter(socket, link, filter.place);
@@ -25,7 +26,7 @@ Result<void> put_filter(netlink::Socket& socket, const netlink::Link& link,
   return add_filter(socket, link, filter);
 }
 
-// Another filter in its place stays.
+// Removes `filter` from `link`. If a different filter is at its position, that filter is kept.
 Result<void> take_filter(netlink::Socket& socket, const netlink::Link& link,
                          const netlink::Filter& filter) {
   const auto there = find_filter(socket, link, filter.place);

@@ -1,16 +1,18 @@
-// PortSwitch is the filters of a host that lead ports to containers (see filter_layout.hpp).
+// PortSwitch manages the host's filters that route ports to containers (see filter_layout.hpp).
 //
-// The kernel is its only memory. The filters of a block are added in this order, and removed in the
-// opposite one:
+// It keeps no state outside of the kernel. The filters for a block of ports are added in this
+// order, and removed in the reverse order:
 //
 //     veth  -->  container's lo  -->  host's lo  -->  public link
 //
-//   1. No packet is led to a container that could not answer it.
-//   2. The filters of a veth name all ports that may lead to it. So the next process can complete
-//      or undo what a killed one has begun.
-//   3. Only filters that lead to a container's own veth are removed with it. Its ports may belong
-//      to another container by then.
-//   4. There is one PortSwitch at a time, in all threads and processes.
+// These invariants hold:
+//
+//   1. No packet is routed to a container that could not answer it.
+//   2. The filters on a veth list all ports that may be routed to that veth. A restarted agent
+//      can therefore complete or undo the work of an agent that was killed.
+//   3. When a container is removed, only the filters that point to its own veth are removed,
+//      because its ports may already belong to another container.
+//   4. Only one PortSwitch exists at a time, across all threads and processes.
 #pragma once
 
 #include <optional>
@@ -22,10 +24,12 @@
 
 namespace meseta::port_mapping {
 
-// Replaces filters that differ, such as those for an earlier address of the host.
+// Installs the `fixed` tables and filters on `link`. Existing filters that differ, such as filters
+// for an earlier address of the host, are replaced.
 [[nodiscard]] Result<void> install(netlink::Socket& socket, const netlink::Link& link,
                                    const FixedFilters& fixed);
-// None: no ports lead to this link.
+// Returns the block of ephemeral ports of the container behind `veth`, or nothing if no container
+// is attached there.
 [[nodiscard]] Result<std::optional<PortBlock>> ephemeral_ports_of(netlink::Socket& socket,
                                                                   const netlink::Link& veth);
 
@@ -33,18 +37,22 @@ class PortSwitch {
  public:
   struct Container {
     netlink::Link veth;
-    netlink::Socket* inside = nullptr;  // Null: its lo is left as it is.
+    // A netlink socket in the container's namespace. If it is null, the filters on the container's
+    // lo are not changed.
+    netlink::Socket* inside = nullptr;
   };
 
-  // Waits until no other one exists. The socket must outlive it.
+  // Returns a PortSwitch, after waiting until no other PortSwitch exists on this machine. `socket`
+  // must outlive the result.
   [[nodiscard]] static Result<PortSwitch> open(netlink::Socket& socket, netlink::Link public_link);
 
   [[nodiscard]] Result<Ranges> used_ports();
-  // Whether a container has an ephemeral block that begins with the same port.
+  // Returns true if a container has an ephemeral block that begins at the same port as `ephemeral`.
   [[nodiscard]] Result<bool> is_taken(PortBlock ephemeral);
 
   [[nodiscard]] Result<void> attach(const Container& container, PortBlock ephemeral);
-  // Ports that stay lose no packet. Does nothing unless the container is attached.
+  // Routes exactly `ports` to the container, besides its ephemeral ports. Ports that the container
+  // keeps lose no packets. Does nothing unless the container is attached.
   [[nodiscard]] Result<void> set_ports(const Container& container, const Ranges& ports);
   [[nodiscard]] Result<void> detach(const netlink::Link& veth);
   // Removes the filters whose veth was removed by another program.
@@ -54,7 +62,8 @@ class PortSwitch {
   PortSwitch(netlink::Socket& socket, netlink::Link public_link, Descriptor lock)
       : socket_(socket), public_(std::move(public_link)), lock_(std::move(lock)) {}
 
-  // `fresh`: the container gets the ports now, so they are taken from an earlier owner.
+  // Adds the filters that route `ports` to the container. `fresh` is true if the container is just
+  // getting these ports, in which case the filters of a previous owner are replaced.
   Result<void> lead_in(const Container& container, PortBlock ports, bool fresh);
   Result<void> cut_off(const Container& container, PortBlock ports);
 

@@ -1,4 +1,4 @@
-// RateHistory has the recent rates of a container's traffic, and computes their percentiles.
+// RateHistory stores the recent rates of a container's traffic, and computes their percentiles.
 #pragma once
 
 #include <array>
@@ -11,7 +11,8 @@
 
 namespace meseta::port_mapping {
 
-inline constexpr std::int64_t kRateSamplesMax = 10'000;  // For each container.
+// The most rate samples that are kept for one container.
+inline constexpr std::int64_t kRateSamplesMax = 10'000;
 
 class RateHistory {
  public:
@@ -30,8 +31,8 @@ class RateHistory {
 
   Duration window_;
   Duration interval_;
-  std::optional<Sample> counters_;  // The counters at the previous call.
-  std::deque<Sample> rates_;        // The oldest is first.
+  std::optional<Sample> counters_;  // The link's counters at the previous call of add().
+  std::deque<Sample> rates_;        // The samples within the window, oldest first.
 };
 
 }  // namespace meseta::port_mapping

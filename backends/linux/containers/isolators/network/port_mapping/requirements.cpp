@@ -19,7 +19,7 @@ namespace meseta::port_mapping {
 
 namespace {
 
-// `what` and `advice` are parts of the error.
+// Fails if `a` and `b` overlap. The error message begins with `what` and ends with `advice`.
 Result<void> check_apart(const Ranges& a, const Ranges& b, const std::string& what,
                          const std::string& advice) {
   Ranges only_a = a;
@@ -30,7 +30,7 @@ Result<void> check_apart(const Ranges& a, const Ranges& b, const std::string& wh
   return refuse(what + " overlap in " + to_string(both) + "; " + advice);
 }
 
-// The ports from which the host's own connections come.
+// Returns the source ports that the host uses for its own outgoing connections.
 Ranges local_ports_of_host() {
   Range range;
   std::istringstream(network_setting("ipv4/ip_local_port_range").value_or("")) >> range.begin >>
@@ -41,7 +41,8 @@ Ranges local_ports_of_host() {
   return ports;
 }
 
-// Bytes per second. None: the link does not tell, as most virtual ones.
+// Returns the speed of `link` in bytes per second, or nothing if the link does not report it. Most
+// virtual links do not.
 std::optional<std::int64_t> speed_of(const netlink::Link& link) {
   ethtool_cmd settings{.cmd = ETHTOOL_GSET};
   ifreq request{};

@@ -1,4 +1,5 @@
-// The requirements of port mapping are what an agent checks before it changes the host's network.
+// These functions check the requirements of port mapping. An agent calls them before it changes the
+// host's network.
 #pragma once
 
 #include "backends/linux/containers/common/port_mapping_options.hpp"
@@ -6,20 +7,24 @@
 
 namespace meseta::port_mapping {
 
-// No port may be used both by the host and by containers, or for two purposes.
+// Checks the agent's `ports` and `ephemeral_ports`. They must not overlap each other or the ports
+// that the host uses for its own outgoing connections.
 [[nodiscard]] Result<void> check_ports(const PortMappingOptions& options);
 
-// Computes each rate per CPU that is automatic. Refuses if the CPUs or the speed are unknown.
+// Computes the egress and ingress rates per CPU that are set to `auto`. Fails if the number of CPUs
+// or the speed of the link is unknown.
 [[nodiscard]] Result<void> set_automatic_rates(PortMappingOptions& options);
 
-// The window of the rate statistics must hold more than one sample, and not too many.
+// Checks that the window of the rate statistics holds more than one sample, and at most
+// kRateSamplesMax samples.
 [[nodiscard]] Result<void> check_rate_sampling(const PortMappingOptions& options);
 
-// The limits must not contradict each other, or exceed the speed of the link.
+// Checks that the bandwidth limits neither contradict each other nor exceed the speed of `link`.
 [[nodiscard]] Result<void> check_rates(const PortMappingOptions& options,
                                        const netlink::Link& link);
 
-// Tries what the options need of the kernel, in a temporary namespace. Returns its best queue.
+// Tests the kernel features that `options` need, in a temporary network namespace. Returns the best
+// kind of queue that the kernel supports.
 [[nodiscard]] Result<QueueKind> check_kernel(const PortMappingOptions& options);
 
 }  // namespace meseta::port_mapping

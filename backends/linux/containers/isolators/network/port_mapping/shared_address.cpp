@@ -6,15 +6,18 @@ namespace meseta::port_mapping {
 
 namespace {
 
-// What a lo sends must fit. For the outside, the routes have the MTU of the public link.
+// The veth's MTU must fit the large packets that a loopback link sends. For traffic to the outside,
+// the container's routes have the MTU of the public link.
 constexpr std::uint32_t kVethMtu = 65'535;
 
-// Only IPv4 is mapped. A kernel without IPv6 does not have the setting.
+// Disables IPv6 on `link`, because only IPv4 is mapped. Errors are ignored, because a kernel
+// without IPv6 does not have the setting.
 void disable_ipv6(const std::string& link) {
   static_cast<void>(set_network_setting("ipv6/conf/" + link + "/disable_ipv6", "1"));
 }
 
-// This thread is in the container's namespace.
+// Copies the host's addresses, routes and neighbours into the container's namespace. The calling
+// thread must be in that namespace.
 Result<void> imitate(const HostNetwork& host) {
   disable_ipv6(kInnerLink);
   auto socket = netlink::Socket::open();
@@ -29,8 +32,10 @@ Result<void> imitate(const HostNetwork& host) {
                    .up = true,
                    .accept_local = 1,
                    .route_localnet = 1,
-                   .rp_filter = 2,      // Loose. Unlike 0, it overrides a strict one for all links.
-                   .arp_ignore = 8}));  // Only the host answers.
+                   // 2 is the loose mode. Unlike 0, it overrides a strict mode that is set for all
+                   // links.
+                   .rp_filter = 2,
+                   .arp_ignore = 8}));  // Only the host answers ARP requests.
   TRY(add_address(*socket, *eth0, host.address));
   for (netlink::Route route : host.routes) {
     route.link = eth0->index;
@@ -68,7 +73,8 @@ Result<void> share_address(netlink::Socket& socket, const HostNetwork& host,
   const auto veth = get_link(socket, name);
   TRY(veth);
   TRY(install(socket, *veth, veth_filters(host)));
-  // No route leads to the veth, so with rp_filter the host drops what the filters let pass.
+  // The host has no route through the veth, so rp_filter makes it drop every packet that the veth's
+  // filters do not redirect.
   TRY(change_link(
       socket, *veth,
       {.alias = container, .mac = host.link.mac, .mtu = kVethMtu, .up = true, .rp_filter = 1}));
