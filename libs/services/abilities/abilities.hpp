@@ -1,9 +1,10 @@
-// Abilities are what an agent can do, as the agent has reported it. needs.hpp says which key of a
-// services file needs which ability.
+// Abilities are the features that an agent supports, as the agent has reported them. needs.hpp says
+// which key of a services file needs which ability.
 //
-// An ability that a report does not name is unknown, as all are for agents before 0.4.0. The
-// scheduler then tries the agent, and learns from the launch. Only RegistryLogins counts as lacking
-// on those agents, because no launch would show that they share a private image.
+// An ability that the agent's report does not mention is unknown. For agents older than 0.4.0, all
+// abilities are unknown. The scheduler then tries a launch on the agent, and learns from the
+// result. The one exception is RegistryLogins, which these older agents are assumed to lack,
+// because no launch would reveal that they let others use a private image.
 #pragma once
 
 #include <algorithm>
@@ -50,53 +51,60 @@ enum class Ability : std::uint8_t {
 struct AbilityTraits {
   Ability ability;
   std::string_view word;  // The name of the ability in reports.
-  std::string_view lack;  // It follows the name of an agent, as in `n1 has no Docker`.
+  // The words that follow an agent's name in a message if the agent lacks the ability, such as `has
+  // no Docker` in `n1 has no Docker`.
+  std::string_view lack;
 };
 
-// The rows are in the order of Ability.
+// Returns the traits of all abilities, in the order of the enum Ability.
 [[nodiscard]] std::span<const AbilityTraits> ability_traits();
 [[nodiscard]] const AbilityTraits& traits_of(Ability ability);
 
 struct Abilities {
   struct Lack {
     std::string why;
-    std::string remedy = {};  // Empty if `why` says what to do, or if the agent knows no remedy.
+    // How to give the agent the ability. Empty if `why` already says that, or if the agent knows no
+    // remedy.
+    std::string remedy = {};
 
     friend bool operator==(const Lack&, const Lack&) = default;
   };
 
   std::set<Ability> has = {};
   std::map<Ability, Lack> lacks = {};
-  std::string user = {};  // The agent runs as this user, so its tasks always can too.
+  // The user that the agent runs as. The agent can always run tasks as this user.
+  std::string user = {};
 
-  // Records that the agent has the ability, or else why it lacks it.
+  // Records whether the agent has the ability. If `is_present` is false, `lack` gives the reason.
   void note(Ability ability, bool is_present, Lack lack);
 
   friend bool operator==(const Abilities&, const Abilities&) = default;
 };
 
-// The abilities of all connected agents. Agents with equal reports form a group, so a question
-// about the whole cluster costs little. It shares no memory, and any thread may read it.
+// ClusterAbilities holds the abilities of all connected agents. Agents with identical reports form
+// one group, so questions about the whole cluster are cheap to answer. The object shares no memory
+// with other objects, and any thread may read it.
 struct ClusterAbilities {
   struct Group {
     Abilities abilities;
     std::size_t agents = 0;
-    std::string hostname;  // The name of one of the agents.
+    std::string hostname;  // The hostname of one agent in the group, for use in messages.
   };
 
   std::vector<Group> groups = {};
   std::map<AgentId, std::size_t> group_of = {};
-  bool is_awaited = false;  // True until the master has answered for the first time.
+  // True until the master has reported the agents' abilities for the first time.
+  bool is_awaited = false;
 
-  // Returns null for an agent that has registered after this list was made.
+  // Returns the abilities of the agent, or null if the agent registered after this list was made.
   [[nodiscard]] const Abilities* find(AgentId agent) const {
     const auto found = group_of.find(agent);
     return found == group_of.end() ? nullptr : &groups[found->second].abilities;
   }
 };
 
-// LimitedTeam says which frameworks count for a team's limit, as TeamTerms do. It has plain
-// strings, because it passes between threads.
+// LimitedTeam says which frameworks count toward a team's resource limit, as TeamTerms does in the
+// engine. It uses plain strings because it is passed between threads.
 struct LimitedTeam {
   std::string name;
   std::vector<std::string> principals;
@@ -109,17 +117,23 @@ struct LimitedTeam {
   friend bool operator==(const LimitedTeam&, const LimitedTeam&) = default;
 };
 
-// The limit that a quota sets for one resource of a role and of the roles below it. A guarantee
-// that the role does not use sets a limit for all other roles together.
+// A QuotaLimit is the limit for one resource that a quota sets for a role and the roles below it,
+// or that a team has. It can also stand for a guarantee that the role is not using, which limits
+// all other roles together.
 struct QuotaLimit {
   std::string role;
   std::string resource;
   Quantity limit;
-  Quantity used;       // By tasks and reservations. Offers do not count.
-  Quantity kept = {};  // For a guarantee: what is kept free for all guarantees. 0 for a limit.
-  // These are set in place of `role` for the limit of a team.
+  // The amount that tasks and reservations use. Resources that are only offered do not count.
+  Quantity used;
+  // If this entry stands for a guarantee: the amount that is kept free for all guarantees together.
+  // 0 for an ordinary limit.
+  Quantity kept = {};
+  // If this is the limit of a team: that team. `role` is then empty.
   LimitedTeam team = {};
-  Quantity awaited = {};  // What the team may use on agents that a new leader has not heard from.
+  // For a team's limit: the amount that the team may be using on agents that have not reregistered
+  // with a new leader yet.
+  Quantity awaited = {};
 
   friend bool operator==(const QuotaLimit&, const QuotaLimit&) = default;
 };

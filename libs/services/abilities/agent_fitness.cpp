@@ -36,7 +36,9 @@ Misfit AgentFitness::misfit_of(AgentId agent) const {
     remedy +=
         (remedy.empty() ? "" : ", or ") + std::string("exclude such agents with `constraints`");
   } else if (best_ != UINT32_MAX && !service_.has_slots() && task_.constraints.empty()) {
-    remedy.clear();  // Other agents have the ability, so its lack here is not the whole cause.
+    // Give no remedy. Other agents have the ability, so its absence on this agent is not the only
+    // reason why the instance waits.
+    remedy.clear();
   }
   return {Misfit::Kind::Ability, std::move(why), std::move(remedy)};
 }

@@ -1,5 +1,5 @@
-// AgentFitness is how well each agent of a cluster suits one task. It consults the table of needs
-// once for each group of agents.
+// AgentFitness says how well each agent of a cluster suits one task. It evaluates the table in
+// needs.cpp once for each group of agents with the same abilities.
 #pragma once
 
 #include <cstdint>
@@ -11,17 +11,22 @@ namespace meseta::services {
 
 class AgentFitness {
  public:
-  // All arguments must outlive it. With a null `cluster`, all agents suit the task equally.
+  // All arguments must outlive this object. If `cluster` is null, all agents suit the task equally
+  // well.
   AgentFitness(const ClusterAbilities* cluster, const Service& service, const TaskSpec& task);
 
-  // Returns true if the agent's report has not come yet, and could show that it is unable.
+  // Returns true if the agent's abilities are not known yet, and could turn out to be insufficient
+  // for the task.
   [[nodiscard]] bool is_awaited(AgentId agent) const;
   [[nodiscard]] bool is_unable(AgentId agent) const { return find(agent).missing != nullptr; }
-  // Returns what an unable agent lacks.
+  // Returns a description of the ability that the agent lacks. is_unable() must be true for the
+  // agent.
   [[nodiscard]] Misfit misfit_of(AgentId agent) const;
-  // Returns `unmet` of the agent's Fitness.
+  // Returns the non-essential needs of the task that the agent does not meet, as the bit set
+  // Fitness::unmet.
   [[nodiscard]] std::uint32_t unmet(AgentId agent) const { return find(agent).unmet; }
-  // Returns true if the cluster has an agent that is able and suits the task better.
+  // Returns true if the cluster has another agent that can run the task and suits it better than
+  // this agent.
   [[nodiscard]] bool has_better(AgentId agent) const;
 
  private:
@@ -31,7 +36,9 @@ class AgentFitness {
   const Service& service_;
   const TaskSpec& task_;
   std::vector<Fitness> groups_;
-  std::uint32_t best_ = UINT32_MAX;  // The lowest `unmet` of an able group.
+  // The lowest Fitness::unmet among the groups of agents that can run the task, or UINT32_MAX if no
+  // group can.
+  std::uint32_t best_ = UINT32_MAX;
 };
 
 }  // namespace meseta::services

@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::size_t kLacksShownMax = 3;
 constexpr Duration kOfferPatience = seconds(4);
-// The scheduler can learn this much later than its offers how much of a limit is in use.
+// How long after an offer it can take until the scheduler learns how much of a limit is in use.
 constexpr Duration kLimitsLag = seconds(2);
 
 std::uint32_t bits_of(KeyNeed::Weight weight) {
@@ -31,7 +31,7 @@ std::uint32_t bits_of(KeyNeed::Weight weight) {
   return bits;
 }
 
-// The instances that run without one ability.
+// A Shortfall describes the instances that run on agents which lack one particular ability.
 struct Shortfall {
   const Instance* first = nullptr;
   std::set<std::string_view> hostnames;
@@ -139,9 +139,10 @@ std::optional<Condition> find_unable_home(const Service& service, const ClusterA
 std::vector<Condition> review_limits(Service& service, const ClusterAbilities& cluster) {
   static const std::uint32_t kLimits = bits_of(KeyNeed::Weight::Limit);
   static const std::uint32_t kWanted = bits_of(KeyNeed::Weight::Wanted);
-  // The needs that are unmet, by the group of the agent, the version and the containerizer.
+  // A cache of the unmet needs, keyed by the agent's group, the version, and whether the instance
+  // runs in Docker.
   std::map<std::tuple<std::size_t, std::uint32_t, bool>, std::uint32_t> known;
-  std::map<std::size_t, Shortfall> shortfalls;  // By the row of the need.
+  std::map<std::size_t, Shortfall> shortfalls;  // Keyed by the need's row in key_needs().
   for (Instance& one : service.instances) {
     const Version* const version = service.version(one.version);
     if (!one.live() || version == nullptr) continue;
@@ -208,8 +209,8 @@ std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std:
   return std::nullopt;
 }
 
-// An instance can use what is reserved for its role although the quota is used up. So the quota is
-// not blamed if the offers have failed only for other reasons than their size.
+// An instance can use resources that are reserved for its role even if the quota is used up. So if
+// offers were rejected, the quota is blamed only if at least one of them was too small.
 std::optional<Condition> why_limit_stops(const Service& service, std::span<const QuotaLimit> quotas,
                                          const Owner& owner) {
   const Version* const version = service.terms.job ? &service.target : launched_version(service);

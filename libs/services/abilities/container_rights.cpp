@@ -18,7 +18,8 @@ constexpr auto kIpcSysctls = std::to_array<std::string_view>(
     {"fs.mqueue.*", "kernel.msgmax", "kernel.msgmnb", "kernel.msgmni", "kernel.sem",
      "kernel.shm_rmid_forced", "kernel.shmall", "kernel.shmmax", "kernel.shmmni"});
 
-// Some kernels show these settings in each network namespace, but have one value for all.
+// Some kernels show these settings in every network namespace, but keep a single value for the
+// whole machine.
 constexpr auto kSharedNetworkSysctls = std::to_array<std::string_view>(
     {"net.ipv4.tcp_allowed_congestion_control", "net.netfilter.nf_conntrack_buckets",
      "net.netfilter.nf_conntrack_expect_max", "net.netfilter.nf_conntrack_max",
@@ -48,7 +49,8 @@ bool lists_sysctl(std::span<const std::string_view> patterns, std::string_view n
                              [&](std::string_view one) { return matches_sysctl(one, name); });
 }
 
-// The dots become the slashes of a path below /proc/sys, which no such name can leave.
+// Returns true if `name` is a well-formed name of a kernel setting. Its dots become the slashes of
+// a path below /proc/sys, and no name that passes this check can lead outside of that folder.
 bool is_sysctl_name(std::string_view name) {
   constexpr std::size_t kBytesMax = 200;
   constexpr std::string_view kLetters =

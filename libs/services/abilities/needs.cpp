@@ -12,7 +12,8 @@ namespace {
 using Asked = const KeyNeed::Question&;
 using Weight = KeyNeed::Weight;
 
-// A file that does not name this amount gets it, and has asked for no limit.
+// The memory that a task gets if its file names no amount. A task with exactly this amount is
+// assumed not to have asked for a memory limit.
 constexpr Quantity kDefaultMegabytes{128'000};
 
 bool asks_for_docker(Asked q) { return q.task.containerizer == TaskSpec::Containerizer::Docker; }
@@ -23,7 +24,8 @@ bool has_image(Asked q) {
          std::ranges::any_of(q.task.before, has_own);
 }
 
-// An agent without mounts can link one path in the sandbox to another.
+// Returns true if a volume needs a real mount. A volume with two relative paths does not, because
+// an agent can make a link within the sandbox instead.
 bool mounts_volumes(Asked q) {
   return std::ranges::any_of(q.task.volumes, [](const Volume& one) {
     return one.inner.starts_with('/') || one.host.starts_with('/');
@@ -39,7 +41,9 @@ bool mounts_folders(Asked q) {
                              [](const Volume& one) { return one.inner.starts_with('/'); });
 }
 
-// An agent that cannot run an image as its own user runs it as the usual user.
+// Returns true if the task must run as a user other than the agent's user. The image's own user
+// does not count, because an agent that cannot switch to that user runs the task as the default
+// user instead.
 bool names_other_user(Asked q) {
   const std::string& user = q.task.user.empty() ? q.service.usual_user : q.task.user;
   return !user.empty() && user != q.agent.user;
@@ -58,25 +62,29 @@ bool has_memory_limit(Asked q) {
   return most != 0 && most != UINT32_MAX;
 }
 
-// Without `memory_limit`, the request is the limit.
+// Returns true if the requested memory acts as the limit. That is the case if the file requests an
+// amount other than the default, and has no `memory_limit`.
 bool is_limited_by_request(Asked q) {
   return q.task.container.megabytes_max == 0 &&
          parse_resources(q.task.resources).value_or(Resources()).scalars().get(KnownName::Mem) !=
              kDefaultMegabytes;
 }
 
-// The containerizer `process` passes any other task on to `mesos`.
+// Returns true if the task has a memory limit and is a plain command, which the containerizer
+// `process` runs itself. That containerizer passes all other tasks on to the containerizer `mesos`.
 bool is_limited_plain_command(Asked q) {
   return is_limited_by_request(q) && !has_image(q) && !mounts_volumes(q) && !mounts_data(q) &&
          !names_network(q.task) && !q.task.private_network;
 }
 
-// The isolators of the private network and of CNI give a container its host name themselves.
+// Returns true if the task sets a host name while it uses the agent's network. In the private
+// network or a CNI network, the network's isolator sets the host name.
 bool names_host_in_network_of_agent(Asked q) {
   return !q.task.container.hostname.empty() && !q.task.private_network && !names_network(q.task);
 }
 
-// Compose has no sizes, so its users expect no limit.
+// Returns true if the size of the task's volume is meant as a limit. Compose files have no volume
+// sizes, so their users expect no limit.
 bool sizes_data(Asked q) { return !q.task.data.empty() && q.service.project.empty(); }
 
 bool has_private_udp(Asked q) {
@@ -85,7 +93,8 @@ bool has_private_udp(Asked q) {
           std::ranges::any_of(q.service.terms.published, &PublishedPort::udp));
 }
 
-// Only Docker forwards a port of the agent to another port of the container by itself.
+// Returns true if a port of the agent must be forwarded to a different port of the container. Only
+// Docker does that without further configuration.
 bool maps_ports(Asked q) {
   const auto is_mapped = [](const Port& one) { return one.inner != 0 && one.inner != one.host; };
   return !q.task.image.empty() && !q.task.is_group() && !q.task.private_network &&
@@ -94,7 +103,8 @@ bool maps_ports(Asked q) {
          std::ranges::any_of(q.task.ports, is_mapped);
 }
 
-// A row that is not essential weighs more in placement than all such rows before it.
+// The order of the rows matters for placement: a row that is not essential outweighs all earlier
+// non-essential rows together.
 constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
     {"containerizer: docker", Ability::Docker, Weight::Essential, false, asks_for_docker},
     {"image", Ability::DockerEngine, Weight::Essential, false,
