@@ -18,9 +18,11 @@ namespace meseta::netlink {
 
 namespace {
 
-// Both the qdisc `ingress` and `clsact` know this parent.
+// The parent handle of filters on received packets. It works with both the `ingress` and the
+// `clsact` qdisc.
 constexpr std::uint32_t kReceived = TC_H_MAKE(TC_H_CLSACT, TC_H_MIN_INGRESS);
-constexpr std::uint32_t kRootIdMin = 0x800;  // The kernel numbers root tables from here on.
+// The kernel gives root tables ids that start at this value.
+constexpr std::uint32_t kRootIdMin = 0x800;
 constexpr unsigned kTableShift = 20;
 constexpr unsigned kBucketShift = 12;
 
@@ -28,7 +30,7 @@ std::uint32_t handle_of(const FilterPlace& place) {
   return place.table.id << kTableShift | place.bucket << kBucketShift | place.node;
 }
 
-// As tc(8) shows it.
+// Describes `place` for an error message, with the handle in the form that tc(8) shows.
 std::string place_text(const FilterPlace& place) {
   std::array<char, 64> text{};
   std::snprintf(text.data(), text.size(), "u32 filter %x:%x:%x of priority %u", place.table.id,
@@ -36,7 +38,7 @@ std::string place_text(const FilterPlace& place) {
   return text.data();
 }
 
-// The header of a request about the filter in that place.
+// Returns the header for a netlink request about the filter at `place`.
 Result<tcmsg> header_of(Socket& socket, const Link& link, const FilterPlace& place) {
   const auto protocol = static_cast<std::uint16_t>(place.table.protocol);
   tcmsg header{.tcm_ifindex = link.index,
@@ -44,7 +46,7 @@ Result<tcmsg> header_of(Socket& socket, const Link& link, const FilterPlace& pla
                .tcm_parent = kReceived,
                .tcm_info = std::uint32_t{place.table.priority} << 16U | htons(protocol)};
   if (place.table.id != 0) return header;
-  // The kernel chooses the id of a root table.
+  // The kernel chooses the id of a root table, so ask the kernel for it.
   tcmsg root = header;
   root.tcm_handle = TC_U32_ROOT;
   const auto add_id = [&](nl_msg* message) {
@@ -91,7 +93,8 @@ void write_action(const Filter& filter, rtnl_cls* to) {
   rtnl_u32_add_action(to, action.get());
 }
 
-// The attribute at the end of a path through nested ones; null if there is none.
+// Returns the nested attribute that is reached from `from` by following the attribute types in
+// `path`, or null if there is none.
 const nlattr* below(const nlattr* from, std::initializer_list<int> path) {
   for (const int type : path) {
     if (from == nullptr) break;
@@ -100,7 +103,8 @@ const nlattr* below(const nlattr* from, std::initializer_list<int> path) {
   return from;
 }
 
-// libnl can only redirect a packet to be sent, so this changes the message that it has built.
+// Changes the action in a message that libnl has built, so that the target link receives the
+// packet. libnl itself can only build a redirect that sends the packet.
 void redirect_to_receiver(nl_msg* message) {
   const nlattr* const options = nlmsg_find_attr(nlmsg_hdr(message), sizeof(tcmsg), TCA_OPTIONS);
   const nlattr* const action = below(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
@@ -108,7 +112,9 @@ void redirect_to_receiver(nl_msg* message) {
   static_cast<tc_mirred*>(nla_data(action))->eaction = TCA_INGRESS_REDIR;
 }
 
-// libnl's own objects do not tell where a filter jumps. None: a table, or another kind of filter.
+// Parses a filter from `message`. Returns nothing if the message describes a table or a filter that
+// is not u32. It reads the raw attributes, because libnl's objects do not expose the target of a
+// jump.
 std::optional<Filter> filter_in(nl_msg* message) {
   nlmsghdr* const head = nlmsg_hdr(message);
   const auto& about = *static_cast<const tcmsg*>(nlmsg_data(head));
@@ -159,7 +165,8 @@ Result<void> add_filter(Socket& socket, const Link& link, const Filter& filter) 
   const FilterPlace& place = filter.place;
   const auto made = new_u32(link, place);
   if (place.table.id != 0) rtnl_u32_set_hashtable(made.get(), handle_of(place) - place.node);
-  if (filter.keys.empty()) rtnl_u32_add_key(made.get(), 0, 0, 0, 0);  // The kernel needs one.
+  // The kernel requires at least one key, so add a key that matches everything.
+  if (filter.keys.empty()) rtnl_u32_add_key(made.get(), 0, 0, 0, 0);
   for (const Filter::Key& key : filter.keys) {
     rtnl_u32_add_key(made.get(), htonl(key.value), htonl(key.bits.mask), key.bits.offset, 0);
   }
@@ -189,7 +196,7 @@ Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,
       .send({.what = "find " + place_text(place) + " on " + link.name,
              .build = query(RTM_GETTFILTER, 0, *header),
              .read = [&](nl_msg* message) { found = filter_in(message); },
-             .harmless = {ENOENT, EINVAL}})  // EINVAL: the link has no filters at all.
+             .harmless = {ENOENT, EINVAL}})  // EINVAL means that the link has no filters at all.
       .map([&] { return std::move(found); });
 }
 

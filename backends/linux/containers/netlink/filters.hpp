@@ -1,8 +1,10 @@
-// Filter is a u32 filter on the packets that a link receives: keys, and what a match does.
+// A Filter is a u32 traffic filter on the packets that a link receives. It consists of the keys to
+// match and the action to take on a match.
 //
-// Each priority has a root table for one protocol. Its filters can jump to other tables, in which
-// one byte of the packet can choose among 256 buckets. The filters of a bucket are tried in the
-// order of their nodes. If none of them takes the packet, it goes on after the jump.
+// Each priority has a root table for one protocol. A filter in the root table can jump to another
+// table, in which one byte of the packet can select one of 256 buckets. The filters in a bucket are
+// tried in the order of their node numbers. If none of them takes the packet, matching continues
+// with the filter after the jump.
 #pragma once
 
 #include <compare>
@@ -17,21 +19,22 @@ namespace meseta::netlink {
 enum class Protocol : std::uint16_t { Ip = 0x0800, Arp = 0x0806 };
 
 struct FilterTable {
-  std::uint16_t priority = 1;  // The lowest one is tried first.
+  std::uint16_t priority = 1;  // Tables with a lower priority number are tried first.
   Protocol protocol = Protocol::Ip;
-  std::uint32_t id = 0;  // 1 to 0x7ff; 0: the root table.
+  std::uint32_t id = 0;  // The table's id from 1 to 0x7ff, or 0 for the root table.
   friend auto operator<=>(const FilterTable&, const FilterTable&) = default;
 };
 
 struct FilterPlace {
   FilterTable table;
   std::uint32_t bucket = 0;
-  std::uint32_t node = 1;  // 1 to 0xfff.
+  std::uint32_t node = 1;  // The filter's number within its bucket, from 1 to 0xfff.
   friend auto operator<=>(const FilterPlace&, const FilterPlace&) = default;
 };
 
 struct Filter {
-  // Some bits of a packet, in the four bytes at `offset` after the Ethernet header.
+  // Bits selects the bits `mask` of the 32-bit word that starts `offset` bytes after the Ethernet
+  // header.
   struct Bits {
     int offset = 0;
     std::uint32_t mask = 0;
@@ -43,27 +46,30 @@ struct Filter {
     friend auto operator<=>(const Key&, const Key&) = default;
   };
   enum class Action : std::uint8_t {
-    Pass,      // The link receives the packet.
-    Redirect,  // The link `target` sends it.
+    Pass,      // The link receives the packet as usual.
+    Redirect,  // The link `target` sends the packet.
     Mirror,    // The link `target` sends a copy, and the next filter is tried.
-    Jump,      // The table `target` is tried.
-    Receive,   // The link `target` receives it instead.
+    Jump,      // Matching continues in the table `target`.
+    Receive,   // The link `target` receives the packet instead.
   };
 
   FilterPlace place;
-  std::vector<Key> keys;  // All of them must match.
+  std::vector<Key> keys;  // The filter matches a packet if all keys match.
   Action action = Action::Pass;
-  int target = 0;  // It is read as 0 if the link is gone.
-  Bits bucket;     // Of a jump: the byte that chooses the bucket.
+  // The index of a link, or for a jump the id of a table. The kernel reports 0 if the target link
+  // has been removed.
+  int target = 0;
+  Bits bucket;  // For a jump, the byte of the packet that selects the bucket.
   friend auto operator<=>(const Filter&, const Filter&) = default;
 };
 
-// `buckets`: 1 or 256. Does nothing if the table is there. The link needs add_ingress().
+// Adds a table with 1 or 256 `buckets` to `link`. Does nothing if the table exists. add_ingress()
+// must have been called for the link.
 [[nodiscard]] Result<void> add_table(Socket& socket, const Link& link, const FilterTable& table,
                                      std::uint32_t buckets);
-// Refused if its place is taken.
+// Adds `filter` to `link`. Fails if there is already a filter at its place.
 [[nodiscard]] Result<void> add_filter(Socket& socket, const Link& link, const Filter& filter);
-// Does nothing if the place is empty.
+// Removes the filter at `place`. Does nothing if there is no filter there.
 [[nodiscard]] Result<void> remove_filter(Socket& socket, const Link& link,
                                          const FilterPlace& place);
 [[nodiscard]] Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,

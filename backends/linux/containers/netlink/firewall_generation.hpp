@@ -1,4 +1,5 @@
-// Tells whether a firewall has changed, at a small part of the cost of a program that lists it.
+// firewall_generation() detects changes of the firewall. It is much cheaper than running a program
+// that lists the rules.
 #pragma once
 
 #include <cstdint>
@@ -6,8 +7,9 @@
 
 namespace meseta::netlink {
 
-// Returns a number that the kernel raises with each change of nftables in the network namespace of
-// this thread. It returns nothing if legacy iptables filters there, whose changes are not counted.
+// Returns a counter that the kernel increases with each change to nftables in this thread's network
+// namespace. Returns nothing if the counter cannot be read, or if legacy iptables filters packets
+// there, because its changes are not counted.
 [[nodiscard]] std::optional<std::uint32_t> firewall_generation();
 
 }  // namespace meseta::netlink

@@ -1,4 +1,5 @@
-// Owned<T> is an object of libnl that is released with it. Only this folder includes the header.
+// This file has helpers for using libnl, such as Owned<T>, a smart pointer to a libnl object. Only
+// files in this folder include it.
 #pragma once
 
 #include <netlink/addr.h>
@@ -27,11 +28,11 @@ using Owned = std::unique_ptr<T, Release>;
 
 template <class T>
 Owned<T> own(T* made) {
-  CHECK(made != nullptr);  // Out of memory.
+  CHECK(made != nullptr);  // libnl returns null only if it is out of memory.
   return Owned<T>(made);
 }
 
-// For Request::build: a message that has nothing but its header.
+// Returns a function for Request::build that builds a message with nothing but `header`.
 template <class Header>
 auto query(int type, int flags, Header header) {
   return [=](nl_msg** message) mutable {
@@ -40,7 +41,8 @@ auto query(int type, int flags, Header header) {
   };
 }
 
-// For Request::read: passes each answer on as an object of libnl.
+// Returns a function for Request::read that parses each answer into a libnl object and passes the
+// object to `use`.
 template <class T>
 auto each(std::function<void(T*)> use) {
   return [use = std::move(use)](nl_msg* message) mutable {

@@ -58,7 +58,7 @@ Result<std::optional<Link>> find_link(Socket& socket, const std::string& name) {
       .send({.what = "find link " + name,
              .build = [&](nl_msg** to) { return rtnl_link_build_get_request(0, name.c_str(), to); },
              .read = each<rtnl_link>([&](rtnl_link* link) { found = link_of(link); }),
-             .harmless = {ENODEV, ERANGE}})  // ERANGE: no link has such a long name.
+             .harmless = {ENODEV, ERANGE}})  // ERANGE means that the name is too long for any link.
       .map([&] { return std::move(found); });
 }
 
@@ -75,7 +75,8 @@ Result<void> add_veth(Socket& socket, const Veth& veth) {
   rtnl_link_set_name(link.get(), veth.name.c_str());
   rtnl_link_set_name(peer.get(), veth.peer.c_str());
   if (veth.peer_namespace >= 0) rtnl_link_set_ns_fd(peer.get(), veth.peer_namespace);
-  // Otherwise the kernel makes queues for each processor, and waits while it takes them away.
+  // Ask for one queue per direction. Otherwise the kernel creates queues for each CPU, and then
+  // takes time to remove the extra queues again.
   for (rtnl_link* const end : {link.get(), peer.get()}) {
     rtnl_link_set_num_rx_queues(end, 1);
     rtnl_link_set_num_tx_queues(end, 1);
@@ -92,7 +93,8 @@ Result<void> add_vxlan(Socket& socket, const std::string& name, std::uint16_t po
   rtnl_link_vxlan_set_id(link.get(), 1);
   rtnl_link_vxlan_set_port(link.get(), port);
   rtnl_link_vxlan_disable_learning(link.get());
-  rtnl_link_vxlan_set_udp_csum(link.get(), 1);  // Receivers can then merge packets.
+  // UDP checksums allow the receiver to merge packets.
+  rtnl_link_vxlan_set_udp_csum(link.get(), 1);
   const auto build = [&](nl_msg** to) {
     return rtnl_link_build_add_request(link.get(), NLM_F_CREATE | NLM_F_EXCL, to);
   };

@@ -1,4 +1,4 @@
-// Link is a network interface, with its counters.
+// A Link is a network interface together with its traffic counters.
 #pragma once
 
 #include <array>
@@ -23,10 +23,12 @@ struct Link {
   int index = 0;
   std::string name;
   std::string alias;
-  std::string qdisc;       // The kind of its root qdisc.
-  std::optional<Mac> mac;  // None: its packets have no Ethernet header.
+  std::string qdisc;  // The kind of the link's root qdisc, such as `htb`.
+  // The MAC address. It is unset if the link's packets have no Ethernet header.
+  std::optional<Mac> mac;
   std::uint32_t mtu = 0;
-  int peer = 0;  // Of a veth: the index of its other end, in the namespace of that end.
+  // For a veth, the index of its other end, which is valid in the namespace of that end.
+  int peer = 0;
   bool up = false;
   bool loopback = false;
   bool is_bridge = false;
@@ -36,39 +38,43 @@ struct Link {
 
 [[nodiscard]] Result<std::vector<Link>> links(Socket& socket);
 [[nodiscard]] Result<std::optional<Link>> find_link(Socket& socket, const std::string& name);
-// Refused also if there is no such link.
+// Returns the link `name`. Unlike find_link(), it fails if there is no such link.
 [[nodiscard]] Result<Link> get_link(Socket& socket, const std::string& name);
 
-// A pair of links. What one of them sends, the other receives.
+// A Veth is a pair of virtual links. Whatever one link sends, the other link receives.
 struct Veth {
   std::string name;
   std::string peer;
-  int peer_namespace = -1;  // A descriptor; -1: the namespace of the socket.
+  // A descriptor of the namespace for `peer`, or -1 for the namespace of the socket.
+  int peer_namespace = -1;
 };
 [[nodiscard]] Result<void> add_veth(Socket& socket, const Veth& veth);
 
-// Both kinds of tunnel send from the namespace in which they are made, also after a move.
-// VXLAN learns no peers: see routing.hpp.
+// Adds a VXLAN link. It does not learn peers, so add them with add_vxlan_peer() (routing.hpp).
+// VXLAN and WireGuard links send their packets from the namespace in which they were created, even
+// after they are moved to another namespace.
 [[nodiscard]] Result<void> add_vxlan(Socket& socket, const std::string& name, std::uint16_t port);
-// False: the kernel has no WireGuard.
+// Adds a WireGuard link. Returns false if the kernel does not support WireGuard.
 [[nodiscard]] Result<bool> add_wireguard(Socket& socket, const std::string& name);
 
-// What is absent stays as it is.
+// A LinkChange lists the settings to change on a link. Settings without a value stay unchanged.
 struct LinkChange {
   std::optional<std::string> alias;
   std::optional<Mac> mac;
   std::optional<std::uint32_t> mtu;
   std::optional<bool> up;
-  // As the sysctls in net.ipv4.conf.
+  // The next four fields correspond to the sysctls with the same names in net.ipv4.conf.
   std::optional<std::uint32_t> accept_local;
   std::optional<std::uint32_t> route_localnet;
   std::optional<std::uint32_t> rp_filter;
   std::optional<std::uint32_t> arp_ignore;
-  std::optional<int> to_namespace;  // A descriptor. The link is down there.
+  // A descriptor of the namespace to move the link to. The link is down after the move.
+  std::optional<int> to_namespace;
 };
 [[nodiscard]] Result<void> change_link(Socket& socket, const Link& link, const LinkChange& change);
 
-// Removes its peer, qdiscs and filters, too. Does nothing if the link is gone.
+// Removes `link` together with its veth peer, qdiscs and filters. Does nothing if the link does not
+// exist.
 [[nodiscard]] Result<void> remove_link(Socket& socket, const Link& link);
 
 }  // namespace meseta::netlink

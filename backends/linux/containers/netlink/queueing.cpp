@@ -14,7 +14,8 @@ namespace meseta::netlink {
 namespace {
 
 constexpr Handle kIngressHandle = 0xffff'0000;
-// It matters only among several classes. If it is not set, the kernel warns of its own choice.
+// The quantum of an `htb` class matters only if there are several classes. It is set anyway,
+// because the kernel otherwise computes a value and warns about it.
 constexpr std::uint32_t kQuantumBytes = 65'536;
 
 void place(rtnl_tc* object, const Link& link, const Qdisc& at) {
@@ -61,8 +62,9 @@ Result<std::optional<QdiscState>> find_qdisc(Socket& socket, const Link& link, H
   return socket
       .send({.what = "find qdisc of " + link.name,
              .build = query(RTM_GETQDISC, NLM_F_ECHO, wanted),
+             // EINVAL means that the link has a built-in qdisc, which the kernel does not report.
              .read = each<rtnl_qdisc>([&](rtnl_qdisc* qdisc) { found = state_of(qdisc); }),
-             .harmless = {ENOENT, EINVAL}})  // EINVAL: the kernel hides its built-in qdiscs.
+             .harmless = {ENOENT, EINVAL}})
       .map([&] { return std::move(found); });
 }
 

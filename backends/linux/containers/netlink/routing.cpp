@@ -21,7 +21,7 @@ Owned<nl_addr> to_libnl(const Address& address) {
   return made;
 }
 
-// 0.0.0.0/0 if there is none.
+// Converts a libnl address. Returns 0.0.0.0/0 if `from` is null or is not an IPv4 address.
 Address address_of(const nl_addr* from) {
   std::uint32_t bytes = 0;
   if (from == nullptr || nl_addr_get_len(from) != sizeof bytes) return {0, 0};
@@ -64,11 +64,11 @@ Result<void> send_route(Socket& socket, const Route& route, int flags) {
     rtnl_route_nh_set_gateway(hop, to_libnl({route.gateway}).get());
     rtnl_route_nh_set_flags(hop, RTNH_F_ONLINK);
   }
-  rtnl_route_add_nexthop(made.get(), hop);  // The route owns it.
+  rtnl_route_add_nexthop(made.get(), hop);  // The route takes ownership of `hop`.
   return socket.send(
       {.what = "add route to " + address_text(route.to),
        .build = [&](nl_msg** to) { return rtnl_route_build_add_request(made.get(), flags, to); },
-       .harmless = {EEXIST}});  // The very same route.
+       .harmless = {EEXIST}});  // EEXIST means that an identical route already exists.
 }
 
 }  // namespace
@@ -164,7 +164,7 @@ Result<void> remove_neighbour(Socket& socket, const Link& link, Ip ip) {
        .harmless = {ENOENT}});
 }
 
-// libnl has no setter for the port.
+// The message is built by hand, because libnl has no setter for the port.
 Result<void> add_vxlan_peer(Socket& socket, const Link& link, const Neighbour& peer,
                             std::uint16_t port) {
   const auto build = [&](nl_msg** to) {

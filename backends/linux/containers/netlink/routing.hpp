@@ -1,4 +1,5 @@
-// Addresses, routes and neighbours are how a link reaches other computers by IPv4.
+// These functions manage the IPv4 addresses, routes and neighbours through which a link reaches
+// other machines.
 #pragma once
 
 #include <compare>
@@ -10,38 +11,43 @@
 
 namespace meseta::netlink {
 
-using Ip = std::uint32_t;  // 127.0.0.1 is 0x7f000001.
+// An IPv4 address in host byte order. For example, 127.0.0.1 is 0x7f000001.
+using Ip = std::uint32_t;
 [[nodiscard]] std::string ip_text(Ip ip);
 
 struct Address {
   Ip ip = 0;
-  int prefix = 32;  // Bits of the network.
+  int prefix = 32;  // The length of the network prefix in bits.
   friend auto operator<=>(const Address&, const Address&) = default;
 };
-// The primary address comes first.
+// Returns the IPv4 addresses of `link`, with the primary address first.
 [[nodiscard]] Result<std::vector<Address>> addresses(Socket& socket, const Link& link);
-// Adds no route to the address's network.
+// Adds `address` to `link`, without adding a route to the address's network.
 [[nodiscard]] Result<void> add_address(Socket& socket, const Link& link, const Address& address);
 [[nodiscard]] Result<void> remove_address(Socket& socket, const Link& link, const Address& address);
 
-// A unicast route of the main table. Of several next hops, only the first is seen.
+// A Route is a unicast route in the main routing table. If a route has several next hops, only the
+// first is reported.
 struct Route {
   Address to;
   int link = 0;
-  Ip gateway = 0;              // 0: the destination is on the link.
-  std::uint32_t priority = 0;  // The lowest one wins.
-  std::uint32_t mtu = 0;       // 0: that of the link.
+  Ip gateway = 0;  // The next hop, or 0 if the destination is directly on the link.
+  // Among routes to the same destination, the route with the lowest value wins.
+  std::uint32_t priority = 0;
+  std::uint32_t mtu = 0;  // The route's MTU, or 0 to use the link's MTU.
   friend auto operator<=>(const Route&, const Route&) = default;
 };
 [[nodiscard]] Result<std::vector<Route>> routes(Socket& socket);
-// Returns the unicast routes of the other tables too, in which VPNs often have theirs.
+// Returns the unicast routes of all routing tables. VPNs often keep their routes outside of the
+// main table.
 [[nodiscard]] Result<std::vector<Route>> routes_of_all_tables(Socket& socket);
-// The gateway is taken to be on the link, so routes can be added in any order.
+// Adds `route`. Its gateway is declared to be directly on the link, so routes can be added in any
+// order.
 [[nodiscard]] Result<void> add_route(Socket& socket, const Route& route);
-// Does the same, but replaces a route with the same destination and priority.
+// Like add_route(), but replaces an existing route with the same destination and priority.
 [[nodiscard]] Result<void> replace_route(Socket& socket, const Route& route);
 
-// A permanent entry of the ARP table.
+// A Neighbour is a permanent entry in the ARP table.
 struct Neighbour {
   Ip ip = 0;
   Mac mac{};
@@ -52,7 +58,7 @@ struct Neighbour {
                                          const Neighbour& neighbour);
 [[nodiscard]] Result<void> remove_neighbour(Socket& socket, const Link& link, Ip ip);
 
-// Lets a link of VXLAN send the frames for `peer.mac` to `peer.ip`.
+// Makes the VXLAN `link` send the frames for `peer.mac` to `peer.ip` at the UDP `port`.
 [[nodiscard]] Result<void> add_vxlan_peer(Socket& socket, const Link& link, const Neighbour& peer,
                                           std::uint16_t port);
 

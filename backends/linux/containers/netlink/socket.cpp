@@ -13,7 +13,8 @@ namespace meseta::netlink {
 
 namespace {
 
-constexpr std::size_t kAnswerBytesMax = 64U << 10U;  // The kernel fills at most 32 KiB at a time.
+// The size of the receive buffer. The kernel fills at most 32 KiB at a time.
+constexpr std::size_t kAnswerBytesMax = 64U << 10U;
 
 struct Answers {
   const Socket::Request& request;
@@ -28,7 +29,8 @@ int on_answer(nl_msg* message, void* to) {
   return NL_OK;
 }
 
-// An acknowledgement and the end of a list both begin with an error, which is mostly 0.
+// Handles an acknowledgement or the end of a dump. Both messages begin with an error code, which is
+// usually 0.
 int on_end(nl_msg* message, void* to) {
   Answers& answers = *static_cast<Answers*>(to);
   answers.complete = true;
@@ -48,7 +50,8 @@ int on_error(sockaddr_nl* /*kernel*/, nlmsgerr* error, void* to) {
   return NL_SKIP;
 }
 
-// A list that changes while it is read is no error: other containers come and go all the time.
+// Ignores the kernel's notice that a list changed while it was being read. That is normal, because
+// other containers start and stop all the time.
 int on_change(nl_msg* /*message*/, void* /*to*/) { return NL_OK; }
 
 }  // namespace

@@ -1,10 +1,12 @@
-// Socket is a connection to the kernel of one network namespace: that of the thread that opens it.
+// A Socket is a netlink connection to the kernel. It belongs to the network namespace of the thread
+// that opens it.
 //
-// An error has the request, the reason, and the kernel's own message if there is one:
+// An error message contains the request, the reason, and the kernel's own message if there is one:
 //
 //     add qdisc fq_codel to eth0: No such file or directory (Specified qdisc kind is unknown)
 //
-// Only one thread may use it at a time. Requests block, but wait for nothing outside of the kernel.
+// Only one thread may use a Socket at a time. Requests block, but they never wait for anything
+// outside of the kernel.
 #pragma once
 
 #include <cstdint>
@@ -25,12 +27,13 @@ class Socket {
   enum class Family : std::uint8_t { Route, Diagnostics, Netfilter };
   [[nodiscard]] static Result<Socket> open(Family family = Family::Route);
 
-  // The rest is for the other files of this folder.
+  // Request and send() are meant only for the other files in this folder.
   struct Request {
-    std::string what;                     // Begins an error.
-    std::function<int(nl_msg**)> build;   // Returns an error of libnl, or 0.
-    std::function<void(nl_msg*)> read;    // Gets each answer.
-    std::initializer_list<int> harmless;  // Values of errno that count as success.
+    std::string what;  // A description of the request, with which an error message begins.
+    // Builds the message. Returns a libnl error code, or 0 on success.
+    std::function<int(nl_msg**)> build;
+    std::function<void(nl_msg*)> read;  // Called with each message of the answer. It may be empty.
+    std::initializer_list<int> harmless;  // The errno values that count as success.
   };
   [[nodiscard]] Result<void> send(const Request& request);
 

@@ -22,7 +22,8 @@ Result<std::vector<TcpSocket>> tcp_sockets(TcpSocket::State state) {
                    .inode = idiagnl_msg_get_inode(its.get()),
                    .round_trip_us = idiagnl_msg_get_tcpinfo(its.get()).tcpi_rtt});
   };
-  // This older form of the request finds both families in one walk through the kernel's table.
+  // This older form of the request returns both IPv4 and IPv6 sockets in one pass over the kernel's
+  // table.
   const inet_diag_req wanted{.idiag_ext = 1U << (INET_DIAG_INFO - 1),
                              .idiag_states = 1U << static_cast<unsigned>(state)};
   return socket

@@ -1,4 +1,4 @@
-// TcpSocket is what the kernel's socket diagnostics say about a TCP socket.
+// A TcpSocket holds what the kernel's socket diagnostics report about a TCP socket.
 #pragma once
 
 #include <cstdint>
@@ -9,14 +9,15 @@
 namespace meseta::netlink {
 
 struct TcpSocket {
-  enum class State : std::uint8_t { Established = 1, Listening = 10 };  // The kernel's numbers.
+  // The values are the kernel's numbers for these TCP states.
+  enum class State : std::uint8_t { Established = 1, Listening = 10 };
 
   std::uint16_t port = 0;
-  std::uint32_t inode = 0;  // As in the links of /proc/PID/fd.
+  std::uint32_t inode = 0;  // The socket's inode, as it appears in the links in /proc/PID/fd.
   std::uint32_t round_trip_us = 0;
 };
 
-// The sockets of IPv4 and IPv6 in the network namespace of this thread.
+// Returns the IPv4 and IPv6 sockets that are in `state` in this thread's network namespace.
 [[nodiscard]] Result<std::vector<TcpSocket>> tcp_sockets(TcpSocket::State state);
 
 }  // namespace meseta::netlink
