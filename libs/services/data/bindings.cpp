@@ -16,7 +16,8 @@ bool may_have_started(const Instance& one) {
   return one.started || one.healthy || one.is_running() || one.is_lost();
 }
 
-// A free binding on its host, or else the lowest index without one.
+// Chooses an index for the instance. Returns the index of a binding on the instance's host that is
+// not in `taken`, or otherwise the lowest index that has no binding.
 std::uint32_t index_for(Service& service, const Instance& instance,
                         const std::set<std::uint32_t>& taken) {
   for (const Binding& one : service.bindings) {
@@ -52,7 +53,8 @@ void review_bindings(Service& service) {
   std::set<std::uint32_t> taken;
   std::vector<Instance*> unbound;
   for (Instance& one : service.instances) {
-    if (one.given_up()) continue;  // It was given up, and is being killed.
+    // This task was dropped from the state earlier and is being killed, so it gets no binding.
+    if (one.given_up()) continue;
     Binding* const binding = binding_of(service, one.index);
     if (binding != nullptr && binding->hostname == one.hostname && taken.insert(one.index).second) {
       binding->used = binding->used || may_have_started(one);
@@ -60,7 +62,8 @@ void review_bindings(Service& service) {
       unbound.push_back(&one);
     }
   }
-  // Those that serve get the low numbers, which are the wanted ones.
+  // Healthy instances get the lowest indexes, because only the indexes below `instances` are kept
+  // running.
   std::stable_partition(unbound.begin(), unbound.end(), [](auto* one) { return one->listed(); });
   for (Instance* const one : unbound) {
     one->index = index_for(service, *one, taken);

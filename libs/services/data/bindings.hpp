@@ -1,18 +1,20 @@
-// The bindings of a service are made when an instance first gets an agent. See binding.hpp.
+// These functions create and update the bindings of a service. A binding is created when an
+// instance first gets an agent. See binding.hpp.
 #pragma once
 
 #include "services/state.hpp"
 
 namespace meseta::services {
 
-// Null if it has none.
+// Returns the service's binding for this index, or null if there is none.
 [[nodiscard]] Binding* binding_of(Service& service, std::uint32_t index);
 
-// Binds the instance's index to its agent.
+// Binds the instance's index to the agent on which the instance runs.
 void bind(Service& service, const Instance& instance);
 
-// Binds instances that ran before the service had its order, and drops the bindings of a service
-// that has lost it or is gone.
+// Creates bindings for instances that were launched before the service had `order: stop_first`.
+// Drops all bindings if the service does not need bindings any more, or has been taken down and has
+// no instances left.
 void review_bindings(Service& service);
 
 }  // namespace meseta::services

@@ -11,7 +11,9 @@ namespace meseta::services {
 
 namespace {
 
-constexpr std::size_t kCopiesMax = 100;  // Of a service, besides one for each volume.
+// The maximum number of volume copies that a service may have, in addition to one copy for each of
+// its volumes.
+constexpr std::size_t kCopiesMax = 100;
 
 Result<std::string> forget_bindings(Service& service, const Change::Subject& subject) {
   const auto is_named = [&](const auto& one) {
@@ -57,7 +59,7 @@ Result<DataVolume*> volume_to_transfer(Service& service, Change::Subject subject
                 (subject.index ? "volume " + std::to_string(*subject.index) : "data"));
 }
 
-// Returns what the user is told of an import or an export.
+// Returns the message that tells the user about an import or an export that has begun.
 std::string archive_text(const DataTransfer& transfer, const DataVolume& volume) {
   const ArchiveRequest& archive = transfer.archive;
   const std::string name = "volume " + std::to_string(volume.index);
@@ -72,8 +74,8 @@ std::string archive_text(const DataTransfer& transfer, const DataVolume& volume)
                     std::to_string(archive.megabytes) + " MB");
 }
 
-// Returns their number. Forgetting a volume keeps them, as they may be all that is left of its
-// data.
+// Deletes or forgets the old copies that `subject` selects, and returns their number. Forgetting a
+// current volume keeps its old copies, because they may be all that is left of the data.
 Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Subject& subject) {
   const auto is_named = [&](const auto& one) {
     return subject.index.value_or(one.index) == one.index;
@@ -135,7 +137,8 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
                     : subject.live                     ? Does::LiveExport
                                                        : Does::Export;
   if (does != Does::Move && subject.key.empty()) return refuse("expected the key of the client");
-  // In a pipe each would wait for the other, as instances stop one after the other.
+  // Refuse an import while an export stops an instance. If the export is piped into the import,
+  // each would wait for the other, because instances are stopped one after another.
   const auto is_awaited = [](const DataTransfer& one) {
     return one.kind == Does::Export && one.phase != DataTransfer::Phase::Releasing;
   };

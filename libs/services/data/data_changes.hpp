@@ -1,4 +1,5 @@
-// The changes of data are what a user can do to the volumes of a service.
+// These functions carry out a user's changes to the volumes of a service: delete, forget, move,
+// import and export.
 #pragma once
 
 #include <string>
@@ -9,7 +10,7 @@
 namespace meseta::services {
 
 [[nodiscard]] bool is_about_data(Change::Kind kind);
-// Makes a change for which is_about_data() holds, and returns what it tells the user.
+// Applies a change for which is_about_data() is true, and returns the message for the user.
 [[nodiscard]] Result<std::string> change_data(const State& state, Service& service,
                                               Change::Kind kind, const Change::Subject& subject);
 

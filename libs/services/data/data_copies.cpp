@@ -58,7 +58,8 @@ DataVolume& replace_volume(Service& service, std::uint32_t index, const std::str
   next.unused = false;
   volume.closed = false;
   service.copies.push_back(std::exchange(volume, std::move(next)));
-  // Nothing runs on the volume that is replaced, whatever a state from a backup says.
+  // No task can be running on the replaced volume. So drop its lost and unconfirmed instances,
+  // which a state from a backup may still list.
   std::erase_if(service.instances, [&](const Instance& one) {
     return one.index == index && (one.is_lost() || !one.confirmed);
   });

@@ -1,4 +1,4 @@
-// How a DataPlan changes the state.
+// This file has the functions that apply a DataPlan to the state.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -10,7 +10,8 @@ namespace meseta::services {
 
 namespace {
 
-// Each name in the ids of volumes belongs to one service, which would take all volumes with it.
+// Makes sure that no two services use the same name in the ids of their volumes, because a service
+// claims every volume whose id has its name.
 void keep_volume_names_apart(State& state) {
   std::set<std::string> taken;
   for (const Service& service : state.services) {
@@ -19,7 +20,8 @@ void keep_volume_names_apart(State& state) {
   for (Service& service : state.services) {
     if (!service.volume_name.empty() || !taken.contains(service.name)) continue;
     for (int number = 2; service.volume_name.empty(); ++number) {
-      std::string name = service.name + "_" + std::to_string(number);  // No service has `_`.
+      // The new name cannot collide with a service's name, because service names never contain `_`.
+      std::string name = service.name + "_" + std::to_string(number);
       if (taken.insert(name).second) service.volume_name = std::move(name);
     }
   }
@@ -59,12 +61,14 @@ void hand_over_data(const DataPlan& plan, State& state) {
     to.bindings = from.bindings;
     if (!holds_data(from)) continue;
     move_volumes(from, to);
-    // The checks of the update compare the file with the task that has made the volumes.
+    // The update's checks must compare the file with the task that created the volumes, so the
+    // successor takes over that task.
     to.target.task = from.target.task;
     to.stable.reset();
     to.previous.reset();
     to.history.clear();
-    // A service that shares the data is not restarted because their owner has a new name.
+    // Rename the owner in all stored tasks, so that a service that shares the data is not restarted
+    // just because the owner has a new name.
     for (Service& service : state.services) {
       for_each_task(service,
                     [&from, &to](TaskSpec& task) { rename_owner(task, from.name, to.name); });
@@ -78,7 +82,8 @@ void remember_project(const DataPlan& plan, State& state) {
   const Project& project = plan.match.project;
   for (const std::string& member : plan.match.members) {
     Project& its = state.find(member)->project;
-    // The other files of a project keep their own outlines.
+    // A service keeps its own `outline` and `file`, because it may come from another file of the
+    // project.
     its = {project.name, project.from_folder, project.names_namespace, its.outline, its.file};
   }
   for (const ServiceSpec& spec : plan.stack.services) {

@@ -1,4 +1,5 @@
-// How the planner reports data that stay unused while a service gets an empty folder.
+// This file has the part of DataPlanner that warns when a service gets an empty folder while
+// existing data stay unused.
 #include <algorithm>
 
 #include "services/data/data_planner.hpp"
@@ -19,7 +20,9 @@ bool DataPlanner::may_have_meant(const DataUse& use, const Service& owner) const
          std::ranges::any_of(mounts_of(owner.name, earlier), is_there);
 }
 
-// The program still has a folder at the old path, so it may start empty there without an error.
+// Warns if an existing volume is mounted above or below its previous path in the container. The
+// program may then find an empty folder at the old path, and start without its data and without an
+// error.
 void DataPlanner::report_shifted(const DataUse& use) {
   const std::string& name = specs_[use.service].name;
   if (!use.found || is_new(name)) return;

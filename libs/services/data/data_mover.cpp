@@ -18,13 +18,16 @@ using OrderKind = DataOrder::Kind;
 using DataWork = DataAnswer::Work;
 
 constexpr Duration kOrdersPause = seconds(1);
-constexpr Duration kStopPatience = minutes(10);  // Of a client. A move can wait for other moves.
+// How long an import or an export, for which a client is waiting, waits for the instance to stop. A
+// move has no such limit, because it may have to wait for other moves.
+constexpr Duration kStopPatience = minutes(10);
 constexpr std::uint32_t kBreaksMax = 10;
 constexpr std::size_t kProgressMax = 20'000;
 
 bool may_be_running(const Instance& one) { return !one.is_lost(); }
 
-// A task that has the volume, as far as the scheduler knows. Null: none has.
+// Returns an instance that may be using the service's volume with this index, or null if the
+// scheduler knows none. With `only_jobs`, only jobs that share the volume are considered.
 const Instance* user_of(const State& state, const Service& service, std::uint32_t index,
                         bool only_jobs) {
   for (const Instance& one : service.instances) {
@@ -44,7 +47,8 @@ std::string copied_text(const std::optional<DataAnswer>& answer) {
   return megabytes == 0 ? "" : ": " + std::to_string(megabytes) + " MB so far";
 }
 
-// An answer that only tells the bytes must not set off the next order, or they would never pause.
+// Returns true if `answer` reports the same state as `before`. An answer in which only the byte
+// count differs must not trigger the next order at once, or orders would be sent without any pause.
 bool tells_the_same(const std::optional<DataAnswer>& before, const DataAnswer& answer) {
   return before && before->found == answer.found && before->guard == answer.guard &&
          before->in_use == answer.in_use &&
@@ -52,8 +56,8 @@ bool tells_the_same(const std::optional<DataAnswer>& before, const DataAnswer& a
           answer.work == DataWork::Broken);
 }
 
-// Returns the sizes to try for a copy, the better one first. A volume that grows for an import gets
-// a quarter more than its files need if there is room, so that it is not full from the start.
+// Returns the sizes to try for a copy, the preferred size first. A volume that must grow for an
+// import gets 25% more than its files need if that fits, so that it is not full from the start.
 std::vector<std::uint32_t> sizes_of_copy(std::uint32_t present, std::uint32_t needed) {
   if (needed <= present) return {present};
   return {needed + std::min(needed / 4, UINT32_MAX - needed), needed};
@@ -68,19 +72,21 @@ struct DataMover::Step {
   Progress& progress;
   Time now;
   Time wall;
-  bool orders;  // It is time for the next ones.
+  bool orders;  // True if it is time to send the next orders to the agents.
 
   [[nodiscard]] DataVolume& volume() const { return *volume_of(service, transfer.index); }
   [[nodiscard]] DataVolume* copy() const { return copy_with(service, transfer.copy); }
   [[nodiscard]] std::string name() const { return "volume " + std::to_string(transfer.index); }
   [[nodiscard]] bool is_late(Duration patience) const { return now - progress.since >= patience; }
   void tell(const std::string& text) const { note_wait(service, {ConditionKind::Transfer, text}); }
-  // An empty reason ends an export.
+  // Moves the transfer to the phase Releasing, with `why` as the reason for its failure. An empty
+  // reason completes an export successfully.
   void give_up(std::string why) const {
     transfer.failure = std::move(why);
     transfer.phase = TransferPhase::Releasing;
   }
-  // For one that has sealed nothing. Only a state from a backup has a copy that may be in use.
+  // Ends a transfer that has not sealed its source volume. The copy is deleted only if it cannot be
+  // in use. It can be in use only if the state comes from a backup.
   void drop(const std::string& why) const {
     const bool is_open = progress.source && progress.source->found &&
                          progress.source->guard.phase == GuardPhase::Open;
@@ -94,7 +100,8 @@ DataMover::Progress& DataMover::progress_of(const DataVolume& volume,
   if (progress_.size() >= kProgressMax) progress_.clear();
   Progress& progress = progress_[volume.mark];
   if (progress.ticket != 0 && progress.phase == phase) return progress;
-  // The clock keeps them apart from those of earlier leaders.
+  // Tickets start from the wall-clock time, so that they differ from the tickets of earlier
+  // leaders.
   tickets_ = std::max(
       tickets_ + 1, static_cast<std::uint64_t>(std::max<std::int64_t>(host_.wall_time(now).ns, 0)));
   return progress = {.ticket = tickets_, .phase = phase, .since = now, .began = now};
@@ -113,7 +120,9 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
   const bool moves = step.transfer.kind == DataTransfer::Kind::Move;
   TaskSpec task = source.index == 0 ? with_sharers(step.state, service, service.target.task)
                                     : service.target.task;
-  if (!moves || source.index >= service.terms.instances) {  // No other instance needs room.
+  // No instance moves together with this volume, so the agent needs free capacity only for the
+  // disk.
+  if (!moves || source.index >= service.terms.instances) {
     task.resources.clear();
     task.ports.clear();
     task.sidecars.clear();
@@ -123,7 +132,8 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
     return (offer.agent != source.agent) == moves &&
            (step.transfer.to.empty() || offer.info->hostname.view() == step.transfer.to);
   });
-  // The place that it leaves does not count for `spread`.
+  // Take the source volume out of the list while the copy is placed, so that the place which it
+  // leaves does not count for `spread`.
   const auto place =
       service.volumes.erase(service.volumes.begin() + (&step.volume() - service.volumes.data()));
   std::swap(service.misfits, step.progress.misfits);
@@ -192,14 +202,16 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
     if (step.is_late(kPreparationPatience)) step.drop(why);
     return;
   }
-  // The disk that an agent offers can be more than its file system has left.
+  // An agent can offer more disk than its file system has free, so check the free space that it has
+  // reported.
   if (const std::uint32_t needed = step.transfer.archive.megabytes;
       copy != nullptr && progress.copy->bytes != 0 && progress.copy->bytes >> 20U < needed) {
     return step.drop("the import needs " + std::to_string(needed) + " MB, and the file system of " +
                      copy->hostname + " has " + std::to_string(progress.copy->bytes >> 20U) +
                      " MB free");
   }
-  // A run is not cut short, and the service is not down while it lasts.
+  // Wait for a running job that uses the volume. The job is not interrupted, and the service keeps
+  // running until the job has ended.
   const Instance* const run = user_of(step.state, step.service, volume.index, true);
   if (run != nullptr && step.transfer.kind != DataTransfer::Kind::LiveExport) {
     step.tell("copies " + step.name() + " after " + run->task.str() + " has ended");
@@ -210,7 +222,8 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   step.transfer.phase = TransferPhase::Copying;
 }
 
-// Nothing writes to an old copy, so it needs no seal. The instance and its agent take no part.
+// Advances the export of an old copy. Nothing writes to an old copy, so it need not be sealed, and
+// the instance and the agent of the current volume are not involved.
 void DataMover::export_old_copy(Step& step) {
   const DataVolume* const old = old_copy_with(step.service, step.transfer.archive.old_copy);
   const std::optional<DataAnswer>& answer = step.progress.copy;
@@ -273,7 +286,8 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
   step.tell((moves ? "copies " + step.name() + " to " + copy.hostname : "imports " + step.name()) +
             copied_text(answer));
   if (is_current && answer->guard.phase == GuardPhase::Complete) {
-    // The source is retired for good, so the agent of the copy must still be there.
+    // Retiring the source cannot be undone, so do it only if the agent of the copy has answered
+    // recently.
     const Duration silence = step.now - progress.copy_heard;
     if (silence >= kSilencePatience) return step.give_up(copy.hostname + " does not answer");
     if (step.orders) send(copy, progress, {});
@@ -292,7 +306,8 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
     const bool is_silent = progress.source_answers || progress.breaks == 0;
     return step.give_up((is_silent ? copy : step.volume()).hostname + " does not answer");
   }
-  // While the source is away, each attempt would count as a break.
+  // After a broken connection, retry only once the source has answered again. While the source is
+  // unreachable, each attempt would count as another broken connection.
   const bool is_broken = is_current && answer->work == DataWork::Broken;
   if (!step.orders || (!std::exchange(progress.source_answers, false) && is_broken)) return;
   send(copy, progress,
@@ -304,7 +319,8 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
         .replaced = step.transfer.archive.part.folder.empty() ? "" : step.volume().mark});
 }
 
-// The answers to Send take the place of those of a copy.
+// Advances an export while the client downloads the archive. The answers to the order Send are kept
+// in Progress::copy, because an export has no copy.
 void DataMover::let_client_read(Step& step, const DataVolume& volume) {
   const bool is_live = step.transfer.kind == DataTransfer::Kind::LiveExport;
   const std::optional<DataAnswer>& answer = step.progress.copy;
@@ -329,7 +345,8 @@ void DataMover::release(Step& step) {
   if (step.orders) send(volume, step.progress, {.kind = OrderKind::Release});
   if (step.orders && copy != nullptr) send(*copy, step.progress, {.kind = OrderKind::Release});
   if (!source || (source->found && source->guard.phase == GuardPhase::Sealed)) return;
-  // Only a source that is open shows that its copy has never been.
+  // The copy may be deleted only if the source is open, because only that proves that the copy has
+  // never been used.
   const bool is_open = source->found && source->guard.phase == GuardPhase::Open;
   end_transfer(step.service, volume.index, std::string(step.transfer.failure), is_open, step.wall);
 }
@@ -394,7 +411,8 @@ void DataMover::inquire(const DataVolume& volume, Time now) {
   send(volume, progress_of(volume, std::nullopt, now), {});
 }
 
-// For a volume without a transfer: it is to be opened, or a launch on it has failed.
+// Handles an answer about a volume that has no transfer. Either the volume is waiting to be opened,
+// or a launch on it has failed.
 void DataMover::hear_of_volume(Service& service, DataVolume& volume, const DataAnswer& answer,
                                Time now) {
   if (!answer.found) {
@@ -411,7 +429,8 @@ void DataMover::hear_of_volume(Service& service, DataVolume& volume, const DataA
     if (std::exchange(volume.closed, false)) volume.refusal.clear();
     return;
   }
-  // A state that had lost its volumes has taken this copy for one.
+  // This volume is really an unfinished copy. A state that had lost its volume records mistook it
+  // for an instance's volume, so move it to the copies.
   service.copies.push_back(volume);
   service.volumes.erase(service.volumes.begin() + (&volume - service.volumes.data()));
 }

@@ -1,4 +1,5 @@
-// DataMover carries out the DataTransfers of services, by orders to the agents of their volumes.
+// DataMover carries out the DataTransfers of services by sending orders to the agents that have the
+// volumes.
 //
 //     scheduler                       source                      copy
 //        |-- makes the copy, Ask ------>|--------------------------->|      Preparing
@@ -10,8 +11,9 @@
 //        |   the copy is the volume     |                            |
 //        |-- Open ----------------------|--------------------------->|
 //
-// Each order is repeated until its answer shows the next step, and only the phase is stored. So the
-// next leader asks again, and finds out how far the agents are. volume_guard.hpp has their rules.
+// Each order is repeated until its answer shows that the next step can begin. Only the phase of a
+// transfer is stored, so a new leader asks the agents again to find out how far they are.
+// volume_guard.hpp describes the rules that the agents follow.
 #pragma once
 
 #include <map>
@@ -26,38 +28,48 @@ namespace meseta::services {
 
 class DataMover {
  public:
-  static constexpr Duration kPreparationPatience = seconds(20);  // For room, and for first answers.
-  static constexpr Duration kSilencePatience = minutes(2);       // Later, for an agent.
+  // How long the phase Preparing waits for free capacity for the copy, and for the agents' first
+  // answers.
+  static constexpr Duration kPreparationPatience = seconds(20);
+  // How long a transfer waits for an agent that does not answer, after the phase Preparing.
+  static constexpr Duration kSilencePatience = minutes(2);
   static constexpr Duration kClientPatience = seconds(20);
 
   explicit DataMover(Host& host) : host_(host), principal_(host.owner().principal) {}
 
-  // The time without a master is not held against anyone.
+  // Forgets the progress of all transfers and restarts their timeouts, so that the time without a
+  // master does not count toward them.
   void reset() { progress_.clear(); }
-  // One step for all transfers of the service. Notes its waits. Returns whether a phase has
-  // changed, which concerns the services that share its data.
+  // Advances all transfers of the service by one step, and records what the service is waiting for.
+  // Returns true if the phase of a transfer has changed, which affects the services that share this
+  // service's data.
   bool advance(State& state, Service& service, DataOffers& data, OfferPool& offers, Time now);
-  // A launch has failed. If that is the doing of the volume's guard, the answer shows what to do.
+  // Asks the agent for the state of the volume after a launch on it has failed. If the volume's
+  // VolumeGuard has blocked the launch, the answer shows how to recover.
   void inquire(const DataVolume& volume, Time now);
-  // Returns the service that it concerns, or null. It counts as heard at the latest step.
+  // Processes an agent's answer to an order. Returns the service that the answer affects, or null.
+  // The answer is treated as if it had arrived at the time of the latest step.
   Service* hear(State& state, const DataAnswer& answer);
 
  private:
-  // Of one phase of a transfer, or of a volume that waits to be opened.
+  // The progress of one phase of a transfer, or of a volume that is waiting to be opened.
   struct Progress {
     std::uint64_t ticket = 0;
     std::optional<DataTransfer::Phase> phase;
-    Time since;  // It has last got on.
+    Time since;  // The time at which the transfer last made progress.
     Time began;
     Time copy_heard;
     Time next_orders{INT64_MIN};
-    std::optional<DataAnswer> source;  // The latest answers.
+    std::optional<DataAnswer> source;  // The latest answer about the source volume.
+    // The latest answer about the copy. During an export, the latest answer to the order Send.
     std::optional<DataAnswer> copy;
-    bool source_answers = false;  // Since the latest orders.
+    // True if the source's agent has answered since the latest order to fill the copy.
+    bool source_answers = false;
     std::uint32_t breaks = 0;
     std::map<std::string, Misfit> misfits;
     std::string obstacle;
-    std::string limit;  // Names the quota or the limit of a team that has no room for the copy.
+    // A message that names the quota or the team's limit that the copy would exceed, or empty.
+    std::string limit;
   };
   struct Step;
 
@@ -76,9 +88,9 @@ class DataMover {
 
   Host& host_;
   std::string principal_;
-  Time latest_;  // Of a step or an inquiry.
+  Time latest_;  // The time of the latest call of advance() or inquire().
   std::uint64_t tickets_ = 0;
-  std::map<std::string, Progress> progress_;  // By the mark of the volume.
+  std::map<std::string, Progress> progress_;  // Keyed by DataVolume::mark.
 };
 
 }  // namespace meseta::services

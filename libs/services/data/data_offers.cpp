@@ -13,7 +13,9 @@ namespace meseta::services {
 namespace {
 
 constexpr Duration kDestroyRepeat = seconds(4);
-constexpr Duration kRemovalPatience = minutes(10);  // For an agent's answer, which can be lost.
+// How long to wait for an agent to confirm that it has removed a volume's files. The confirmation
+// can be lost.
+constexpr Duration kRemovalPatience = minutes(10);
 constexpr Duration kAgentPatience = minutes(3);
 constexpr std::size_t kReleasedMax = 10'000;
 constexpr std::size_t kRefusalSizeMax = 500;
@@ -35,7 +37,8 @@ void locate(DataVolume& volume, const Offer& offer) {
   volume.address = (offer.info->ip.empty() ? offer.info->hostname : offer.info->ip).str();
 }
 
-// As the name of a task, so that the answer shows the service and the index.
+// Returns an id for an operation on the volume. The id begins like a task name, so that the service
+// and the index can be read from the operation's status.
 Text operation_id(const Service& service, const DataVolume& volume, const char* verb, Time now) {
   const bool has_others = !service.copies.empty() || !service.transfers.empty();
   return Text(task_name(service.name, volume.index).str() + "." + verb + "." +
@@ -54,7 +57,8 @@ DataVolume* volume_of_operation(Service& service, const Text& operation) {
              : nullptr;
 }
 
-// A copy that was given up before its agent had made it may never be offered.
+// Forgets deleted copies that their agents never confirmed, after kCreationPatience. A copy that
+// was abandoned before its agent created it may never be offered.
 void forget_unmade_copies(Service& service, Time now) {
   std::erase_if(service.copies, [&](DataVolume& copy) {
     if (copy.phase != DataVolume::Phase::Deleting || copy.proven) return false;
@@ -63,11 +67,13 @@ void forget_unmade_copies(Service& service, Time now) {
   });
 }
 
-// The record of an offered volume. Null if it is none of this state.
+// Finds or creates the record for a volume that is offered, and updates the record from the offer.
+// Returns null if the volume does not belong to this state.
 DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
                       const Resource& disk) {
   DataVolume* volume = volume_of(service, index);
-  // Its files are not where the program would look for them.
+  // Ignore a volume that has folders if the task expects none, or the reverse. Its files would not
+  // be where the program looks for them.
   const bool has_folders = disk.disk->persistence_id.view().ends_with(kFoldersSuffix);
   if (has_folders == service.target.task.container.data_folders.empty()) return nullptr;
   if (volume == nullptr && index < service.terms.instances) {
@@ -203,7 +209,8 @@ void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool
   const Resources plain = disk_of(volume.megabytes);
   for (std::size_t i = 0; i < offers.size(); ++i) {
     const Offer& offer = offers.at(i);
-    // An agent that has lost the creation may have lost its id with it.
+    // An agent that has lost the created volume may have lost its agent id too. So after
+    // kAgentPatience, any agent with the same hostname is accepted.
     const bool succeeds =
         now - volume.asked >= kAgentPatience && offer.info->hostname.view() == volume.hostname;
     if ((offer.agent != volume.agent && !succeeds) || offer.role.view() != volume.role) continue;
@@ -219,7 +226,8 @@ void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool
   }
 }
 
-// Reserved disk without a volume is left when one was destroyed, or could not be made.
+// Releases reserved disk that has no volume on it. Such a reservation is left when a volume was
+// destroyed, or could not be created.
 void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
                          const Resource& disk, Time now) {
   const std::string mark(volume_mark(disk));
@@ -232,7 +240,8 @@ void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
   const auto has_not_grown = [&](const DataVolume& one) {
     return one.mark == mark && !one.growth_failure.empty() && one.phase == DataVolume::Phase::Ready;
   };
-  if (std::ranges::any_of(service.volumes, has_not_grown)) {  // This disk was to be added to it.
+  // This disk was reserved to enlarge a volume, and the enlargement has failed.
+  if (std::ranges::any_of(service.volumes, has_not_grown)) {
     return offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
   }
   if (volume != all.end() && volume->phase == DataVolume::Phase::Ready) {
@@ -258,7 +267,8 @@ void DataOffers::create(Service& service, const TaskSpec& task,
   const auto places =
       offers.place(service, task, static_cast<std::uint32_t>(indexes.size()), 0, now);
   for (std::size_t i = 0; i < places.size(); ++i) {
-    // An agent cannot have two volumes with one id.
+    // An agent cannot have two volumes with the same id, so the id gets a suffix if this index has
+    // an old copy.
     const bool has_old = std::ranges::count(service.copies, indexes[i], &DataVolume::index) > 0;
     const std::string addition = has_old ? "-" + std::to_string(wall.ns / seconds(1).ns) : "";
     DataVolume volume =
@@ -307,7 +317,8 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
   if (status.state == OperationState::Finished && status.agent == volume->agent) {
     if (is(".create.")) volume->proven = true;
     if (is(".destroy.")) {
-      // Otherwise it is a late answer about an earlier volume with this index.
+      // If the volume is not being deleted, this is a late answer about an earlier volume with the
+      // same index.
       volume->erased = volume->phase == DataVolume::Phase::Deleting;
       volume->proven = volume->proven || volume->erased;
       service->asked = false;
@@ -318,7 +329,8 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
     volume->leftover = status.message.view().substr(0, kRefusalSizeMax);
   }
   if (status.state == OperationState::Error) {
-    // Without the right to destroy it, the instance can only try that volume again.
+    // If the master refuses to destroy an unused volume, the instance can only try that volume
+    // again.
     if (is(".destroy.") && std::exchange(volume->abandoned, false)) {
       volume->phase = DataVolume::Phase::Ready;
       service->asked = false;
@@ -326,7 +338,7 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
     }
     if (volume->refusal.empty()) volume->forbidden = true;
   }
-  // The first refusal is the cause of the others.
+  // Keep only the first error, because it is the cause of the later errors.
   if (failed && volume->refusal.empty()) {
     volume->refusal = status.message.view().substr(0, kRefusalSizeMax);
   }

@@ -17,7 +17,8 @@ bool has_folders(const Service& service) {
   return !service.target.task.container.data_folders.empty();
 }
 
-// Returns true if the path of the agent can be what a conversion made of the relative source.
+// Returns true if the host path `path` could be the result of converting the relative Compose
+// source `source`.
 bool ends_with_source(const std::string& path, std::string_view source) {
   while (source.starts_with("./") || source.starts_with("../"))
     source.remove_prefix(source.find('/') + 1);
@@ -85,8 +86,8 @@ bool DataPlanner::is_new(const std::string& name) const {
 }
 
 // Earlier releases deployed some relative sources as a host path, or as a read-only copy of a
-// folder that had only files such as .gitkeep. Such a mount stays as it is. Returns true if the
-// deployed mount is kept.
+// folder that had only files such as .gitkeep. This function keeps such a mount as it was deployed,
+// and returns true if it does so.
 bool DataPlanner::keeps_present_mount(const DataUse& use) {
   ServiceSpec& spec = specs_[use.service];
   const std::string& source = use.volume.source;
@@ -124,11 +125,13 @@ bool DataPlanner::shares_among_replicas(std::size_t index) const {
          });
 }
 
-// Each instance of an owner has a volume of its own, so a further one would start empty.
+// Refuses to add instances to a service whose instances are meant to share a volume that it owns.
+// Each instance of an owner has its own volume, so an added instance would start without data.
 Result<void> DataPlanner::check_replicas(std::size_t index) const {
   const ServiceSpec& spec = specs_[index];
   const Service* const holder = holder_for(spec.name);
-  // The file can have given the owner's name to a service whose replicas share the volume.
+  // The file may have given the owner's name to another service, whose instances have shared the
+  // volume so far.
   const auto is_replaced = [&](const Service& one) {
     return of_project_ && one.terms.instances > 1 && !index_.contains(one.name) &&
            shares_with(one, spec.name) && have_same_program(one.target.task, spec.task);
@@ -168,7 +171,8 @@ std::string DataPlanner::owner_for(const DataUse& use) const {
       if (is_near && other.found && !other.found->folder.empty()) return other.found->owner;
     }
   }
-  // The service that the file names may have kept a path of the agent instead.
+  // The service that the file names as the owner may have kept a host path instead of a volume. The
+  // service that uses the folder then owns the volume.
   const auto is_owner = [&](const DataUse& one) {
     return specs_[one.service].name == use.written->owner;
   };
@@ -177,7 +181,9 @@ std::string DataPlanner::owner_for(const DataUse& use) const {
              : specs_[use.service].name;
 }
 
-// The conversion of 0.2.0 stored only the first volume of a service, which has no folders.
+// Handles a new folder that cannot be stored because the service's volume is not divided into
+// folders. The conversion of release 0.2.0 stored only the first volume of a service, in that form.
+// The function warns about such a service, and returns an error for any other service.
 Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
   const std::string& name = specs_[use.service].name;
   const std::string& source = use.volume.source;
@@ -194,8 +200,9 @@ Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
   return {};
 }
 
-// Refuses a new relative source that contains a deployed one or lies inside it, such as ./data/up
-// beside ./data. Each source gets a separate folder, so the new mount would be empty.
+// Returns an error for a new relative source that contains a deployed source or lies inside it,
+// such as ./data/up when ./data is deployed. Each source gets a separate folder, so the new mount
+// would be empty.
 Result<void> DataPlanner::check_not_nested(const DataUse& use) const {
   const std::string& source = use.volume.source;
   for (const DataUse& other : uses_) {
@@ -242,7 +249,8 @@ std::string DataPlanner::host_of_paths(const std::string& name) const {
 
 Result<void> DataPlanner::check_same_machine(const std::string& name,
                                              const std::set<std::string>& owners) const {
-  std::map<std::string, std::pair<const Service*, std::uint32_t>> machines;  // A volume on each.
+  // Maps each hostname to one volume on that machine, given as its owner and its index.
+  std::map<std::string, std::pair<const Service*, std::uint32_t>> machines;
   for (const std::string& owner : owners) {
     const Service* const holder = holder_for(owner);
     if (holder == nullptr) continue;
@@ -283,7 +291,8 @@ bool DataPlanner::is_used_by_owner(const DataPlace& place) const {
   });
 }
 
-// Another order of the same folders would be a new version, and restart the service.
+// Returns the service's mounts in the order in which they are currently deployed. A different order
+// of the same folders would create a new version, and restart the service.
 std::vector<const DataUse*> DataPlanner::uses_in_present_order(std::size_t index) const {
   std::vector<const DataUse*> uses;
   for (const DataUse& use : uses_) {
@@ -352,7 +361,8 @@ void DataPlanner::name_places() {
     if (use.found && !use.volume.source.empty() && named.insert(*use.found).second)
       plan_.names[use.found->owner].push_back({use.volume.source, use.found->folder});
   }
-  // Only the stored versions tell of a folder without a name, and they do not last.
+  // Also record the folders that have no name. Otherwise only the stored versions show that they
+  // exist, and old versions are eventually dropped.
   for (const auto& [place, source] : catalog_) {
     const std::string& owner = heir_of(place.owner);
     if (source.empty() && index_.contains(owner) && !named.contains({owner, place.folder}))

@@ -33,8 +33,8 @@ class DataSearch {
                     " in a project");
     }
     use_stored_names();
-    // A place that a container has at the same path comes first, and the service's own before
-    // others.
+    // Prefer data that a container already mounts at the same path. Within each pass, prefer the
+    // service's own mounts to the mounts of other services.
     for (const bool same_target : {true, false}) {
       for (DataUse& use : uses_) {
         if (!use.found && !same_target) TRY(check_unambiguous(use));
@@ -49,7 +49,8 @@ class DataSearch {
         take(use, *place);
       }
     }
-    // A service that comes later in the file can have given a place its name.
+    // Look up the remaining mounts once more, because a service that comes later in the file may
+    // have given a folder the name that they use.
     for (DataUse& use : uses_) {
       if (!use.found) use.found = named_place(use);
     }
@@ -77,8 +78,8 @@ class DataSearch {
       uses_.push_back({index, {.target = copy.target}});
   }
 
-  // Docker calls the volume `rows` of the project shop `shop_rows`, and a file can give it that
-  // name.
+  // Replaces a volume name by the equivalent name that is already stored. Docker calls the volume
+  // `rows` of the project `shop` `shop_rows`, and a file can use either name.
   void use_stored_names() {
     std::set<std::string> stored;
     for (const auto& [place, source] : catalog_) {
@@ -121,11 +122,13 @@ class DataSearch {
     });
   }
 
-  // A conversion gives a volume its own name as a folder. So a path does not get the only folder of
-  // that name, unless the container has it at the same target.
+  // Returns true if the existing `folder` may hold the data of `use`. A conversion names the folder
+  // of a named volume after that volume. So if a volume of the file has the folder's name and no
+  // other folder has that name, a path source gets the folder only if a container already mounts it
+  // at the same path (`shows_it`).
   [[nodiscard]] bool may_have(const std::string& folder, const DataUse& use, bool shows_it) const {
     const std::string& source = use.volume.source;
-    // The folder of a volume with a `name` is called after its key.
+    // If a Compose volume sets `name`, its folder is still named after the volume's key.
     if (use.written && use.written->folder == folder && !source.starts_with('.')) return true;
     if (!may_be_folder_of(folder, source)) return false;
     const auto is_named = [&](const DataUse& one) {
@@ -147,7 +150,8 @@ class DataSearch {
       if (same_target && mount.target != use.volume.target) continue;
       const std::string& known = catalog_.at(mount.place);
       const std::string& folder = mount.place.folder;
-      // A folder without a name only resembles the source, so a stored name comes first.
+      // A folder without a stored name merely resembles the source, so prefer a folder whose stored
+      // name matches.
       const auto named = known.empty() && !folder.empty() ? named_place(use) : std::nullopt;
       if (named && !state_.find(named->owner)->project.empty()) continue;
       const bool may_be_it = !folder.empty() ? may_have(folder, use, same_target)
@@ -158,7 +162,8 @@ class DataSearch {
     return std::nullopt;
   }
 
-  // Two paths such as ./a-b and ./a/b can have folders that only their targets tell apart.
+  // Returns an error if two existing folders could both hold the data of `use`. Sources such as
+  // ./a-b and ./a/b get folders that can be distinguished only by their mount paths.
   [[nodiscard]] Result<void> check_unambiguous(const DataUse& use) const {
     const auto may_be_it = [&](const DataMount& one) {
       return catalog_.at(one.place).empty() &&
@@ -169,8 +174,9 @@ class DataSearch {
                   "; first deploy it at its earlier path in the container, and then change that");
   }
 
-  // Returns the place that the project has stored for the use's source. If there are several, it
-  // prefers the service's own volume, and then the volume of a service that is up.
+  // Returns the volume and folder that the project has stored for the source of `use`, if any. If
+  // there are several, it prefers the service's own volume, and then the volume of a service that
+  // has not been taken down.
   [[nodiscard]] std::optional<DataPlace> named_place(const DataUse& use) const {
     std::optional<DataPlace> best;
     const auto rank = [&](const DataPlace& one) {
@@ -197,7 +203,8 @@ class DataSearch {
     return {};
   }
 
-  // Returns a service of an earlier release that mounted the place as `use` does, or null.
+  // Returns a service that was deployed by an earlier release, is not in the file, and mounts
+  // `place` the way `use` does. Returns null if there is none.
   [[nodiscard]] const Service* earlier_user(const DataUse& use, const DataPlace& place) const {
     for (const Service& other : state_.services) {
       if (!other.project.empty() || named_.contains(other.name)) continue;
@@ -205,7 +212,8 @@ class DataSearch {
       for (const DataMount& mount : mounts_of(other.name, other.target.task)) {
         if (mount.place != place) continue;
         const bool is_there = mount.target == use.volume.target;
-        // A volume without folders has no name, so only the program and the path can tell.
+        // A volume without folders has no name to compare, so only the image and the mount path can
+        // identify it.
         const auto has_path = [&](const DataUse& one) {
           return one.service == use.service && one.volume.target == mount.target;
         };
@@ -239,7 +247,8 @@ class DataSearch {
       if (!owner.project.empty()) continue;
       const bool is_new = present == nullptr || present->removed;
       const bool is_renamed = is_new && earlier_user(use, place) != nullptr;
-      // An unchanged file can have copies and unused volumes whose names another project has too.
+      // An unchanged file can have copies of local files and unused volumes whose names also occur
+      // in another project. Such mounts must not claim that project's data.
       const bool is_edited = is_new || (!present->project.empty() &&
                                         present->project.outline != stack_.project.outline);
       const bool wants_data = use.written || (!use.volume.source.starts_with('.') && is_edited);
@@ -257,7 +266,8 @@ class DataSearch {
     return best;
   }
 
-  // Returns true if the file means the place that the service mounts, although it names another.
+  // Returns true if `use` refers to the data that the service already mounts with `mount`, even if
+  // the file names a different owner or folder.
   [[nodiscard]] bool describes(const DataUse& use, const DataMount& mount) const {
     const Service& service = *state_.find(spec_of(use).name);
     const DataPlace& place = mount.place;
@@ -293,10 +303,12 @@ class DataSearch {
   const Stack& stack_;
   const State& state_;
   const ProjectMatch& match_;
-  DataCatalog catalog_;  // With the sources that the search has given to places.
+  // A copy of the catalog, to which the search adds the sources that it assigns to folders.
+  DataCatalog catalog_;
   std::vector<DataUse> uses_;
-  std::set<std::string> named_;  // The services of the file.
-  std::set<DataPlace> claimed_;  // The places that the file gives to the services that mount them.
+  std::set<std::string> named_;  // The names of the services in the file.
+  // The volumes and folders that the file assigns to a service which also mounts them itself.
+  std::set<DataPlace> claimed_;
 };
 
 }  // namespace

@@ -1,9 +1,12 @@
-// The search for data finds the existing place of each volume that a file mounts.
+// search_data() finds, for each volume that a file mounts, the existing volume and folder that hold
+// its data.
 //
-// A file says which service has a volume, and calls each folder something. A conversion chooses
-// both by the order of the services and by the user's disk, so neither identifies the data. In a
-// project, the source does. A services file is taken as it stands, unless it only describes the
-// places that its services mount already in another way, as the conversions of two releases do.
+// A file says which service owns a volume, and gives each folder a name. The conversion from
+// Compose derives both from the order of the services and from the files on the user's disk, so
+// neither reliably identifies the data. For a Compose project, the source of the mount identifies
+// the data instead. A services file is taken literally, unless it is merely another description of
+// the data that its services already mount. That happens when two releases convert the same Compose
+// file.
 #pragma once
 
 #include <optional>
@@ -16,17 +19,23 @@
 
 namespace meseta::services {
 
-// One path in the container of a service at which the file may mean data.
+// A DataUse is one mount path in a service's container at which the file may expect persistent
+// data.
 struct DataUse {
   std::size_t service = 0;  // An index into Stack::services.
-  ComposeVolume volume;     // Without a project, the source is the name of the folder.
-  // Where the file puts the data. Nothing if it sends a copy of local files, or mounts nothing.
+  // The mount as the file describes it. If the file is not a Compose project, `source` is the name
+  // of the folder.
+  ComposeVolume volume;
+  // The volume and folder in which the file says the data are. It has no value if the file mounts a
+  // copy of local files there, or mounts nothing.
   std::optional<DataPlace> written;
-  std::optional<DataPlace> found;  // The existing place.
+  // The existing volume and folder that hold the data, if any were found.
+  std::optional<DataPlace> found;
 };
 
-// Returns the uses in the order of the file. It refuses a file whose data cannot be told from those
-// of another project.
+// Returns the file's mounts in the order of the file, each with the existing data that were found
+// for it. Returns an error if the file's data cannot be distinguished from the data of another
+// project.
 [[nodiscard]] Result<std::vector<DataUse>> search_data(const Stack& stack, const State& state,
                                                        const ProjectMatch& match,
                                                        const DataCatalog& catalog);

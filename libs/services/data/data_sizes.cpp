@@ -1,4 +1,4 @@
-// How the planner gives the volumes their sizes.
+// This file has the part of DataPlanner that sets the sizes of the volumes.
 #include <algorithm>
 
 #include "services/data/data_planner.hpp"

@@ -1,11 +1,12 @@
-// How a DataPlanner keeps a service on its whole volume, although the file names a subpath.
+// This file has the part of DataPlanner that keeps mounting a whole volume although the file names
+// a subpath, because the subpath would hide existing data.
 #include <algorithm>
 
 #include "services/data/data_planner.hpp"
 
 namespace meseta::services {
 
-// Services of earlier releases have no project.
+// A service that an earlier release deployed is recognized by its empty `project`.
 bool DataPlanner::was_mounted_without_subpath(const DataUse& use) const {
   const Service* const holder = holder_for(use.found->owner);
   if (holder == nullptr) return false;
@@ -19,15 +20,17 @@ bool DataPlanner::was_mounted_without_subpath(const DataUse& use) const {
            task.container.subpaths.empty() &&
            std::ranges::any_of(mounts_of(service.name, task), is_it);
   };
-  // After `meseta down`, only the services that have volumes are remembered.
+  // After `meseta down`, the state keeps only the services that own volumes. So the service that
+  // mounted this folder may have been forgotten.
   const bool is_forgotten = holder->removed && holder->project.empty() && is_new(name) &&
                             catalog_.contains({holder->name, use.found->folder}) &&
                             holder->target.task.container.subpaths.empty();
   return is_forgotten || std::ranges::any_of(state_.services, mounts_whole);
 }
 
-// The owner of the volume remembers the decision as a name that has no place. So it lasts as long
-// as the data do, and another subpath in the file takes effect.
+// Returns true if the mount keeps showing the whole volume instead of `subpath`. The decision is
+// recorded in the volume's owner, as a DataName with `stored` set to false. So the decision lasts
+// as long as the data, and a different subpath in the file still takes effect.
 bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subpath) {
   const std::string& name = specs_[use.service].name;
   const std::string& target = use.volume.target;
@@ -37,7 +40,8 @@ bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subp
     return true;
   }
   if (!of_project_) return false;
-  // No source of a volume has a colon.
+  // This name cannot collide with a real source, because the source of a volume never contains a
+  // colon.
   const std::string mark = "whole:" + use.found->folder + ":" + subpath;
   const Service* const holder = holder_for(use.found->owner);
   const bool is_marked =
@@ -55,7 +59,8 @@ void DataPlanner::settle_subpaths(std::size_t index) {
     const auto use = std::ranges::find_if(uses_, [&](const DataUse& other) {
       return other.service == index && other.found && other.volume.target == one.name;
     });
-    // Without a use, the plan has kept another mount at this path, and has said so.
+    // If no use has this path, the plan has kept another kind of mount there, and has already told
+    // the user.
     return use == uses_.end() || keeps_whole_volume(*use, one.value);
   });
 }

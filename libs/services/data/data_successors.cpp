@@ -1,4 +1,4 @@
-// How the planner finds the services that have new names.
+// This file has the part of DataPlanner that detects renamed services.
 #include <algorithm>
 #include <tuple>
 
@@ -19,7 +19,7 @@ bool DataPlanner::continues(std::size_t index, const Service& earlier) const {
     if (earlier.removed && use.found->owner == earlier.name && !use.volume.read_only) return true;
     for (const DataMount& mount : mounts) {
       const bool is_there = mount.target == use.volume.target;
-      // A volume without folders is writable whatever the file says.
+      // A volume without folders is always writable, so `read_only` is not compared for it.
       if (mount.place == *use.found &&
           (mount.read_only == use.volume.read_only || mount.place.folder.empty()) &&
           (mount.read_only ? is_there && is_alike
@@ -37,22 +37,24 @@ bool DataPlanner::continues(std::size_t index, const Service& earlier) const {
   });
 }
 
-// A successor gives each of its replicas a volume of its own. So a service with replicas succeeds
-// only where those replicas cannot have shared one volume so far.
+// After a rename, each instance of the service has its own volume. So a service with several
+// instances counts as a rename only if these instances cannot have shared one volume so far.
 bool DataPlanner::would_split(std::size_t index, const Service& earlier) const {
   const ServiceSpec& spec = specs_[index];
   if (!holds_data(earlier) || spec.terms.instances <= 1) return false;
   const bool is_other_program = !have_same_program(earlier.target.task, spec.task);
   if (earlier.volumes.size() > 1) return is_other_program;
   const auto shares_it = [&](const Service& one) { return shares_with(one, earlier.name); };
-  // The state keeps nothing of a service that only shared a volume once that service is down.
+  // Once a service that only shared a volume is taken down, the state has no record of it. So a
+  // removed owner may have had such services.
   const bool may_have_sharers = earlier.removed || std::ranges::any_of(state_.services, shares_it);
   const bool can_be_shared = !earlier.target.task.container.data_folders.empty();
   return shares_among_replicas(index) || (can_be_shared && (may_have_sharers || is_other_program));
 }
 
 std::optional<std::size_t> DataPlanner::successor_of(const Service& earlier) const {
-  // The services of one application often have the same image.
+  // Rank the candidates by more than their image, because the services of one application often
+  // have the same image.
   const auto likeness = [&](const ServiceSpec& spec) {
     const TaskSpec& task = earlier.target.task;
     return std::tuple(have_same_program(task, spec.task),

@@ -11,7 +11,9 @@ namespace {
 
 constexpr Duration kQuestionPause = seconds(1);
 constexpr Duration kNoticeLifetime = seconds(20);
-constexpr std::size_t kSightingsMax = 1'000;  // For each agent. Beyond that it asks again.
+// The maximum number of cached answers for each agent. When it is exceeded, the cache is cleared
+// and the agent is asked again.
+constexpr std::size_t kSightingsMax = 1'000;
 
 void give_notice(Service& service, const std::string& text, Time now, Time wall) {
   if (service.notices.insert_or_assign(text, now + kNoticeLifetime).second)
@@ -44,7 +46,9 @@ bool HostPaths::is_folder(const std::string& path) const {
   });
 }
 
-// It asks again when half of an answer's lifetime is over, so a service that waits has no gap.
+// Returns what is known about the paths on this agent, and asks the agent where needed. A question
+// is repeated after half of an answer's lifetime, so that a waiting service always has a valid
+// answer.
 PathFindings HostPaths::findings_of(Agent& agent, const std::map<std::string, bool>& paths,
                                     Time now) {
   using Standing = PathFindings::Standing;
@@ -80,7 +84,8 @@ PathFindings HostPaths::findings_of(Agent& agent, const std::map<std::string, bo
 }
 
 std::vector<PathFindings> HostPaths::survey(const PathGroup& group, Time now) {
-  // The constraints of the others only help to choose the first agent of a group.
+  // The constraints of the group's other services apply only while no service of the group is
+  // deployed, to choose the group's first agent.
   const auto is_deployed = [](const Service* one) {
     return !one->instances.empty() || !one->volumes.empty() || !one->bindings.empty();
   };
@@ -108,7 +113,8 @@ std::vector<PathFindings> HostPaths::survey(const PathGroup& group, Time now) {
   return all;
 }
 
-// A user may have changed the folders just before an `up`, so its version needs new answers.
+// Drops the cached answers when the service has a new version, because a user may have changed the
+// folders just before running `meseta up`.
 void HostPaths::forget_earlier_answers(const State& state, const PathGroup& group, Time now) {
   const Service& service = *group.service;
   const std::pair version(service.versions,
@@ -155,7 +161,9 @@ bool HostPaths::starts_alone(const Service& service) const {
 }
 
 TaskSpec HostPaths::confined(const Service& service, TaskSpec task) const {
-  constexpr std::size_t kHostnamesMax = 20;  // A demand has limits. With more, offers find one.
+  // The size of a demand is limited. With more allowed agents than this, no constraint is added,
+  // and an agent is chosen from the offers.
+  constexpr std::size_t kHostnamesMax = 20;
   const PathVerdict* const verdict = verdict_of(service);
   if (verdict == nullptr || verdict->hostnames.empty() || verdict->hostnames.size() > kHostnamesMax)
     return task;

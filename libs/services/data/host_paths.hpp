@@ -1,5 +1,6 @@
-// HostPaths asks the agents for the paths that Compose services mount, and keeps their answers for
-// a few seconds. It asks only while a service needs an agent. path_verdict.hpp has the rules.
+// HostPaths asks the agents whether they have the host paths that Compose services mount, and
+// caches the answers for a few seconds. It asks only while a service needs an agent.
+// path_verdict.hpp describes how the answers are used.
 #pragma once
 
 #include <map>
@@ -22,21 +23,27 @@ class HostPaths {
       : host_(host), filter_(std::move(matchers)) {}
 
   void set_agents(std::span<const KnownAgent> agents);
-  // The answer counts as being as old as the latest question.
+  // Records an agent's answer. Its age is counted from the time at which the latest question about
+  // each path was sent.
   void note_answer(AgentId agent, const PathAnswer& answer);
 
-  // Returns null if paths do not restrict the service. The result is valid until the next call.
+  // Decides on which agents the service may start, given the host paths that `task` mounts. Returns
+  // null if paths do not restrict the service. The result is valid until the next call.
   [[nodiscard]] const PathVerdict* judge(const State& state, Service& service, const TaskSpec& task,
                                          Time now, bool moves = false);
 
-  // These four use the verdict of the service's present step, and do nothing without one.
-  // Returns true if only one instance may be placed now.
+  // The following four functions use the verdict that judge() made for the service in the current
+  // step. Without such a verdict they have no effect.
+  //
+  // Returns true if only one instance may be placed now, because it determines the agent for the
+  // other instances.
   [[nodiscard]] bool starts_alone(const Service& service) const;
-  // Returns the task with a constraint that only the allowed agents meet.
+  // Returns the task with an added constraint that only the allowed agents meet.
   [[nodiscard]] TaskSpec confined(const Service& service, TaskSpec task) const;
-  // Returns when the service must be judged again.
+  // Returns the time at which judge() must be called again for the service.
   [[nodiscard]] Time next_look(const Service& service) const;
-  // Keeps the service on the instance's agent if it must stay, and reports created folders.
+  // Records the launch of an instance. If the service's host paths require it, the service is tied
+  // to the instance's machine. Users get a notice about each folder that the launch creates.
   void note_launch(Service& service, const Instance& instance, Time now);
 
  private:
@@ -74,8 +81,8 @@ class HostPaths {
   Judged latest_;
 };
 
-// Frees a service whose first launch on its machine has failed, and ends its old notices. Returns
-// when the next notice ends.
+// Releases a service from the machine that it is tied to if its first launch there has failed, and
+// removes the service's expired notices. Returns the time at which the next notice expires.
 [[nodiscard]] Time review_path_home(Service& service, Time now);
 
 }  // namespace meseta::services

@@ -24,7 +24,8 @@ std::string host_of_folders(const Service& service) {
   return all.size() == 1 ? *all.begin() : "";
 }
 
-// A service that still has volumes stays in the state because of those volumes.
+// The result is false for a service that still has volumes, because the volumes already keep that
+// service in the state.
 bool remembers_folders(const Service& service) {
   const PathHome& home = service.path_home;
   return service.removed && service.volumes.empty() && service.copies.empty() && home.used &&

@@ -1,5 +1,6 @@
-// A PathQuestion asks an agent what it has at some paths of its machine. It tells only the kind of
-// each path, and the scheduler asks only for paths that a service of the namespace may mount.
+// A PathQuestion asks an agent what exists at some paths of its machine. The agent reports only the
+// kind of each path. The scheduler asks only about paths that a service of the namespace is allowed
+// to mount.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +11,11 @@
 
 namespace meseta::services {
 
-inline constexpr std::size_t kQuestionBytesMax = 8'192;  // The paths of one question, together.
+// The maximum total length of the paths in one question.
+inline constexpr std::size_t kQuestionBytesMax = 8'192;
 
 enum class PathKind : std::uint8_t {
-  Unknown,  // The agent may not look there.
+  Unknown,  // The agent is not allowed to examine this path.
   Missing,
   EmptyFolder,
   Folder,
@@ -32,7 +34,7 @@ struct PathQuestion {
 
 struct PathAnswer {
   PathQuestion question;
-  std::vector<PathKind> kinds;  // One for each path of the question.
+  std::vector<PathKind> kinds;  // The kind of each path, in the order of `question.paths`.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -27,7 +27,9 @@ bool share_a_folder(const TaskSpec& a, const TaskSpec& b,
   return false;
 }
 
-// The other replicas of an owner have volumes of their own, which can be anywhere.
+// Returns true if `user` shares the volume of `owner`, so that both must run on one agent. An owner
+// with several instances does not count, because its other instances have their own volumes, which
+// can be on any agent.
 bool uses_volume_of(const Service& user, const Service& owner) {
   return owner.terms.instances <= 1 && shares_with(user, owner.name);
 }
@@ -39,7 +41,8 @@ bool is_at_home(const Service& service, const TaskSpec& task) {
   });
 }
 
-// The machines on which the successors of the service's instances must run.
+// Returns the machines to which the service's instances are tied by host paths, volumes or
+// bindings.
 Hostnames bound_hosts(const Service& service, const TaskSpec& task) {
   if (is_at_home(service, task)) return {service.path_home.hostname};
   Hostnames all;
@@ -62,7 +65,8 @@ Hostnames present_hosts(const Service& service, const TaskSpec& task) {
   return all;
 }
 
-// Returns true if a deployed version of the service mounts the path, and not only its next one.
+// Returns true if a version of the service that has already been launched mounts the path. A
+// version that is only about to be deployed does not count.
 bool runs_with(const Service& service, const std::string& path) {
   const auto mounts_it = [&](const Version* version) {
     return version != nullptr && std::ranges::count(version->task.volumes, path, &Volume::host) > 0;
@@ -76,7 +80,7 @@ bool runs_with(const Service& service, const std::string& path) {
          });
 }
 
-// Such as `a, b and 3 more`.
+// Joins the first three names for a message, as in `a, b, c and 3 more`.
 std::string some_of(const std::set<std::string>& names) {
   constexpr std::size_t kNamedMax = 3;
   std::string text;
@@ -137,12 +141,14 @@ class PathJudge {
     if (!is_pinned && group_.others.empty()) return;
     if (!moves_ || is_pinned)
       homes_ = group_.shares_folder ? own_ : bound_hosts(service_, *group_.task);
-    // A service that only shares a volume follows it, wherever its instances are now.
+    // Otherwise the service goes where the group's other services are. A service that only shares a
+    // volume follows that volume, wherever its own instances currently run.
     for (const auto hosts_of : {bound_hosts, present_hosts}) {
       for (const Service* const other : group_.others) {
         const Hostnames hosts = homes_.empty() ? hosts_of(*other, other->target.task) : Hostnames();
         if (hosts.empty()) continue;
-        // A service that is down does not overrule the constraints of this one.
+        // A service that has been taken down counts only if its machine meets the constraints of
+        // this service.
         if (!remembers_folders(*other) ||
             std::ranges::count(agents_, *hosts.begin(), &PathFindings::hostname) > 0)
           homes_ = {*hosts.begin()};
@@ -158,7 +164,8 @@ class PathJudge {
     return all;
   }
 
-  // The agents that have at least this much at the path.
+  // Returns the machines that have answered that the path is of the kind `least`, or of a later
+  // kind in PathKind.
   [[nodiscard]] Hostnames hosts_with(const std::string& path, PathKind least) const {
     Hostnames all;
     for (const PathFindings& agent : agents_) {
@@ -188,8 +195,8 @@ class PathJudge {
     return homes_.empty() || homes_.contains(agent.hostname);
   }
 
-  // Returns the machines on which other services of the group use this very folder, if it is
-  // written.
+  // Returns the machines on which other services of the group already use exactly this folder. The
+  // result is empty if no member of the group writes to the folder.
   [[nodiscard]] Hostnames hosts_of_sharers(const std::string& path) const {
     Hostnames all;
     for (const Service* const other : group_.others) {
@@ -240,7 +247,8 @@ class PathJudge {
            "; if it is not, name the right agent in a constraint";
   }
 
-  // For the machine on which the service stays.
+  // Returns the reason why the service cannot use `path` on `agent`, which is the machine that the
+  // service is tied to.
   [[nodiscard]] std::string why_unfit(const PathFindings& agent, const std::string& path) const {
     const bool is_missing = agent.kinds.at(path) == PathKind::Missing;
     if (const Hostnames users = hosts_of_sharers(path); !users.empty() && !is_missing) {
@@ -338,14 +346,17 @@ class PathJudge {
   const Service& service_;
   const std::vector<PathFindings>& agents_;
   bool moves_;
-  Hostnames own_;    // The machines on which the service is deployed.
-  Hostnames homes_;  // The only machines on which it may run. Empty: any.
+  Hostnames own_;  // The machines on which the service is deployed.
+  // The only machines on which the service may run. Empty if it may run on any machine.
+  Hostnames homes_;
   std::map<std::string, bool> paths_;
   std::map<std::string, bool> group_paths_ = group_.paths();
-  std::set<std::string> names_;   // The keys of paths_.
-  std::set<std::string> filled_;  // The written paths that have files on some agent, or may have.
+  std::set<std::string> names_;  // The keys of paths_.
+  // The paths that the group writes to and that have files on some agent, or may have files on an
+  // unreachable agent.
+  std::set<std::string> filled_;
   Hostnames allowed_;
-  Hostnames closed_;  // The machines that would suit, but are not offered.
+  Hostnames closed_;  // The machines that would be suitable, but are drained or deactivated.
   PathVerdict verdict_;
 };
 

@@ -1,14 +1,15 @@
-// A PathVerdict says on which agents a Compose service may start, given what the agents have at its
-// paths. Docker creates a missing path as an empty folder, so the service would run without its
-// data.
+// A PathVerdict says on which agents a Compose service may start, given what each agent has at the
+// host paths that the service mounts. This matters because Docker creates a missing path as an
+// empty folder, so the service would run without its data.
 //
-//  1. A service starts only where its paths exist. If a folder to which it writes has files on some
-//     agents, or an agent is away, an empty one does not count, unless a service runs with it
-//     already.
-//  2. Services that share a folder to which one of them writes, or a volume, form a group. The
-//     group starts on one agent, which has the paths of all. A service on all agents joins none.
-//  3. A folder is created only if every eligible agent has answered that it lacks it, and a path
-//     that is a file on the user's machine never is.
+//  1. A service starts only on an agent where its paths exist. An empty folder does not count if
+//     the service writes to it, and that folder has files on another agent or some agent is
+//     unreachable. The exception is an empty folder that a service already runs with.
+//  2. Services form a group if they share a volume, or a folder that one of them writes to. The
+//     group starts on one agent, which must have the paths of all members. A service with
+//     `instances: all` is in no group.
+//  3. A folder is created only if every eligible agent has answered that it lacks the folder. A
+//     path that is a file on the user's machine is never created.
 //  4. An agent that cannot answer is used only if no other agent has the paths.
 #pragma once
 
@@ -23,49 +24,60 @@
 
 namespace meseta::services {
 
-// What is known about one agent that meets the constraints of the group.
+// What is known about the host paths on one agent that meets the constraints of a group of
+// services.
 struct PathFindings {
   enum class Standing : std::uint8_t {
     Answered,
-    Asked,   // Its answer may still come.
-    Mute,    // It has never answered, as agents before 0.4.0 do not.
-    Absent,  // It is not connected, or has stopped answering.
+    Asked,   // The agent has been asked, and its answer may still arrive.
+    Mute,    // The agent cannot say what it has. For example, agents older than 0.4.0 never answer.
+    Absent,  // The agent is not connected, or has stopped answering.
   };
 
   AgentId agent;
   std::string hostname;
   Standing standing = Standing::Answered;
   bool offered = true;
-  std::map<std::string, PathKind> kinds;  // Complete if the agent has answered.
+  // What the agent has at each path. The map is complete only if `standing` is Answered.
+  std::map<std::string, PathKind> kinds;
 };
 
-// A service with those that must run beside it.
+// A PathGroup is a service together with the other services that must run on the same agent,
+// because they share a folder or a volume.
 struct PathGroup {
   const Service* service = nullptr;
   const TaskSpec* task = nullptr;
   std::vector<const Service*> others;
-  bool shares_folder = false;  // True if it shares a path of the agent, and not only a volume.
+  // True if `service` shares a host path with another member, and not only a volume.
+  bool shares_folder = false;
 
-  // The paths of all members, each with true if one of them writes to it.
+  // Returns the host paths of all members. Each path maps to true if some member writes to it.
   [[nodiscard]] std::map<std::string, bool> paths() const;
 };
 
 struct PathVerdict {
   std::set<AgentId> allowed;
-  std::vector<std::string> hostnames;  // Those of `allowed`.
-  std::string reason;                  // Why another agent is not allowed.
-  std::string wait;  // Why no agent is allowed, or not each to which an instance is bound.
-  std::set<std::string> created;  // The paths that a launch creates where they are missing.
-  std::vector<std::string> kept;  // The paths because of which the service stays where it starts.
-  bool alone = false;             // True if the first instance chooses the agent for the others.
+  std::vector<std::string> hostnames;  // The hostnames of the agents in `allowed`.
+  std::string reason;                  // The reason to show for an agent that is not in `allowed`.
+  // The reason why the service must wait: no agent is allowed, or an agent to which an instance is
+  // tied is not allowed. Empty if it need not wait.
+  std::string wait;
+  // The paths that a launch may create as folders if they are missing.
+  std::set<std::string> created;
+  std::vector<std::string> kept;  // The paths that tie the service to the agent on which it starts.
+  // True if only one instance may start at first, because it determines the agent for all other
+  // instances of the group.
+  bool alone = false;
   std::string warning;
 };
 
-// `is_folder` returns false for a path that is known to be something else, such as a socket.
+// Returns the group of services that must run on the same agent as `service`. `is_folder` must
+// return false for a path that is known not to be a folder, such as a socket.
 [[nodiscard]] PathGroup path_group_of(const State& state, const Service& service,
                                       const TaskSpec& task,
                                       const std::function<bool(const std::string&)>& is_folder);
-// With `moves` it finds the agents to which the service's volume can move.
+// Decides on which of `agents` the group's service may start. If `moves` is true, it finds the
+// agents to which the service's volume can be moved instead.
 [[nodiscard]] PathVerdict judge_paths(const PathGroup& group,
                                       const std::vector<PathFindings>& agents, bool moves = false);
 

@@ -19,7 +19,8 @@ bool have_same_name(const Project& a, const Project& b, const std::string& space
 }
 
 std::string letters_of(std::string_view text) {
-  constexpr std::size_t kLettersMax = 40;  // A conversion shortens long paths.
+  // Only this many letters are compared, because the conversion from Compose shortens long paths.
+  constexpr std::size_t kLettersMax = 40;
   std::string letters;
   for (const unsigned char c : text) {
     if (std::isalnum(c) != 0) letters += static_cast<char>(std::tolower(c));
@@ -32,7 +33,9 @@ bool holds_anything(const Service& service) {
          remembers_folders(service);
 }
 
-// A volume without folders has no name, so the path in the container must tell.
+// Returns true if `spec` mounts at least some of the data that the `deployed` task has, or if that
+// task has no data. A volume without folders has no name, so it is recognized by its path in the
+// container.
 bool names_its_data(const ServiceSpec& spec, const TaskSpec& deployed) {
   const auto& folders = deployed.container.data_folders;
   if (folders.empty() && deployed.data.empty()) return true;
@@ -49,7 +52,8 @@ bool names_its_data(const ServiceSpec& spec, const TaskSpec& deployed) {
                              [&](const auto& one) { return matches(one.source, one.target); });
 }
 
-// Returns why the services without a project do not look like those of the file, or nothing.
+// Returns the reason why the deployed services that have no project seem not to come from this
+// file. Returns an empty string if they may come from it.
 std::string mismatch_of(const Stack& stack, const State& state) {
   std::vector<const ServiceSpec*> added;
   std::set<std::string> named(stack.left_out.begin(), stack.left_out.end());
@@ -80,7 +84,8 @@ std::string mismatch_of(const Stack& stack, const State& state) {
   return "'" + replaced + "' runs beside '" + missing.front()->name + "', which the file lacks";
 }
 
-// A service without a project belongs to the project that has adopted the data which it shares.
+// Returns the project that the service belongs to. A service that has no project of its own belongs
+// to the project of the service whose data it shares.
 const Project& project_of(const State& state, const Service& service) {
   if (!service.project.empty()) return service.project;
   for (const std::string& name : owners_of(service.target.task)) {
@@ -96,7 +101,8 @@ std::string refusal_of_other(const Stack& stack, const Service& service, const P
                      " belongs to the project '" + other + "', and this file is the project '" +
                      shown_name(stack.project, stack.space) + "'; " + kProjectAdvice;
   if (!stack.project.from_folder) return text;
-  // A name in the file comes before the namespace of a login.
+  // The advice adds -n, because a `name` in the file takes precedence over the login's default
+  // namespace.
   return text + "; if it is that project, add `name: " + other + "` to it" +
          (other == stack.space ? "" : ", and from then on deploy it with -n " + stack.space);
 }
@@ -117,7 +123,8 @@ bool may_be_folder_of(std::string_view folder, std::string_view source) {
   return folder == source;
 }
 
-// Docker and the conversion replace different characters in the name of a project.
+// Only the letters and digits of the project's name are compared, because Docker and Meseta's
+// conversion replace different characters in it.
 bool is_docker_name(std::string_view name, std::string_view project, std::string_view key) {
   if (key.empty() || project.empty() || name.size() <= key.size() + 1 || !name.ends_with(key))
     return false;
@@ -147,7 +154,8 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
       .project = own,
       .may_rename_older =
           stack.takes_over || (shown_name(own, stack.space) == stack.space && older <= 1)};
-  std::set<std::string> met{own.name};  // The projects with which the file has a service in common.
+  // The names of this project and of the projects with which the file has a service in common.
+  std::set<std::string> met{own.name};
   std::vector<const Project*> taken;
   for (const ServiceSpec& spec : stack.services) {
     const Service* const service = state.find(spec.name);
@@ -178,7 +186,8 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
         continue;
       }
       match.members.insert(service.name);
-      // A folder with a new name does not rename the project, whose name a later file may give.
+      // A project keeps its name when only its folder is renamed, because a later file may still
+      // refer to that name.
       if (own.from_folder && !stack.takes_over) {
         match.project.name = its.name;
         match.project.from_folder = its.from_folder;

@@ -1,10 +1,12 @@
 // A ProjectMatch says which deployed services belong to the project of a Compose file.
 //
-// Two projects are the same if one of their names is, where a namespace that the user has named
-// counts as a name. If neither file gives a name, they are also the same if their outlines are,
-// because a pipeline can check a project out into another folder at each run.
+// Two projects are the same if they have a name in common. A namespace that the user has named
+// explicitly counts as a name of the project. If neither file sets a name, two projects are also
+// the same if their Project::outline is equal, because a CI pipeline can check out a project into a
+// different folder on each run.
 //
-// Services that were deployed without a project adopt the first file that matches them.
+// Services that were deployed without a project join the project of the first file that matches
+// them.
 #pragma once
 
 #include <set>
@@ -17,13 +19,15 @@
 namespace meseta::services {
 
 struct ProjectMatch {
-  Project project;                // What the services of the file remember from now on.
-  std::set<std::string> members;  // The deployed services of the project, also removed ones.
-  // The services of files that have nothing in common with this one but a namespace that the user
-  // has named. Their data may or may not be the project's.
+  Project project;  // The project that will be stored in the file's services.
+  // The deployed services that belong to the project, including services that have been taken down.
+  std::set<std::string> members;
+  // The services from other files that have nothing in common with this file except a namespace
+  // that the user has named. It is unknown whether their data belong to this project.
   std::set<std::string> neighbours;
-  // True if a service without a project that the file does not name can be taken for an earlier
-  // name of one that it does: the namespace is the project's, and at most one such service is up.
+  // True if a deployed service that has no project and is not in the file may be treated as the old
+  // name of a service in the file. This requires `--take-over`, or that the namespace is named
+  // after the project and at most one such service is up.
   bool may_rename_older = false;
 };
 
@@ -31,17 +35,21 @@ struct ProjectMatch {
 // Returns the name by which users know the project in this namespace.
 [[nodiscard]] const std::string& shown_name(const Project& project, const std::string& space);
 
-// Refuses a file that would replace a service of another project.
+// Finds the deployed services that belong to the stack's project. Returns an error if the stack
+// would replace a service of another project.
 [[nodiscard]] Result<ProjectMatch> match_project(const Stack& stack, const State& state);
 
-// Returns true if a conversion can have given this folder of a volume to the source.
+// Returns true if the conversion from Compose could have chosen `folder` as the folder name for
+// `source`, which is a volume name or a path.
 [[nodiscard]] bool may_be_folder_of(std::string_view folder, std::string_view source);
-// Returns true if Docker gives this name to the volume with this key in the project.
+// Returns true if `name` is the name that Docker gives to the volume `key` of `project`, as in
+// `shop_rows`.
 [[nodiscard]] bool is_docker_name(std::string_view name, std::string_view project,
                                   std::string_view key);
 // Returns the name of the image without its tag and digest.
 [[nodiscard]] std::string_view repository_of(std::string_view image);
-// Returns true if both tasks have an image, and only its tag or digest differs.
+// Returns true if both tasks run the same image, ignoring its tag and digest. Returns false for
+// tasks without an image.
 [[nodiscard]] bool have_same_program(const TaskSpec& a, const TaskSpec& b);
 
 }  // namespace meseta::services

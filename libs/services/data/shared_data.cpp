@@ -32,7 +32,8 @@ bool has_folders_of(const TaskSpec& task, const std::string& owner) {
          std::ranges::count(others, owner, &ContainerSettings::SharedFolder::owner) > 0;
 }
 
-// Each is a path of the agent, or `OWNER/FOLDER`.
+// Returns the folders that the task can write to. Each is a host path, or `OWNER/FOLDER` for a
+// folder in a volume.
 std::set<std::string> written_folders(const std::string& service, const TaskSpec& task) {
   std::set<std::string> all;
   const auto add = [&](const std::string& prefix, const Volume& one) {
@@ -78,8 +79,9 @@ const DataVolume& use_shared_volume(State& state, const std::string& name) {
   return owner.volumes.front();
 }
 
-// Only services of Compose replace each other. A task whose agent is away keeps no other waiting,
-// because the folder is on that agent too.
+// The check applies only to Compose services, because only they can replace each other by a rename.
+// An instance on an unreachable agent makes no other service wait, because its folder is on that
+// unreachable agent too.
 const Service* stopping_writer(const State& state, const Service& service, const TaskSpec& task) {
   if (service.project.empty()) return nullptr;
   const std::set<std::string> own = written_folders(service.name, task);
@@ -93,14 +95,15 @@ const Service* stopping_writer(const State& state, const Service& service, const
   return nullptr;
 }
 
-// An update can end the sharing, and be undone.
+// The stable version counts too, because an update that ends the sharing can be rolled back.
 bool shares_with(const Service& service, const std::string& owner) {
   return has_folders_of(service.target.task, owner) ||
          (service.stable && has_folders_of(service.stable->task, owner));
 }
 
 const Service* paused_owner(const State& state, const Service& service) {
-  // Services run on for as long as the owner's instance must.
+  // A service that shares the volume keeps running for as long as the owner's own instance is still
+  // running.
   const auto stays = [](const Instance& one) {
     return one.index == 0 && one.live() && !one.draining;
   };
@@ -122,7 +125,7 @@ bool is_shared(const State& state, const Service& owner) {
   });
 }
 
-// Jobs come and go, so only their constraints count.
+// Jobs run only temporarily, so their constraints are added but their resources are not.
 TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task) {
   if (task.container.data_folders.empty()) return task;
   Resources amounts = parse_resources(task.resources).value_or(Resources());
@@ -146,7 +149,8 @@ Result<void> check_sharing(const std::string& name, const TaskSpec& task, const 
   return refuse(shares + "has the role " + of_owner.role + "; expected the same role in both");
 }
 
-// A volume can go after the change that has deleted it. That must not hold up other changes.
+// A problem that already existed in `before` is not an error. A volume can disappear some time
+// after the change that deleted it, and that must not block unrelated changes.
 Result<void> check_shared_data(const State& before, const State& state) {
   for (const Service& service : state.services) {
     Result<void> valid = check_owner_of(state, service);

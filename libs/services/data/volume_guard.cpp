@@ -5,7 +5,8 @@
 namespace meseta::services {
 
 VolumeGuard VolumeGuard::of_new(std::string_view id) {
-  // The name of a service comes before the last dot, and can have the mark too.
+  // Search only after the last dot, because the service's name comes before that dot and can also
+  // contain kCopyMark.
   const bool is_copy = id.find(kCopyMark, id.rfind('.')) != std::string_view::npos;
   return {.phase = is_copy ? Phase::Incomplete : Phase::Open};
 }

@@ -1,17 +1,17 @@
-// A VolumeGuard is what an agent stores about a volume so that only one copy of its data is ever
-// used. Tasks start only on one that is Open.
+// A VolumeGuard is the record that an agent stores about a volume to make sure that only one copy
+// of its data is ever used. Tasks can start only on a volume whose phase is Open.
 //
 //     the source     Open --Seal--> Sealed --Retire--> Retired
 //                      ^--Release-----+
 //     its copy       Incomplete --is filled and verified--> Complete --Open--> Open
 //
 //  1. A copy is filled only from a source that is Sealed and that no task uses.
-//  2. Each seal has a higher number. A source is Retired only with the number of its present seal,
-//     so a copy from before a Release never takes its place.
-//  3. A copy is opened only after its source was heard to be Retired, which is for ever.
+//  2. Each seal has a higher number than the previous seal. A source is retired only by an order
+//     with the number of its current seal, so a copy made before a Release never replaces it.
+//  3. A copy is opened only after its source has been reported as Retired, which is permanent.
 //
-// So the rules hold for orders that are late or repeated, and for a scheduler whose state is from a
-// backup. An agent stores the guard before it answers.
+// So the rules hold even if orders are late or repeated, or if the scheduler's state comes from a
+// backup. An agent stores the guard before it answers an order.
 #pragma once
 
 #include <cstdint>
@@ -31,28 +31,39 @@ struct DataOrder {
   enum class Kind : std::uint8_t {
     Ask,
     Seal,
-    Release,  // It also ends the work on the volume.
+    // Reopens a sealed volume, and also cancels any copying of the volume that is in progress.
+    Release,
     Retire,
     Open,
-    Fetch,    // These three begin work, or ask how far it is. It is filled from another agent,
-    Receive,  // or by a client,
-    Send,     // or read by a client.
+    Fetch,  // Starts to fill the volume from another agent, or asks for the progress of that work.
+    // Starts to fill the volume from a client's archive, or asks for the progress of that work.
+    Receive,
+    Send,  // Starts to let a client download the volume, or asks for the progress of that work.
   };
 
   Kind kind = Kind::Ask;
-  std::uint64_t ticket = 0;  // The answer has it too.
-  std::string mark;          // Of the volume.
-  std::string principal;     // That has reserved it.
-  std::uint64_t seal = 0;    // Of Retire, Fetch and Receive.
-  std::string successor;     // Of Seal and Retire: the mark of the copy, if there is one,
-  std::string hostname;      // and where it is.
-  std::string key;     // Of Receive and Send: see DataTransfer. Of Fetch: the source's secret.
-  std::string source;  // Of Fetch: IP:PORT.
-  bool live = false;   // Of Send: it need not be Sealed.
-  // What Receive fills. An agent of 0.3.0 cannot read an order that has a part, and ignores it. So
-  // the Ask before an import has the part too, and its answer shows that the agent can do the work.
+  // A number that the agent repeats in its answer, so that the answer can be matched to the order.
+  std::uint64_t ticket = 0;
+  std::string mark;       // The DataVolume::mark of the volume that the order is about.
+  std::string principal;  // The principal that has reserved the volume.
+  // For Retire, Fetch and Receive: the number of the source volume's current seal.
+  std::uint64_t seal = 0;
+  // For Seal and Retire: the DataVolume::mark of the copy that will replace the volume. Empty if
+  // there is no copy.
+  std::string successor;
+  std::string hostname;  // For Seal: the hostname of the agent that has the copy `successor`.
+  // For Receive and Send: the hash of the client's secret, as in DataTransfer::key. For Fetch: the
+  // secret with which the source volume can be read.
+  std::string key;
+  // For Fetch: the address of the agent that has the source volume, as IP:PORT.
+  std::string source;
+  bool live = false;  // For Send: true if the volume may be read although it is not sealed.
+  // For Receive: the part of the volume to fill. An agent of release 0.3.0 cannot decode an order
+  // with this field set, and ignores the order. So the Ask before an import sets the field too, and
+  // an answer to that Ask shows that the agent supports it.
   ImportedPart part = {};
-  // The mark of the volume from which Receive copies the folders other than `part.folder`.
+  // For Receive: the mark of the old volume, from which all folders other than `part.folder` are
+  // copied.
   std::string replaced = {};
 
   template <class Self, class V>
@@ -67,17 +78,21 @@ struct VolumeGuard {
   enum class Phase : std::uint8_t { Open, Sealed, Retired, Incomplete, Complete };
 
   Phase phase = Phase::Open;
-  std::uint64_t seal = 0;  // Its latest one. Until a copy is Open: that of its source.
-  std::string successor;   // As in the order that has sealed it.
+  // The number of the volume's latest seal. For a copy that is not Open yet, it is the number of
+  // the source's seal.
+  std::uint64_t seal = 0;
+  // The mark of the copy that will replace this volume, from the order that sealed the volume.
+  std::string successor;
   std::string hostname;
 
-  // That of a volume for which none is stored.
+  // Returns the guard for a volume that has no stored guard yet. It is Incomplete if the id marks
+  // the volume as a copy, and Open otherwise.
   [[nodiscard]] static VolumeGuard of_new(std::string_view id);
   void obey(const DataOrder& order);
   [[nodiscard]] bool may_be_filled(std::uint64_t source_seal) const {
     return phase == Phase::Incomplete && seal == source_seal;
   }
-  // Why no task can have the volume. Empty: one can.
+  // Returns the reason why no task may use the volume, or an empty string if a task may use it.
   [[nodiscard]] std::string obstacle() const;
 
   friend bool operator==(const VolumeGuard&, const VolumeGuard&) = default;
@@ -90,23 +105,28 @@ struct VolumeGuard {
 struct DataAnswer {
   enum class Work : std::uint8_t {
     None,
-    Waiting,  // For the client.
+    Waiting,  // The agent is waiting for the client to connect.
     Running,
     Done,
-    Broken,  // The connection has failed. The next Fetch begins again.
+    Broken,  // The connection has failed. The next Fetch order starts the copy from the beginning.
     Failed,
   };
 
   std::uint64_t ticket = 0;
   std::string mark;
-  bool found = false;  // Otherwise only `failure` follows.
+  // True if the agent has found the volume. If false, `failure` says why, and the fields in between
+  // are not set.
+  bool found = false;
   VolumeGuard guard;
   bool in_use = false;
-  std::string secret;  // With which another agent can read it. Only if it is Sealed and not in use.
-  std::string address;  // IP:PORT of the agent.
+  // The secret with which another agent can read the volume. It is set only if the volume is Sealed
+  // and no task uses it.
+  std::string secret;
+  std::string address;  // The address of the agent, as IP:PORT.
   Work work = Work::None;
-  // The bytes that the work has copied. For a copy whose work has not begun, the answer to Ask has
-  // the free bytes of its disk here, or 0 if the agent does not tell them.
+  // The number of bytes that have been copied so far. In the answer to Ask for a copy that is not
+  // being filled yet, it is the free space on the copy's disk instead, or 0 if the agent does not
+  // report that.
   std::uint64_t bytes = 0;
   std::string failure;
 
@@ -117,7 +137,8 @@ struct DataAnswer {
   }
 };
 
-// Encodes an order, a guard or an answer, in the earliest encoding that has all of its content.
+// Encodes a DataOrder, a VolumeGuard or a DataAnswer in the oldest encoding that can hold all of
+// its content.
 template <class T>
 [[nodiscard]] std::string data_bytes(const T& value) {
   std::uint32_t encoding = kCopiesEncoding;
