@@ -135,7 +135,8 @@ Result<void> AgentNetwork::admit(const ContainerPlan& plan) {
 
 void AgentNetwork::remove(const std::string& work) {
   private_network::Router router(work);
-  // A reboot ends the router, but not its entry in the permanent settings of firewalld.
+  // After a reboot the router does not exist, but its link may still be in firewalld's permanent
+  // settings.
   router.exists() ? router.remove() : router.leave_trusted_zone();
 }
 

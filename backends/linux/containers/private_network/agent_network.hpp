@@ -1,9 +1,10 @@
-// AgentNetwork is the private network in a process with agents. It keeps the router as the master
-// says, in a thread of its own, and reports how far it has come.
+// AgentNetwork runs the private network for an agent process. In its own thread, it applies the
+// master's updates to the router (router.hpp), and reports how far it has got.
 //
-// The router exists while any namespace uses the network. Without a master, and without this
-// process, it goes on as it is. Its folder has the table, so that the next process knows the peers
-// and the namespaces that a new leader cannot tell.
+// The router exists as long as any namespace of services uses the network. It keeps working
+// unchanged without a master, and even without this process. The table of the network is stored in
+// the router's folder, so that a restarted agent knows the peers and namespaces that a new leader
+// cannot tell it about.
 //
 // All functions are thread-safe.
 #pragma once
@@ -30,11 +31,13 @@ class RouterKeeper;
 class AgentNetwork {
  public:
   struct Options {
-    std::string work;        // Of the process.
-    std::uint16_t port = 0;  // For the tunnel.
+    std::string work;        // The work folder of the agent process.
+    std::uint16_t port = 0;  // The UDP port of the tunnel.
     std::vector<Range> offered_ports;
-    std::string obstacle;            // What the flags of the agent rule out. Empty: nothing.
-    std::function<void()> reported;  // The report has changed. It is called in another thread.
+    // The reason why the agent's flags rule out the private network, or empty if they do not.
+    std::string obstacle;
+    // Called whenever the result of report() has changed. The call comes from the network's thread.
+    std::function<void()> reported;
   };
 
   AgentNetwork();
@@ -46,26 +49,32 @@ class AgentNetwork {
   void stop();
 
   void receive(services::NetworkUpdate update);
-  // Leaves the private network soon, until a master sends a table again.
+  // Asks the thread to leave the private network. The agent rejoins when a master sends a table
+  // again.
   void withdraw();
   [[nodiscard]] services::NetworkReport report() const;
-  [[nodiscard]] bool is_slow() const;  // Its tunnel is wireguard-go.
+  // Returns true if the tunnel runs in user space with wireguard-go, which is slower than the
+  // kernel.
+  [[nodiscard]] bool is_slow() const;
 
-  // Stores a Membership in the folder of a new network. A launch can come before the update that
-  // has its address, so it waits for that.
+  // Stores a Membership in the folder of a new container's network. A launch can arrive before the
+  // update that assigns the container's address, so the call waits up to 20 seconds for that
+  // update.
   [[nodiscard]] Result<void> admit(const ContainerPlan& plan);
 
-  // For a process that has ended for good.
+  // Removes the router of the agent with the work folder `work`. Use it only if that agent has been
+  // stopped permanently.
   static void remove(const std::string& work);
 
  private:
   void work();
 
   Options options_;
-  std::unique_ptr<private_network::RouterKeeper> keeper_;  // Null if there is an obstacle.
+  // Maintains the router. It is null if this agent cannot run the private network.
+  std::unique_ptr<private_network::RouterKeeper> keeper_;
   std::mutex keeper_mutex_;
   std::condition_variable applied_;
-  mutable std::mutex mutex_;  // For the rest. It is never held for long.
+  mutable std::mutex mutex_;  // Protects the members below. It is never held for long.
   std::condition_variable received_;
   std::vector<services::NetworkUpdate> updates_;
   services::NetworkReport report_;

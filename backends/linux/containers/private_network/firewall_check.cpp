@@ -22,9 +22,12 @@ namespace {
 // The packets of the check have this IP id and this source port.
 constexpr std::uint16_t kCheckId = 19'795;
 constexpr std::uint16_t kCheckPort = 1;
-constexpr std::uint32_t kHttpsKey = 443;  // A firewall that lets anything out lets this out.
+// The outgoing test uses the HTTPS port, because a firewall that allows any outgoing traffic allows
+// HTTPS.
+constexpr std::uint32_t kHttpsKey = 443;
 
-// The counters stand in the order of CheckCounts. The last rule drops the refusals of a firewall.
+// The four counters are in the same order as the fields of CheckCounts. The last rule drops the
+// rejection packets with which a firewall may answer a test packet.
 constexpr const char* kCheckChains = R"(
   chain check_before {
     type filter hook forward priority -500
@@ -65,7 +68,9 @@ struct Outside {
   int link = 0;
 };
 
-// Without a default route, the outside is the network in which the agent has its address.
+// Chooses an address and a link that represent the outside. Without a default route, it chooses an
+// address in the network that contains the agent's address. Returns nothing if there is no suitable
+// route.
 std::optional<Outside> find_outside(const std::vector<netlink::Route>& routes, Ip agent) {
   constexpr int kLanPrefixMax = 29;
   const netlink::Route* best = nullptr;
@@ -94,8 +99,8 @@ std::uint16_t checksum_of(const Words& words) {
   return static_cast<std::uint16_t>(~sum);
 }
 
-// Returns a SYN of TCP or an empty datagram, in the byte order of the network. Its time to live
-// ends at the next machine, in case a reload of the firewall has just removed our table.
+// Builds a TCP SYN or an empty UDP datagram, in network byte order. Its time to live expires at the
+// next machine, in case a reload of the firewall has just removed the table that drops the packet.
 Words check_packet(Ip from, Ip to, std::uint32_t port_key) {
   constexpr std::uint16_t kVersionAndLength = 0x4500;
   constexpr std::uint16_t kTimeToLive = 0x0200;
@@ -126,7 +131,9 @@ Words check_packet(Ip from, Ip to, std::uint32_t port_key) {
   return packet;
 }
 
-// The router gives all that it forwards its own address, so no instance can use this filter.
+// Adds a filter on `link` that makes packets from `outside.ip` appear to arrive on the outside
+// link. No instance can abuse this filter, because the router replaces the source address of
+// everything that it forwards.
 Result<void> receive_as_from(const Outside& outside, netlink::Socket& machine,
                              const netlink::Link& link) {
   constexpr int kSourceOffset = 12;
@@ -141,7 +148,8 @@ Result<void> receive_as_from(const Outside& outside, netlink::Socket& machine,
   return netlink::add_filter(machine, link, wanted);
 }
 
-// This runs in the router, and bypasses its rules.
+// Sends `packets` to the machine over the router's uplink, bypassing the router's rules. The
+// calling thread must be in the router's namespace.
 Result<void> send_to_machine(const std::vector<Words>& packets, const netlink::Mac& receiver) {
   const auto uplink = netlink::Socket::open().and_then(
       [](netlink::Socket socket) { return netlink::get_link(socket, kUplink); });
@@ -160,8 +168,9 @@ Result<void> send_to_machine(const std::vector<Words>& packets, const netlink::M
   return {};
 }
 
-// Returns the chains of others at the forward hook, as `TABLE CHAIN`. If some drop by default, it
-// returns only these. FORWARD of iptables does not count as such, because our rules are in it.
+// Returns the chains at the forward hook that do not belong to Meseta, as `TABLE CHAIN`. If some of
+// them have the policy `drop`, only those are returned. The policy of the iptables chain FORWARD is
+// ignored, because that chain contains Meseta's accept rules.
 std::vector<std::string> forward_chains_in(const std::string& listing) {
   std::vector<std::string> all;
   std::vector<std::string> dropping;

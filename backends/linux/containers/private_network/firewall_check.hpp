@@ -1,12 +1,13 @@
-// The firewall check sends packets through the machine's firewall, to see what it lets pass.
+// check_firewall() sends test packets through the machine's firewall, to find out whether it
+// forwards the traffic of instances.
 //
 //     outgoing   router --> link --> forward hook --> counted and dropped
 //     incoming   router --> link ~~> received by the link to the outside --> published port
 //                                    --> forward hook --> counted and dropped
 //
-// The packets never leave the machine. They have the address kOutsider, or, on a machine without a
-// default route, an address of the agent's network. A way counts as blocked only if a packet has
-// entered the forward hook and has not come out of it.
+// The test packets never leave the machine. Their outside address is kOutsider, or an address in
+// the agent's own network if the machine has no default route. A direction counts as blocked only
+// if a packet entered the forward hook and did not come out of it.
 #pragma once
 
 #include <string>
@@ -15,24 +16,29 @@
 
 namespace meseta::private_network {
 
-inline constexpr const char* kOutsider = "192.0.2.213";  // It is reserved for examples.
+// The address that represents the outside in the check. It is in a range reserved for
+// documentation.
+inline constexpr const char* kOutsider = "192.0.2.213";
 
-// Returns the chains that the machine's table needs for the check.
+// Returns the nftables chains that the check needs in Meseta's table on the machine.
 [[nodiscard]] std::string firewall_check_script();
 
 struct BlockedWays {
   bool outgoing = false;
   bool incoming = false;
-  Ip outsider = 0;                 // The address that has stood for the outside.
-  std::string why_unchecked = {};  // Empty unless a way could not be tried.
+  Ip outsider = 0;  // The address that represented the outside in the test packets.
+  // The reason why a direction could not be tested. It is empty if there was no such problem.
+  std::string why_unchecked = {};
 
   [[nodiscard]] int count() const { return (outgoing ? 1 : 0) + (incoming ? 1 : 0); }
 };
-// `agent` is the address of the agent. The check refuses if it cannot send.
+// Tests both directions and returns which of them are blocked. `agent` is the agent's IP address.
+// Fails if the test packets cannot be sent or counted.
 [[nodiscard]] Result<BlockedWays> check_firewall(const Router& router, Ip agent);
 
-// Returns a sentence that says what is blocked and where. `chains` is the output of
-// `nft list chains`.
+// Returns a message that says which traffic is blocked, and which chains probably block it.
+// `chains` is the output of `nft list chains`, and `link` is the name of the machine's link to the
+// router.
 [[nodiscard]] std::string firewall_fault(const BlockedWays& blocked, const std::string& chains,
                                          const std::string& link);
 

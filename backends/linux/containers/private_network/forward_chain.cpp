@@ -10,10 +10,12 @@ namespace meseta::private_network {
 
 namespace {
 
-using FilterRule = std::vector<std::string>;  // The words after the name of the chain.
+// An iptables rule, as the words that follow the name of its chain.
+using FilterRule = std::vector<std::string>;
 using FilterChains = std::map<std::string, std::vector<FilterRule>>;
 
-// Comments are left out of the rules.
+// Parses the output of `iptables -S`. The rules are returned without their `-m comment --comment`
+// options.
 FilterChains read_filter_chains(const std::string& listing) {
   FilterChains chains;
   std::istringstream lines(listing);
@@ -35,7 +37,7 @@ FilterChains read_filter_chains(const std::string& listing) {
   return chains;
 }
 
-// Returns the target of a rule that matches every packet, or an empty text.
+// Returns the target of `rule` if the rule matches every packet, and an empty string otherwise.
 std::string target_for_all(const FilterRule& rule) {
   return rule.size() >= 2 && (rule[0] == "-j" || rule[0] == "-g") ? rule[1] : "";
 }
@@ -44,8 +46,8 @@ bool refuses_directly(const FilterRule& rule) {
   return target_for_all(rule) == "DROP" || target_for_all(rule) == "REJECT";
 }
 
-// Returns true if the rule refuses every packet, either itself or in a chain such as ufw has for
-// its default.
+// Returns true if `rule` refuses every packet, either directly or by jumping to a chain that does.
+// ufw uses such a chain for its default policy.
 bool refuses_all(const FilterRule& rule, const FilterChains& chains) {
   const auto inner = chains.find(target_for_all(rule));
   if (inner == chains.end()) return refuses_directly(rule);
@@ -54,7 +56,8 @@ bool refuses_all(const FilterRule& rule, const FilterChains& chains) {
   return first != inner->second.end() && refuses_directly(*first);
 }
 
-// Returns true for a rule of this agent, or of another agent on the same machine.
+// Returns true if `rule` is an accept rule that this agent, or another agent on the same machine,
+// added for its router.
 bool accepts_a_router(const FilterRule& rule) {
   return rule.size() == 4 && rule[1].starts_with(kRouterLinkPrefix) && rule[3] == "ACCEPT";
 }
@@ -74,8 +77,8 @@ std::vector<std::string> next_forward_change(const std::string& listing, const s
       words.insert(words.end(), own.begin(), own.end());
       return words;
     };
-    // iptables deletes the first of equal rules. A rule that is in effect is deleted only after its
-    // replacement has been added.
+    // A rule that is in effect is deleted only after its replacement has been added. The order
+    // matters, because iptables deletes the first of several identical rules.
     const bool is_placed = std::find(begin, end, own) != end;
     const bool is_early = std::find(rules.begin(), begin, own) != begin;
     const bool is_late = std::find(end, rules.end(), own) != rules.end();

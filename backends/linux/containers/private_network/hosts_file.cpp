@@ -26,7 +26,7 @@ namespace {
 constexpr std::size_t kCommentBytesMax = 64U << 10U;
 constexpr const char* kOwnLinesSuffix = ".own";
 
-// The views point into `text`, and lack the ends of the lines.
+// Splits `text` into lines without their newlines. The returned views point into `text`.
 std::vector<std::string_view> hosts_lines_in(std::string_view text) {
   std::vector<std::string_view> lines;
   while (!text.empty()) {
@@ -36,7 +36,8 @@ std::vector<std::string_view> hosts_lines_in(std::string_view text) {
   return lines;
 }
 
-// In a line that the agent has removed, `#` has replaced the first character of the address.
+// Returns true if the agent has removed this line, which it does by overwriting the first character
+// of the address with `#`.
 bool is_removed_line(std::string_view line) {
   return line.size() > 1 && line.front() == '#' &&
          std::string_view("0123456789.:").find(line[1]) != std::string_view::npos;
@@ -45,8 +46,9 @@ bool is_removed_line(std::string_view line) {
 struct HostsEdit {
   std::vector<std::size_t> removed;  // The offsets of the lines that become comments.
   std::string appended;
-  std::string kept;          // The lines that the container has added.
-  std::size_t comments = 0;  // The bytes of all removed lines, with the earlier ones.
+  std::string kept;  // The lines that the container has added.
+  // The total size of all removed lines, including lines that earlier updates removed.
+  std::size_t comments = 0;
 };
 
 HostsEdit edit_of_hosts(std::string_view text, std::string_view own_before,
@@ -74,7 +76,8 @@ HostsEdit edit_of_hosts(std::string_view text, std::string_view own_before,
   return edit;
 }
 
-// A write to a file is short only if the file system is full.
+// Returns true if a write of `wanted` bytes was complete. After a short write it sets errno to
+// ENOSPC, because a write to a file is short only if the file system is full.
 bool has_written(ssize_t written, std::size_t wanted) {
   if (written >= 0) errno = ENOSPC;
   return written == static_cast<ssize_t>(wanted);
@@ -85,7 +88,8 @@ bool rewrite_hosts(int file, const std::string& text) {
          ftruncate(file, std::ssize(text)) == 0;
 }
 
-// It appends atomically, so that it overwrites nothing that the container appends meanwhile.
+// Applies `edit` in place. New lines are appended atomically, so they cannot overwrite anything
+// that the container appends at the same time.
 bool apply_hosts_edit(int file, HostsEdit& edit) {
   const iovec tail{edit.appended.data(), edit.appended.size()};
   if (!has_written(pwritev2(file, &tail, 1, 0, RWF_APPEND), tail.iov_len)) return false;
@@ -94,7 +98,9 @@ bool apply_hosts_edit(int file, HostsEdit& edit) {
   });
 }
 
-// The container can hold a lease on the file, run it, make it immutable or fill it.
+// Handles the error in errno. Returns false for errors that the container can cause, by holding a
+// lease on the file, executing it, making it immutable or filling its file system. Any other error
+// is a failure.
 Result<bool> hosts_failure(const std::string& path) {
   if (errno == EWOULDBLOCK || errno == ETXTBSY || errno == EPERM || errno == ENOSPC) return false;
   return refuse("write " + path + ": " + strerror(errno));
@@ -107,7 +113,8 @@ Result<bool> update_hosts_file(const std::string& path, const std::vector<std::s
       open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0644));
   struct stat about {};
   if (file.get() < 0 || fstat(file.get(), &about) != 0) return hosts_failure(path);
-  // Earlier releases kept no list, and their files were read-only, so all lines were the agent's.
+  // If there is no list of the agent's lines, an earlier release wrote the file. Such a file is
+  // read-only for the container, so all its lines are the agent's.
   const std::string own_path = path + kOwnLinesSuffix;
   const std::optional<std::string> listed = read_file(own_path);
   const std::string own_before = listed ? *listed : read_file(path).value_or("");
@@ -120,7 +127,8 @@ Result<bool> update_hosts_file(const std::string& path, const std::vector<std::s
   if (count < 0) return hosts_failure(path);
   text.resize(static_cast<std::size_t>(count));
   HostsEdit edit = edit_of_hosts(text, own_before, lines);
-  // After a crash or a failure the list must have each line that can be in the file.
+  // First store both the old and the new lines in the list. Even after a crash or a failure, the
+  // list must contain every line of the agent that may be in the file.
   const bool has_other_lines = listed != own;
   if (has_other_lines) {
     const std::vector<std::string_view> earlier = hosts_lines_in(own_before);
@@ -141,7 +149,8 @@ Result<bool> update_hosts_file(const std::string& path, const std::vector<std::s
   return true;
 }
 
-// The file keeps its path, at which an agent of an earlier release would update it.
+// The copy is mounted at the original path, because an agent of an earlier release would update the
+// file at that path.
 Result<void> confine_hosts_file(const std::string& path) {
   const std::string folder = path + ".new";
   const std::string copy = folder + "/hosts";
@@ -170,7 +179,8 @@ void follow_hosts_file_of(const std::string& process, const std::string& path) {
       seen.st_dev != folder.st_dev || umount2(path.c_str(), MNT_DETACH | UMOUNT_NOFOLLOW) != 0) {
     return;
   }
-  // The names can have changed since the file was covered.
+  // Update the original file, because the names may have changed while the copy was mounted over
+  // it.
   const std::string own = read_file(path + kOwnLinesSuffix).value_or("");
   const std::vector<std::string_view> lines = hosts_lines_in(own);
   static_cast<void>(update_hosts_file(path, {lines.begin(), lines.end()}));

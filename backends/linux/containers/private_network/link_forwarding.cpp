@@ -36,9 +36,9 @@ Result<std::vector<GuardedLink>> links_to_guard(netlink::Socket& machine) {
   return guarded;
 }
 
-// A bridge may send packets back out of itself, because with br_netfilter its frames pass this hook
-// too. Replies and translated flows pass, so that Docker works if it starts while the agent is
-// down.
+// The chain lets a bridge forward packets to itself, because with br_netfilter bridged frames also
+// pass this hook. It also accepts replies and DNAT flows, so that Docker works if it is started
+// while the agent is down.
 std::string guard_script(const std::vector<GuardedLink>& links) {
   if (links.empty()) return "";
   std::vector<std::string> indexes;
@@ -55,7 +55,7 @@ std::string guard_script(const std::vector<GuardedLink>& links) {
 
 Result<void> start_forwarding(const std::vector<GuardedLink>& links, const std::string& own_link) {
   for (const GuardedLink& link : links) {
-    // A link can vanish at any time.
+    // A link can be removed at any time, so a failure counts only if the link still exists.
     if (network_setting(forwarding_of(link.name)) != "0") continue;
     const auto set = set_network_setting(forwarding_of(link.name), kForwardsForUs);
     if (network_setting(forwarding_of(link.name))) TRY(set);

@@ -17,7 +17,8 @@ namespace {
 
 constexpr int kResolverMissesMax = 2;
 
-// The query asks for `localhost` without recursion, so the server asks nobody else.
+// Sends a DNS query to `address`, and returns the socket on which the answer will arrive. The query
+// asks for `localhost` without recursion, so the server contacts no other server.
 Result<Descriptor> ask_name_server(const std::string& address) {
   constexpr std::string_view kQuery("ms\0\0\0\1\0\0\0\0\0\0\11localhost\0\0\1\0\1", 27);
   Descriptor socket = connect_to_name_server(address, SOCK_DGRAM);
@@ -40,7 +41,8 @@ void MachineChecks::check_set_up(Router& router, const RouterTable& table) {
   };
   BlockedWays blocked = check();
   if (blocked.count() > 0) {
-    // The firewall may have been reloaded just now. A slow kernel also gets a second chance.
+    // Restore the rules and check again, because the firewall may have just been reloaded. This
+    // also gives a slow kernel a second chance.
     static_cast<void>(router.mend());
     resolver_misses_ = 0;
     query_of_machine_ = Descriptor();

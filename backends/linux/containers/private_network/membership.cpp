@@ -24,13 +24,17 @@ namespace {
 
 constexpr const char* kMembershipFile = "/membership";
 constexpr const char* kExtraHostsFile = "/extra_hosts";
-constexpr const char* kResolverLinesFile = "/resolver_lines";  // It has the task's own lines.
-constexpr const char* kWrittenResolverFile = "/resolver";      // It is a copy of resolv.conf.
+// This file holds the task's own lines for resolv.conf.
+constexpr const char* kResolverLinesFile = "/resolver_lines";
+// This file holds a copy of the resolv.conf that the agent last wrote.
+constexpr const char* kWrittenResolverFile = "/resolver";
 constexpr const char* kInnerLink = "eth0";
 
 std::string outer_link(Ip address) { return "i" + std::to_string(address); }
 
-// With these and permanent neighbours, no table of ARP limits the instances of a machine.
+// Returns the MAC address for one end of an instance's veth pair, derived from the instance's IP
+// address. Known addresses allow permanent neighbour entries, so the size of the ARP table does not
+// limit the number of instances on a machine.
 netlink::Mac mac_of_end(Ip address, bool in_router) {
   netlink::Mac mac{2, in_router ? std::uint8_t{1} : std::uint8_t{0}};
   for (std::size_t i = 2; i < mac.size(); ++i)
@@ -53,7 +57,7 @@ Result<void> Membership::store(const ContainerPlan::Network& network, const std:
   std::string extra_hosts;
   for (const std::string& line : network.extra_hosts) extra_hosts += line + "\n";
   const std::string written_resolver = with_resolver_lines(resolver, network.resolver);
-  // These two are not synced, as no container outlives its machine.
+  // These two files are not synced to disk, because no container survives a crash of its machine.
   std::ofstream(folder + kResolverLinesFile) << separated(network.resolver, "\n");
   std::ofstream(folder + kWrittenResolverFile) << written_resolver;
   for (const auto& [name, text] : {std::pair{"/hostname", hostname + "\n"},
@@ -72,8 +76,9 @@ Result<void> Membership::store(const ContainerPlan::Network& network, const std:
   return write_durably(folder + kMembershipFile, words.str());
 }
 
-// Programs listen on the address of their hostname, so `db-0` must have only its own. As in Docker,
-// `extra_hosts` count before services too.
+// The container's own lines take precedence over the names of services. Programs listen on the
+// address of their hostname, so a hostname such as `db-0` must resolve only to the container's own
+// address. As in Docker, `extra_hosts` also take precedence.
 Result<bool> Membership::update_names(const std::string& folder,
                                       const std::vector<std::string>& names) const {
   const std::size_t dot = hostname.find('.');
@@ -86,7 +91,8 @@ Result<bool> Membership::update_names(const std::string& folder,
   return update_hosts_file(folder + "/hosts", with_other_names(std::move(lines), names));
 }
 
-// The container has the file itself mounted, so it is written in place. A lease must not block.
+// The file is written in place, because it is mounted in the container. It is opened with
+// O_NONBLOCK, so that a lease held by the container cannot block the agent.
 void Membership::update_resolver(const std::string& folder, const std::string& resolver) {
   const auto before = read_file(folder + kWrittenResolverFile);
   std::vector<std::string> lines;
@@ -114,7 +120,8 @@ Result<void> Membership::connect(const std::string& folder) const {
   auto outer = NetworkNamespace::open(router).and_then(
       [](const NetworkNamespace& its) { return its.run([] { return netlink::Socket::open(); }); });
   TRY(outer);
-  TRY(remove_link_named(*inner, kInnerLink));  // Of an agent that was killed here.
+  // Remove the link that an agent may have left if it was killed while connecting the container.
+  TRY(remove_link_named(*inner, kInnerLink));
   TRY(netlink::add_veth(*outer, {outer_link(address), kInnerLink, container->descriptor()}));
   const auto theirs = netlink::get_link(*outer, outer_link(address));
   TRY(theirs);
@@ -134,7 +141,8 @@ Result<void> Membership::connect(const std::string& folder) const {
   return netlink::add_route(*inner, {.to = {0, 0}, .link = own->index, .gateway = gateway});
 }
 
-// By the container's end: another one may have been refused the same address.
+// The veth pair is removed through the container's end. The router's end is named after the
+// address, so it may belong to another container if this container's connection was refused.
 Result<void> Membership::disconnect(const std::string& folder) {
   if (!in(folder)) return {};
   auto inner = NetworkNamespace::open(NetworkFolder(folder).namespace_path())

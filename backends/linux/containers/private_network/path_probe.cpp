@@ -15,8 +15,8 @@ sockaddr_in socket_address(Ip ip) { return {.sin_family = AF_INET, .sin_addr = {
 
 constexpr std::uint32_t kSmallEchoBytes = sizeof(iphdr) + sizeof(icmphdr);
 
-// `bytes` includes the IP header. All other bytes are 0, so the checksum is the complement of
-// the type.
+// Sends an echo request of `bytes` bytes, including the IP header. Apart from its type, the ICMP
+// message is all zeros, so its checksum is the complement of the type.
 void send_echo_request(const Descriptor& socket, Ip router, std::uint32_t bytes) {
   std::vector<std::uint8_t> packet(bytes - sizeof(iphdr));
   packet.at(0) = ICMP_ECHO;
@@ -27,17 +27,22 @@ void send_echo_request(const Descriptor& socket, Ip router, std::uint32_t bytes)
          sizeof to);
 }
 
-// It gets only replies, so that the requests of others do not fill it.
+// Opens a raw ICMP socket at the address `own`. The socket receives only echo replies, so that
+// requests from other routers do not fill its buffer.
 Result<Descriptor> open_echo_socket(Ip own) {
-  constexpr int kIcmpFilter = 1;  // In linux/icmp.h, which clashes with the headers of libc.
+  // This is ICMP_FILTER from linux/icmp.h. That header cannot be included, because it conflicts
+  // with libc's headers.
+  constexpr int kIcmpFilter = 1;
   Descriptor made(socket(AF_INET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_ICMP));
   const std::uint32_t unwanted = ~(1U << ICMP_ECHOREPLY);
   setsockopt(made.get(), SOL_RAW, kIcmpFilter, &unwanted, sizeof unwanted);
-  // Requests to a dead machine wait in the buffer, and must leave room for further requests.
+  // Use large buffers, because requests to a machine that is down stay in the send buffer and must
+  // not block further requests.
   constexpr int kBufferBytes = 4 << 20;
   for (const int buffer : {SO_SNDBUFFORCE, SO_RCVBUFFORCE})
     setsockopt(made.get(), SOL_SOCKET, buffer, &kBufferBytes, sizeof kBufferBytes);
-  // The requests must not obey the limit that their answers have led to.
+  // The requests must ignore the route's MTU, because that limit was itself derived from earlier
+  // answers.
   constexpr int kProbing = IP_PMTUDISC_PROBE;
   setsockopt(made.get(), SOL_IP, IP_MTU_DISCOVER, &kProbing, sizeof kProbing);
   const sockaddr_in address = socket_address(own);
@@ -49,7 +54,7 @@ Result<Descriptor> open_echo_socket(Ip own) {
 }  // namespace
 
 void PathProbe::count_answers(const RouterTable& table) {
-  std::map<Ip, std::uint32_t> largest;  // The largest answer of each router.
+  std::map<Ip, std::uint32_t> largest;  // The size of the largest answer from each router.
   sockaddr_in from{};
   for (socklen_t size = sizeof from;;) {
     const ssize_t bytes =
@@ -71,7 +76,8 @@ void PathProbe::count_answers(const RouterTable& table) {
   }
 }
 
-// The leader also needs to know which machines without instances are silent.
+// Small requests go to all peers, not only to the peers in use, because the leader also needs to
+// know about silent machines that have no instances.
 void PathProbe::send_small(const RouterTable& table) {
   const std::size_t count = table.peers().size();
   std::size_t place = count - small_turn_ % count;

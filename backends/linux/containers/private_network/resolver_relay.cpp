@@ -39,7 +39,7 @@ Result<Descriptor> listen_for_dns(services::Ip ip, int type) {
   return made;
 }
 
-// One direction of a TCP connection.
+// A RelayedStream copies one direction of a TCP connection.
 struct RelayedStream {
   std::string unsent;
   bool has_ended = false;
@@ -47,7 +47,7 @@ struct RelayedStream {
   [[nodiscard]] short wanted_of_source() const { return unsent.empty() && !has_ended ? POLLIN : 0; }
   [[nodiscard]] short wanted_of_target() const { return unsent.empty() ? 0 : POLLOUT; }
 
-  // Returns false after an error.
+  // Copies available data from `source` to `target` without blocking. Returns false after an error.
   bool pass(const Descriptor& source, const Descriptor& target) {
     if (wanted_of_source() != 0) {
       unsent.resize(kDnsQueryBytesMax);
@@ -73,7 +73,8 @@ void end_oldest_of_busiest(std::list<Request>& all) {
       all, {}, [&](const Request& one) { return counts[one.client.sin_addr.s_addr]; }));
 }
 
-// poll() reports a hang-up even if nothing is wanted, so such a socket is left out.
+// Returns the poll() entry for `socket`. If no events are wanted, the socket is left out, because
+// poll() would still report a hang-up for it.
 pollfd wish_for(const Descriptor& socket, int events) {
   return {events == 0 ? -1 : socket.get(), static_cast<short>(events), 0};
 }
@@ -106,9 +107,9 @@ Descriptor connect_to_name_server(const std::string& address, int type) {
 struct ResolverRelay::Query {
   std::string message;
   sockaddr_in client{};
-  std::size_t server = 0;  // The index of the server that `socket` leads to.
+  std::size_t server = 0;  // The index of the name server to which `socket` is connected.
   std::size_t tries = 0;
-  // Each query has its own source port, so answers are hard to forge.
+  // Each query has its own socket and thus its own source port, which makes answers hard to forge.
   Descriptor socket = Descriptor();
   Clock::time_point deadline;
 };
@@ -161,7 +162,8 @@ bool ResolverRelay::ask_next_server(Query& query) {
         Clock::now() + (query.tries < all.size() ? kNameServerPatience : kLastNameServerPatience);
     if (send(query.socket.get(), query.message.data(), query.message.size(), 0) >= 0) return true;
   }
-  // The query becomes the answer SERVFAIL, so that the client goes on to its next server at once.
+  // No server has answered. Turn the query into a SERVFAIL response, so that the client tries its
+  // next server immediately.
   query.message[2] = static_cast<char>(query.message[2] | '\x80');
   query.message[3] = '\x82';
   sendto(datagrams_.get(), query.message.data(), query.message.size(), 0,

@@ -2,11 +2,12 @@
 //
 //     instance --> the gateway's port 53, in the router --> this process --> 127.0.0.53
 //
-// Instances use it if they cannot ask the machine's first name server as the machine does: that
-// server is on the machine itself, has an IPv6 address, or lies in the private range. The relay
-// ends with the agent, so the servers that instances can reach follow it in their resolv.conf.
+// Instances use the relay if they cannot query the machine's first name server directly. That is
+// the case if the server runs on the machine itself, has an IPv6 address, or has an address in the
+// private network's range. The relay stops with the agent, so the instances' resolv.conf also
+// lists, after the relay, the servers that they can reach directly.
 //
-// It does not read the messages. It has a thread of its own.
+// The relay does not parse the DNS messages. It runs in its own thread.
 #pragma once
 
 #include <chrono>
@@ -27,12 +28,14 @@ namespace meseta::private_network {
 // Returns the resolv.conf for instances.
 [[nodiscard]] std::string resolver_text(const services::IpRange& range);
 
-// Returns a socket that does not block and is connected to port 53 of this address, or none.
+// Returns a non-blocking socket of `type` that is connected to port 53 of `address`, or an invalid
+// descriptor on failure.
 [[nodiscard]] Descriptor connect_to_name_server(const std::string& address, int type);
 
 class ResolverRelay {
  public:
-  // A further query or connection ends the oldest one of the client that has most.
+  // The limits for pending UDP queries and TCP connections. At a limit, a new request evicts the
+  // oldest request of the client that has the most requests.
   static constexpr std::size_t kQueriesMax = 256;
   static constexpr std::size_t kConnectionsMax = 64;
 
@@ -54,7 +57,7 @@ class ResolverRelay {
   void run();
   void take_query();
   void take_connection();
-  // These three return false when the query or connection has ended.
+  // These three functions return false when the query or connection has ended.
   [[nodiscard]] bool ask_next_server(Query& query);
   [[nodiscard]] bool advance(Query& query, bool is_readable);
   [[nodiscard]] static bool advance(Connection& connection);
@@ -63,12 +66,13 @@ class ResolverRelay {
   services::Ip gateway_;
   Descriptor datagrams_;
   Descriptor listener_;
-  Descriptor stopped_;  // An eventfd.
+  Descriptor stopped_;  // An eventfd that tells the thread to stop.
   std::list<Query> queries_;
   std::list<Connection> connections_;
   std::vector<std::string> servers_;
   Clock::time_point servers_until_;
-  std::size_t answering_ = 0;  // The index of the server that has answered last.
+  // The index in `servers_` of the server that answered most recently. New queries go to it first.
+  std::size_t answering_ = 0;
   std::thread thread_;
 };
 

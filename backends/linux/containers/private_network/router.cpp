@@ -28,8 +28,9 @@ namespace {
 constexpr const char* kRouterFolders = "/run/meseta/routers";
 constexpr const char* kUplinkFile = "/uplink";
 
-// Clients at 127.0.0.1 and in the instances get the address of the machine, as the router could not
-// answer theirs.
+// The chains of Meseta's nftables table on the machine. Connections from 127.0.0.1 and from
+// instances are masqueraded with the machine's address, because the router could not send replies
+// to their original addresses.
 constexpr const char* kMachineChains = R"(
   chain prerouting {
     type nat hook prerouting priority dstnat
@@ -65,10 +66,12 @@ std::string router_id(const std::string& work) {
   return digits.data();
 }
 
-// A new namespace begins with some of the machine's.
+// Sets the sysctls of the router's namespace. They are set explicitly, because a new namespace
+// inherits some values from the machine.
 Result<void> set_router_settings() {
   for (const std::string links : {"ipv4/conf/all/", "ipv4/conf/default/"}) {
-    TRY(set_network_setting(links + "rp_filter", "1"));  // No instance can pose as another.
+    // With strict reverse-path filtering, no instance can use another instance's address.
+    TRY(set_network_setting(links + "rp_filter", "1"));
     TRY(set_network_setting(links + "arp_ignore", "0"));
     TRY(set_network_setting(links + "send_redirects", "0"));
   }
@@ -76,7 +79,8 @@ Result<void> set_router_settings() {
   return set_network_setting("ipv4/ip_forward", "1");
 }
 
-// Other agents of the machine have their own. They begin the search elsewhere.
+// Returns an unused address for the router's up0. Other agents on the machine have their own
+// routers, so the search starts at a position that depends on the router's `id`.
 Result<Ip> free_uplink(netlink::Socket& machine, const services::IpRange& range,
                        const std::string& id) {
   const auto routes = netlink::routes(machine);
@@ -181,7 +185,8 @@ Result<void> Router::make_uplink(const services::IpRange& range) {
   TRY(inner);
   TRY(netlink::change_link(*router, *inner, {.up = true}));
   TRY(netlink::add_address(*router, *inner, {*ip}));
-  // The rest of the range leads into the tunnel.
+  // Route only the machine's address and the default route through up0. The rest of the private
+  // range is routed into the tunnel.
   TRY(netlink::add_route(*router, {.to = {*ip - 1}, .link = inner->index}));
   TRY(netlink::add_route(*router, {.to = {0, 0}, .link = inner->index, .gateway = *ip - 1}));
   uplink_ = *ip;
@@ -198,7 +203,7 @@ Result<void> Router::make(const services::IpRange& range, Ip own) {
   TRY(loopback);
   TRY(netlink::change_link(*router, *loopback, {.up = true}));
   for (const Ip ip : {own, range.gateway()}) TRY(ensure_address(*router, *loopback, ip));
-  // An earlier address of this router can belong to another one now.
+  // Remove this router's earlier addresses, because they may have been given to another router.
   for (const auto& one :
        netlink::addresses(*router, *loopback).value_or(std::vector<netlink::Address>())) {
     if (one.ip != own && range.routers().contains(one.ip))
@@ -251,7 +256,8 @@ Result<bool> Router::place_forward_rules() const {
   constexpr int kForwardChangesMax = 6;
   if (system_program("iptables").empty()) return true;
   for (int changes = 0; changes < kForwardChangesMax; ++changes) {
-    // iptables cannot list the whole table if nft has written a rule that it does not understand.
+    // iptables cannot list the whole table if nft has added a rule that iptables does not
+    // understand. In that case, list only FORWARD.
     auto listing = run_tool({"iptables", "-w", "1", "-S"});
     if (!listing) listing = run_tool({"iptables", "-w", "1", "-S", "FORWARD"});
     if (!listing) break;
@@ -292,8 +298,8 @@ Result<void> Router::mend() {
   return {};
 }
 
-// firewalld has a table of its own, in which others cannot add rules. Docker uses a zone, too.
-// The permanent entry lasts through a reload.
+// firewalld has its own table, to which other programs cannot add rules, so a zone is used instead,
+// as Docker does. The link is also added to the permanent settings, so that it survives a reload.
 bool Router::join_trusted_zone() const {
   if (system_program("firewall-cmd").empty() ||
       !run_tool({"nft", "--terse", "list", "table", "inet", "firewalld"}) ||
@@ -318,7 +324,8 @@ void Router::remove() {
     while (run_tool({"iptables", "-w", "5", "-D", "FORWARD", side, link_name(), "-j", "ACCEPT"})) {
     }
   }
-  // The kernel would remove them with the namespace, but later. wireguard-go ends with its link.
+  // Remove the links explicitly. The kernel would remove them with the namespace, but only after a
+  // delay. wireguard-go exits when its link is removed.
   const auto remove_links = [this]() -> Result<void> {
     auto socket = netlink::Socket::open();
     TRY(socket);
@@ -327,8 +334,9 @@ void Router::remove() {
     return {};
   };
   static_cast<void>(remove_links());
-  // Our link is gone by now, so the last of several agents sees no router. The table guards the
-  // machine until forwarding is off.
+  // This router's link has already been removed, so the last agent on the machine finds no router
+  // and disables forwarding. The table is deleted afterwards, because it protects the machine while
+  // forwarding is on.
   if (auto machine = netlink::Socket::open()) stop_forwarding(*machine);
   static_cast<void>(run_tool({"nft", "delete", "table", "ip", link_name()}));
   if (std::exchange(has_had_udp_, false)) forget_misled_flows({}, uplink_);

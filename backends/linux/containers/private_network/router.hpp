@@ -1,15 +1,15 @@
-// A Router is the network namespace between the instances of one agent process and all else. It
-// outlives the process, and the firewall of the machine does not apply in it.
+// A Router is the network namespace that connects the instances of one agent process to everything
+// else. It outlives the agent process, and the machine's firewall does not apply inside it.
 //
 //     instance --i*-- router --tunnel-- other routers
 //                       +--up0-- machine: outgoing traffic and published ports
 //
-//     /run/meseta/routers/ID/namespace    it is mounted here
-//                           /uplink       the address of up0, once that link is complete
-//                           /...          key and table, see agent_network.hpp
+//     /run/meseta/routers/ID/namespace    the mount point that keeps the namespace alive
+//                           /uplink       the address of up0, written once that link is set up
+//                           /...          the tunnel's key and the table (see agent_network.hpp)
 //
-// The ID is a checksum of the work folder. The link and the table of nftables on the machine are
-// named meseta and the ID.
+// ID is a checksum of the agent's work folder. On the machine, the link to the router and Meseta's
+// nftables table are both named `meseta` followed by the ID.
 #pragma once
 
 #include <optional>
@@ -25,19 +25,23 @@
 
 namespace meseta::private_network {
 
-// Runs a program of the system in the namespace of this thread. `words` begin with its name.
+// Runs a system program in this thread's network namespace, and returns its output. `words` is the
+// program's name followed by its arguments.
 [[nodiscard]] Result<std::string> run_tool(std::vector<std::string> words,
                                            const std::string& input = "");
-// Does nothing if the link has it.
+// Adds the address `ip` to `link`, unless the link already has it.
 [[nodiscard]] Result<void> ensure_address(netlink::Socket& socket, const netlink::Link& link,
                                           Ip ip);
 [[nodiscard]] Result<void> remove_link_named(netlink::Socket& socket, const std::string& name);
 
 class Router {
  public:
-  // What the machine forwards and refuses.
+  // Ports lists the ports that the machine forwards to the router, and the daemons' ports, which it
+  // closes to instances.
   struct Ports {
-    std::set<std::uint32_t> open;  // See PublishedPort::key().
+    // The ports that are published on all addresses of the machine, as values of
+    // PublishedPort::key().
+    std::set<std::uint32_t> open;
     std::set<std::uint32_t> loopback;
     std::set<std::uint16_t> of_daemons;
 
@@ -51,27 +55,29 @@ class Router {
   [[nodiscard]] std::string namespace_path() const { return folder_ + "/namespace"; }
   [[nodiscard]] bool exists() const;
 
-  // Makes what is missing. `own`: its address in the private network.
+  // Creates the parts of the router that are missing. `own` is the router's address in the private
+  // network.
   [[nodiscard]] Result<void> make(const services::IpRange& range, Ip own);
   [[nodiscard]] bool is_made() const { return inside_.has_value(); }
   [[nodiscard]] std::string link_name() const { return kRouterLinkPrefix + id_; }
-  // The functions from here to remove() need make().
-  [[nodiscard]] Ip uplink() const { return uplink_; }           // The address of up0.
-  [[nodiscard]] Ip machine_end() const { return uplink_ - 1; }  // The address beyond up0.
+  // The functions below, up to but not including remove(), require a successful call of make().
+  [[nodiscard]] Ip uplink() const { return uplink_; }  // Returns the router's address on up0.
+  // Returns the address of the machine's end of up0.
+  [[nodiscard]] Ip machine_end() const { return uplink_ - 1; }
   [[nodiscard]] const NetworkNamespace& inside() const { return *inside_; }
   [[nodiscard]] Result<void> load(const std::string& script) const;
   [[nodiscard]] Result<void> set_ports(const Ports& ports);
-  // Restores our rules in the machine's firewall, which others can reload. It refuses if the link
-  // to the machine is damaged, or if a rule cannot be added.
+  // Restores Meseta's rules in the machine's firewall, which other programs can reload. Fails if
+  // the link to the machine is damaged, or if a rule cannot be added.
   [[nodiscard]] Result<void> mend();
-  // Puts the link into the zone `trusted` of firewalld, if that runs and the link has no zone.
-  // Returns true if it has done so.
+  // Puts the machine's link to the router into firewalld's zone `trusted`, if firewalld is running
+  // and the link has no zone. Returns true if it did so.
   [[nodiscard]] bool join_trusted_zone() const;
-  // Undoes join_trusted_zone(), also that of an earlier process.
+  // Undoes join_trusted_zone(), even if an earlier agent process called it.
   void leave_trusted_zone() const;
   [[nodiscard]] std::optional<std::uint32_t> first_open_port() const;
 
-  // With its tunnel. It can be half made.
+  // Removes the router and its tunnel. It also works if the router was only partly created.
   void remove();
 
  private:
@@ -80,12 +86,12 @@ class Router {
   [[nodiscard]] Result<void> make_uplink(const services::IpRange& range);
   [[nodiscard]] Result<void> check_uplink(netlink::Socket& machine) const;
   [[nodiscard]] std::string machine_script(const Ports& ports) const;
-  // Turns forwarding on for the machine's links. Before that, it loads the machine's table if that
-  // is missing or guards other links.
+  // Enables forwarding on the machine's links. It first reloads Meseta's table on the machine if
+  // the table is missing (`lacks_table`) or the set of links to guard has changed.
   [[nodiscard]] Result<void> guard_links(netlink::Socket& machine, const Ports& ports,
                                          bool lacks_table);
-  // Puts our two rules into the FORWARD chain of iptables. Returns false if the chain could not be
-  // read, or if changes are left to do.
+  // Puts Meseta's two accept rules into the iptables chain FORWARD. Returns false if the chain
+  // could not be read, or if further changes are still needed.
   [[nodiscard]] Result<bool> place_forward_rules() const;
 
   std::string id_;
@@ -93,10 +99,14 @@ class Router {
   std::optional<NetworkNamespace> inside_;
   // The router's address on up0. The machine's end of that link has the preceding address.
   Ip uplink_ = 0;
-  std::optional<Ports> ports_;  // The ports in the machine's table. Empty if they are not known.
-  bool has_had_udp_ = false;    // The machine's table has published a UDP port since its last load.
-  std::vector<GuardedLink> guarded_;     // The links that the machine's table guards.
-  std::optional<std::uint32_t> mended_;  // The generation of the firewall that mend() has seen.
+  // The ports that are loaded in Meseta's table on the machine. It is unset if they are unknown.
+  std::optional<Ports> ports_;
+  // True if the table that was last loaded on the machine publishes a UDP port.
+  bool has_had_udp_ = false;
+  // The links for which Meseta's table on the machine restricts forwarding (link_forwarding.hpp).
+  std::vector<GuardedLink> guarded_;
+  // The value of firewall_generation() at which mend() last verified the rules.
+  std::optional<std::uint32_t> mended_;
 };
 
 }  // namespace meseta::private_network

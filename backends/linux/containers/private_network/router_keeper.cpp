@@ -25,7 +25,9 @@ RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
   const auto stored =
       services::read_network_update(read_file(router_.folder() + kRouterTableFile).value_or(""));
   if (!stored) {
-    router_.remove();  // No container was admitted yet.
+    // Without a stored table, no container has been admitted yet, so any existing router can be
+    // removed.
+    router_.remove();
     return;
   }
   std::istringstream ports(read_file(router_.folder() + kOpenedPortsFile).value_or(""));
@@ -53,7 +55,8 @@ std::set<std::string> RouterKeeper::spaces_with_members() const {
   return spaces;
 }
 
-// A master that has lost its registry does not know of namespaces whose instances still run.
+// Returns the full update `whole`, changed so that it keeps the namespaces that still have
+// instances on this machine. A master that has lost its registry does not know these namespaces.
 services::NetworkUpdate RouterKeeper::sparing_members(services::NetworkUpdate whole) {
   std::set<std::string> spaces = spaces_with_members();
   for (const services::NetworkEntry& entry : whole.entries) spaces.erase(entry.space);
@@ -106,9 +109,11 @@ void RouterKeeper::follow(RouterTable::Change change) {
   is_open_ = changed.has_value();
   report_.failure = changed ? "" : changed.error().message;
   if (changed) report_.applied = table_.revision();
-  // A UDP flow never ends, and would stay with its instance.
+  // Remove the UDP flows to withdrawn instances. An active UDP flow never expires, so it would keep
+  // going to the old instance.
   if (changed) forget_flows(change.withdrawn, {"-p", "udp"});
-  // The report that confirms a new port also says whether the port can be reached.
+  // Check immediately, so that the report that confirms a new port also says whether the port can
+  // be reached.
   if (changed && (change.whole || tendings_until_check_ == 0)) check_machine();
 }
 
@@ -156,8 +161,9 @@ Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
     report_.router = table_.own_router();
     TRY(tunnel_.public_key().map([&](std::string key) { report_.key = std::move(key); }));
   }
-  // A new instance needs its route before any connection is led to it. But a tunnel that fails must
-  // not keep old rules in force.
+  // Update the tunnel first, because a new instance needs its route before connections are sent to
+  // it. A failure of the tunnel is returned only at the end, so that it cannot keep outdated rules
+  // in force.
   Result<void> routed = tunnel_.follow(table_, change);
   TRY(router_.load(change.whole ? table_.whole_script(machine_address()) : change.script));
   TRY(open_ports());
@@ -171,7 +177,9 @@ Result<void> RouterKeeper::open_ports() {
     if (std::ranges::binary_search(report_.used_ports, one.key())) continue;
     (one.loopback ? ports.loopback : ports.open).insert(one.key());
   }
-  ports.of_daemons.insert(port_);  // Others may know another one.
+  // Add this agent's own port explicitly, because the table may list the agent with a different
+  // port.
+  ports.of_daemons.insert(port_);
   TRY(router_.set_ports(ports));
   ports.open.merge(ports.loopback);
   if (std::exchange(opened_, ports.open) == opened_) return {};
@@ -185,7 +193,9 @@ Result<void> RouterKeeper::rename(const RouterTable::Change& change) {
   if (!change.whole && change.renamed.empty() && unnamed_.empty()) return {};
   const std::set<Ip> behind = std::exchange(unnamed_, {});
   const auto is_renamed = [&](const std::string& label) { return change.renamed.contains(label); };
-  std::map<std::vector<std::string>, std::vector<std::string>> names;  // By the labels.
+  // Caches the lines of /etc/hosts by the labels of an instance, because equal labels give equal
+  // names.
+  std::map<std::vector<std::string>, std::vector<std::string>> names;
   std::error_code error;
   for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
     const auto member = Membership::in(folder.path());
@@ -199,21 +209,24 @@ Result<void> RouterKeeper::rename(const RouterTable::Change& change) {
     const Result<bool> written =
         member->update_names(folder.path(), table_.as_seen_by(member->address, known->second));
     if (written && !*written) unnamed_.insert(member->address);
-    if (!written && Membership::in(folder.path())) TRY(written);  // Else it has just ended.
+    // Ignore the error if the membership has disappeared, which means that the container has just
+    // ended.
+    if (!written && Membership::in(folder.path())) TRY(written);
   }
   return {};
 }
 
-// Instances can reach the agent's address anyway, so `host-gateway` gives them no new right. Only a
-// loopback address is of no use to them.
+// Returns the address at which instances reach the machine, which `host-gateway` stands for. This
+// is the agent's address, which instances can reach anyway. If that is a loopback address, which
+// they cannot use, it is the machine's end of up0.
 Ip RouterKeeper::machine_address() const {
   constexpr Ip kLoopbackNetwork = 127;
   const Ip own = table_.own_endpoint().ip;
   return own >> 24U == kLoopbackNetwork ? router_.machine_end() : own;
 }
 
-// Removes the flows that lead to these instances and match `filter`, which has arguments for
-// conntrack.
+// Removes the router's tracked connections that go to the `withdrawn` instances and match `filter`,
+// which holds arguments for the program conntrack.
 void RouterKeeper::forget_flows(const std::set<Ip>& withdrawn,
                                 const std::vector<std::string>& filter) const {
   if (withdrawn.empty()) return;
@@ -265,12 +278,15 @@ void RouterKeeper::probe() {
   before.insert(probe_.silent().begin(), probe_.silent().end());
   RouterTable::Change change;
   table_.avoid(probe_.silent(), change);
-  // After a kill, the next process must know every agent that the router may still avoid.
+  // Store both the old and the new silent agents before changing the router. If this process is
+  // killed, the next process must know every agent that the router may still avoid.
   store_silent(before);
-  // After a failure, the router may carry traffic all the same, and tend() loads the whole table.
+  // If the load fails or is skipped, tend() loads the whole table later. The flows are removed in
+  // any case, because the router may still be carrying traffic.
   is_open_ = is_open_ && router_.load(change.script);
   forget_flows(change.withdrawn, {"-p", "udp"});
-  // A client repeats its first packet, which then goes to another instance.
+  // Also remove TCP connections that are still being set up. The client then resends its SYN, which
+  // goes to another instance.
   forget_flows(change.withdrawn, {"-p", "tcp", "--state", "SYN_SENT"});
   store_silent(table_.silent());
 }

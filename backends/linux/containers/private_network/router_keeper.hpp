@@ -1,6 +1,8 @@
-// RouterKeeper makes a router, its tunnel and the names in its containers follow a RouterTable.
+// RouterKeeper keeps a router, its tunnel and the hosts files of its containers in sync with a
+// RouterTable.
 //
-// After any failure it takes nothing for granted, and its next attempt applies the whole table.
+// After any failure, it assumes nothing about the router's state, and its next attempt applies the
+// whole table.
 #pragma once
 
 #include <map>
@@ -20,16 +22,20 @@ namespace meseta::private_network {
 
 class RouterKeeper {
  public:
-  // It reads the table of an earlier process, but changes nothing: the router may be newer.
+  // Reads the table that an earlier agent process stored. It does not load that table's rules into
+  // the router, because the router's rules may be newer.
   RouterKeeper(const std::string& work, std::uint16_t port);
 
   void apply(std::span<const services::NetworkUpdate> updates);
-  // They are not published on this machine. But no program takes a port that is open already.
+  // Sets the ports that other programs on this machine use, as sorted values of
+  // PublishedPort::key(). These ports are not published here. A port that is already published
+  // stays published.
   void set_used_ports(std::vector<std::uint32_t> keys);
-  // Repairs what others have broken, checks the machine, and stores the table. Call it every few
-  // seconds.
+  // Repairs what other programs have broken, checks the machine, and stores the table. Call it
+  // every few seconds.
   void tend();
-  // Tests the paths, and leads connections past dead machines. Call it every PeerLiveness::kRound.
+  // Probes the paths to the other routers, and steers connections away from machines that do not
+  // answer. Call it once every PeerLiveness::kRound.
   void probe();
   void store();
   // Removes the router and forgets the table, even if instances still run.
@@ -37,7 +43,7 @@ class RouterKeeper {
 
   [[nodiscard]] const services::NetworkReport& report() const { return report_; }
   [[nodiscard]] bool is_slow() const { return tunnel_.is_in_user_space(); }
-  // Whether the router is ready for an instance with this address.
+  // Returns true if the router is ready for a local instance with this address.
   [[nodiscard]] bool expects(Ip address) const;
   [[nodiscard]] Result<void> admit(const ContainerPlan& plan);
 
@@ -62,16 +68,19 @@ class RouterKeeper {
   PathProbe probe_;
   MachineChecks checks_;
   std::unique_ptr<ResolverRelay> relay_;
-  std::string resolver_;  // All instances have this default of resolv.conf. Empty if unknown.
+  // The default resolv.conf that all instances have been given, or empty if that is unknown.
+  std::string resolver_;
   int tendings_until_check_ = 0;
   services::NetworkReport report_;
   std::uint16_t port_;
   std::set<std::uint32_t> opened_;
-  // The namespaces of entries that the master does not know, by their keys.
+  // The entries that the master does not know, but that are kept because their instances still run.
+  // It maps each entry's key to its namespace.
   std::map<std::string, std::string> spared_;
-  std::set<Ip> unnamed_;  // Instances that have hindered the latest update of their names.
+  // The addresses of the instances that blocked the latest update of their hosts files.
+  std::set<Ip> unnamed_;
   std::uint32_t mtu_ = 0;
-  bool is_open_ = false;  // The router is complete, and has the ports of the table.
+  bool is_open_ = false;  // True if the router is fully set up and publishes the table's ports.
   bool is_stored_ = true;
 };
 

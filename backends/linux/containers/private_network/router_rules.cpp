@@ -11,8 +11,10 @@ namespace {
 
 using services::ip_text;
 
-// Instances have the links i*, and the tunnel is m*. `ct mark 1`: the reply must come back here.
-// A sender that this router does not know yet gets no refusal, so that it tries again.
+// The fixed rules of a router's table. The links to instances are named i*, and the tunnel is named
+// m*. `ct mark 1` marks a connection whose replies must return through this router. Packets from a
+// sender that this router does not know yet are dropped instead of rejected, so that the sender
+// retries.
 constexpr const char* kEmptyTable = R"(table ip meseta
 delete table ip meseta
 table ip meseta {
@@ -71,7 +73,8 @@ table ip meseta {
 }
 )";
 
-// Each new connection goes to one of them at random. They are not empty.
+// Returns an nftables expression that picks one of `targets` at random for each new connection.
+// `targets` must not be empty.
 std::string choice_of(const std::vector<std::string>& targets) {
   std::vector<std::string> numbered;
   numbered.reserve(targets.size());
@@ -138,7 +141,8 @@ void filter_members(const services::NetworkEntry& entry, const RouterRules::Cont
   }
 }
 
-// One line for each set.
+// Returns an nft script that adds or deletes (`verb`) the elements in `sets`, with one line per
+// set.
 std::string element_lines(const char* verb,
                           const std::map<std::string, std::vector<std::string>>& sets) {
   std::string lines;
@@ -174,7 +178,8 @@ RouterRules RouterRules::closing(const std::set<Endpoint>& daemons) {
   RouterRules rules;
   for (const Endpoint& one : daemons) {
     rules.elements[{"daemons", ip_text(one.ip) + " . " + std::to_string(one.port)}];
-    // VXLAN takes packets at each address of a machine, and they could have any sender.
+    // Block the tunnel's port at every address. VXLAN accepts packets at any address of a machine,
+    // and an instance could put any sender into such a packet.
     rules.elements[{"tunnels", std::to_string(one.port)}];
   }
   return rules;
@@ -193,7 +198,8 @@ std::string empty_table_script(const services::IpRange& range, const RouterAddre
          "\ndefine machine = " + ip_text(addresses.machine) + "\n" + kEmptyTable;
 }
 
-// A chain can be deleted only when no element leads to it.
+// Elements are deleted before chains, because a chain can be deleted only when no element refers to
+// it.
 std::string change_script(const RouterRules& before, const RouterRules& after) {
   std::map<std::string, std::vector<std::string>> gone;
   std::map<std::string, std::vector<std::string>> added;

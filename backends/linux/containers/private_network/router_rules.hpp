@@ -1,4 +1,4 @@
-// RouterRules are a part of the table of nftables in a router.
+// RouterRules holds a part of a router's nftables table. The table routes packets as follows:
 //
 //     an instance sends to   the address of a service  --> one of its instances that serve
 //                            an instance               --> passes if a label is admitted there
@@ -7,11 +7,13 @@
 //                                                          port or the sender is internal
 //     the machine sends to   a published port          --> one of the instances that serve
 //
-// services/network/peer_liveness.hpp says which of the instances that serve are avoided.
+// services/network/peer_liveness.hpp decides which serving instances are avoided because their
+// machine is silent.
 //
-// The routers of both ends check. They check each packet that is no reply, so a connection ends
-// with its permission. services/network/network_reach.hpp explains the labels. Each label has a
-// number, which a packet has as its mark while it is checked.
+// The routers at both ends of a connection check its permission. They check every packet that is
+// not a reply, so a connection is cut when its permission is removed.
+// services/network/network_reach.hpp explains the labels. Each label has a number, which is used as
+// the packet's mark during the check.
 #pragma once
 
 #include <cstdint>
@@ -30,17 +32,21 @@ namespace meseta::private_network {
 using services::Endpoint;
 using services::Ip;
 
-inline constexpr const char* kUplink = "up0";  // In the router.
+// The name of the router's link to the machine, inside the router's namespace.
+inline constexpr const char* kUplink = "up0";
 
 struct RouterRules {
-  // By set and key. The value is empty unless the set is a map.
+  // The elements of the nftables sets, by the set's name and the element's key. The value is empty
+  // unless the set is a map.
   std::map<std::pair<std::string, std::string>, std::string> elements;
-  std::map<std::string, std::vector<std::string>> chains;  // Their rules, by name.
-  // By name: how many entries use a chain that senders with equal labels share.
+  // The rules of each chain, by the chain's name.
+  std::map<std::string, std::vector<std::string>> chains;
+  // For each chain that senders with equal labels share, the number of entries that use the chain.
   std::map<std::string, std::int64_t> users;
 
   struct Context {
-    std::function<std::uint32_t(const std::string&)> number_of;  // Numbers each text, from 1.
+    // Returns a unique number for each distinct text, starting at 1.
+    std::function<std::uint32_t(const std::string&)> number_of;
     const std::set<std::uint64_t>& own_agents;
     const services::PeerLiveness::Agents& silent_agents;
   };
@@ -52,14 +58,16 @@ struct RouterRules {
 
 struct RouterAddresses {
   Ip own = 0;
-  Ip machine = 0;  // The address at which instances reach the machine. It can be in the range.
+  // The address at which instances reach the machine. It may be inside the private network's range.
+  Ip machine = 0;
 };
-// A script for nft that leaves only the fixed rules.
+// Returns an nft script that replaces the router's table with a table that has only the fixed
+// rules.
 [[nodiscard]] std::string empty_table_script(const services::IpRange& range,
                                              const RouterAddresses& addresses);
 [[nodiscard]] std::string change_script(const RouterRules& before, const RouterRules& after);
 
-// `6 . 80`, as sets of nftables have a port with its protocol.
+// Converts a PublishedPort::key() to an element of an nftables set, such as `tcp . 80`.
 [[nodiscard]] std::string port_element(std::uint32_t key);
 
 }  // namespace meseta::private_network

@@ -10,7 +10,7 @@ namespace meseta::private_network {
 
 namespace {
 
-// Only what names and their readers depend on.
+// Returns a copy of `entry` with only the fields that determine its names and who can see them.
 services::NetworkEntry names_of(const services::NetworkEntry& entry) {
   services::NetworkEntry names{.address = entry.address,
                                .aliases = entry.aliases,
@@ -21,8 +21,9 @@ services::NetworkEntry names_of(const services::NetworkEntry& entry) {
   return names;
 }
 
-// Adds the targets of an entry before a change to `change.withdrawn`. With `are_present`, it takes
-// the targets after the change out again.
+// Updates `change.withdrawn` with the target instances of `entry`. Call it with `are_present` false
+// for the entry before a change, which adds its targets. Then call it with true for the entry after
+// the change, which removes the targets that remain.
 void note_targets(const services::NetworkEntry& entry, const services::PeerLiveness::Agents& silent,
                   bool are_present, RouterTable::Change& change) {
   for (const auto& one : services::targets_of(entry, silent))
@@ -88,7 +89,8 @@ void RouterTable::replace(const std::string& key, const Entry* entry, Change& ch
     note_targets(*one, silent_, one == entry, change);
     if (before != nullptr && entry != nullptr && names_of(*before) == names_of(*entry)) continue;
     index(*one, one == entry);
-    if (one->address == 0 && (before == nullptr || entry == nullptr)) continue;  // It has no names.
+    // An entry without an address has no names, so adding or removing it renames nothing.
+    if (one->address == 0 && (before == nullptr || entry == nullptr)) continue;
     change.renamed.insert(one->space);
     for (auto& [label, network] : services::reach_of(*one).admitted)
       change.renamed.insert(std::move(label));
@@ -138,7 +140,8 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   terms_ = update.terms;
   change.whole = change.whole || update.whole;
   if (update.whole) apply_whole(update);
-  // A new leader needs a moment to find their addresses.
+  // An empty list of masters is ignored, because a new leader needs a moment to find the masters'
+  // addresses.
   const bool has_other_masters = !update.masters.empty() && masters_ != update.masters;
   const bool has_departures = std::ranges::any_of(
       update.departed, [this](std::uint64_t agent) { return of_agents_.contains(agent); });
@@ -151,7 +154,8 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
     change.script += change_script(before, RouterRules::closing(daemons()));
   }
   if (update.whole) return;
-  // All at once, as a port can pass from one entry to another.
+  // Compute one difference for all changed entries together, because a port can move from one entry
+  // to another.
   RouterRules before;
   RouterRules after;
   const auto exchange = [&](const std::string& key, const Entry* entry) {
@@ -181,7 +185,8 @@ void RouterTable::avoid(const services::PeerLiveness::Agents& silent, Change& ch
   change.script += change_script(before, after);
 }
 
-// A chain that senders share comes with the first of them, and goes with the last.
+// Removes from `before` and `after` the shared chains that stay in use, so that the script leaves
+// them unchanged. A shared chain is created with its first user and deleted with its last.
 void RouterTable::keep_shared_chains(RouterRules& before, RouterRules& after) {
   std::map<std::string, std::int64_t> added = after.users;
   for (const auto& [chain, count] : before.users) added[chain] -= count;

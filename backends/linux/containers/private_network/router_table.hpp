@@ -1,5 +1,6 @@
-// RouterTable is the private network as one agent knows it. It says what an update changes in the
-// router, at a cost that depends on the changed entries. It does no I/O.
+// RouterTable is one agent's view of the private network. For each update, it computes what must
+// change in the router, in a time that depends on the changed entries and not on the size of the
+// table. It does no I/O.
 #pragma once
 
 #include <map>
@@ -14,26 +15,32 @@ namespace meseta::private_network {
 class RouterTable {
  public:
   struct Change {
-    bool whole = false;  // Nothing that the router has counts, and the rest here does not either.
-    std::string script;  // For nft.
+    // True if the router must be rebuilt from the whole table. The other fields then need not be
+    // applied separately.
+    bool whole = false;
+    std::string script;  // The nft script that applies the change.
     bool all_peers = false;
-    std::set<Endpoint> peers;  // They have other addresses.
-    // Instances see other names if their namespace, or a label that they carry, is among these.
+    std::set<Endpoint> peers;  // The peers whose set of addresses has changed.
+    // The namespaces and labels whose names have changed. An instance needs a new hosts file if its
+    // namespace, or a label that it carries, is in this set.
     std::set<std::string> renamed;
-    std::set<Ip> withdrawn;  // These instances get no more new connections.
+    // The addresses of the instances that must not get new connections any more.
+    std::set<Ip> withdrawn;
   };
   struct Peer {
     services::NetworkPeer known;
-    std::set<Ip> addresses;  // Of its router and its instances.
+    std::set<Ip> addresses;  // The addresses of the peer's router and of its instances.
   };
 
-  // Adds to `change`.
+  // Applies `update` to the table, and adds what must change in the router to `change`.
   void apply(const services::NetworkUpdate& update, Change& change);
-  // Leads new connections past these agents from now on, and adds to `change`.
+  // Steers new connections away from the instances on the `silent` agents, and adds what must
+  // change in the router to `change`.
   void avoid(const services::PeerLiveness::Agents& silent, Change& change);
-  // `machine`: see RouterAddresses.
+  // Returns an nft script that rebuilds the router's whole table. `machine` is the address at which
+  // instances reach the machine.
   [[nodiscard]] std::string whole_script(Ip machine = 0);
-  // It gives this table if it is applied to a new one.
+  // Returns an update that reproduces this table when it is applied to an empty table.
   [[nodiscard]] services::NetworkUpdate as_update() const;
 
   [[nodiscard]] const services::PeerLiveness::Agents& silent() const { return silent_; }
@@ -42,22 +49,25 @@ class RouterTable {
   [[nodiscard]] const services::NetworkTerms& terms() const { return terms_; }
   [[nodiscard]] Endpoint own_endpoint() const { return own_; }
   [[nodiscard]] Ip own_router() const;
-  // The others that have a router.
+  // Returns the other agent processes that have a router.
   [[nodiscard]] const std::map<Endpoint, Peer>& peers() const { return others_; }
-  // Those with which an instance here or a published port can exchange packets.
+  // Returns the peers with which a local instance or a published port can exchange packets.
   [[nodiscard]] std::vector<const Peer*> used_peers() const;
   [[nodiscard]] std::vector<services::PublishedPort> published() const;
   [[nodiscard]] std::set<std::uint16_t> daemon_ports() const;
 
-  // The namespace of an instance of this agent. Empty: it has none with this address.
+  // Returns the namespace of the local instance with this address, or an empty string if this agent
+  // has no such instance.
   [[nodiscard]] std::string space_of(Ip address) const;
-  // Returns the namespace of such an instance and the labels that it carries. Instances for which
-  // this is equal get the same result from names_for().
+  // Returns the labels that the local instance at the address `member` carries, followed by its
+  // namespace. Instances with equal results also get equal results from names_for().
   [[nodiscard]] std::vector<std::string> labels_of(Ip member) const;
-  // Returns the lines of /etc/hosts for such an instance. See visible_names.hpp.
+  // Returns the lines of /etc/hosts for the local instance at the address `member`. See
+  // visible_names.hpp.
   [[nodiscard]] std::vector<std::string> names_for(Ip member) const;
-  // These lines for an instance of this agent. The only one of a service finds itself by its names,
-  // so it can listen on them, and check itself before it is healthy.
+  // Adjusts the result `lines` of names_for() for the local instance `member`. If it is the only
+  // instance of its service, the service's names resolve to the instance's own address. It can then
+  // listen on these names, and run checks against itself before it is healthy.
   [[nodiscard]] std::vector<std::string> as_seen_by(Ip member,
                                                     std::vector<std::string> lines) const;
 
@@ -82,15 +92,17 @@ class RouterTable {
   std::map<std::string, Entry> entries_;
   std::map<Endpoint, services::NetworkPeer> known_;
   services::PeerLiveness::Agents silent_;
-  // These follow from the above.
+  // The members below are derived from the members above.
   std::map<std::uint64_t, Endpoint> of_agents_;
   std::set<std::uint64_t> own_agents_;
   std::map<Endpoint, Peer> others_;
-  std::map<Ip, std::string> own_members_;  // With the keys of their entries.
-  std::set<std::string> publishers_;       // Keys of entries.
-  // By label: the keys of the entries that admit it.
+  // Maps the address of each local instance to the key of its entry.
+  std::map<Ip, std::string> own_members_;
+  std::set<std::string> publishers_;  // The keys of the entries that publish ports.
+  // For each label, the keys of the entries that admit senders with that label.
   std::map<std::string, std::set<std::string>> admitters_;
-  // whole_script() resets the next two maps. RouterRules describes their numbers and chains.
+  // The numbers of the labels, and the use counts of the shared chains (see RouterRules).
+  // whole_script() resets both maps.
   std::map<std::string, std::uint32_t> numbers_;
   std::map<std::string, std::int64_t> chain_users_;
 };

@@ -35,7 +35,7 @@ netlink::Address range_of(const RouterTable& table) {
 
 netlink::Mac mac_of_peer(const Endpoint& endpoint) {
   const std::uint64_t bits = digest_of(endpoint).low();
-  netlink::Mac mac{2};  // For one receiver, and not given by a maker.
+  netlink::Mac mac{2};  // The first byte 2 makes this a locally administered unicast address.
   for (std::size_t i = 1; i < mac.size(); ++i) mac.at(i) = static_cast<std::uint8_t>(bits >> 8 * i);
   return mac;
 }
@@ -52,7 +52,8 @@ std::string socket_of_tunnel(const std::string& name) {
   return "/var/run/wireguard/" + name + ".sock";
 }
 
-// By the protocol of wireguard.com/xplatform. An address that another peer had passes to this one.
+// Adds the peer's addresses to wireguard-go, using the protocol at wireguard.com/xplatform. An
+// address that belonged to another peer moves to this peer. Returns false on failure.
 bool add_in_user_space(const std::string& name, const RouterTable::Peer& peer) {
   constexpr std::string_view kDigits = "0123456789abcdef";
   constexpr std::string_view kDone = "errno=0";
@@ -78,7 +79,8 @@ bool add_in_user_space(const std::string& name, const RouterTable::Peer& peer) {
 
 }  // namespace
 
-// No more than Ethernet has: other machines may lack larger frames.
+// The result is based on at most Ethernet's 1500 bytes, because other machines may not support
+// larger frames.
 std::uint32_t private_mtu(Ip machine) {
   constexpr std::uint32_t kEthernet = 1'500;
   constexpr std::uint32_t kHeaders = 80;
@@ -134,7 +136,8 @@ Result<void> Tunnel::make_link(const RouterTable& table, const std::string& name
       return refuse("the kernel has no WireGuard; install wireguard-go, or use VXLAN");
     if (!*in_kernel) {
       TRY(run_tool({"wireguard-go", name}));
-      // It ends if the link moves away before its process in the background answers.
+      // Wait until the background process of wireguard-go answers. It would exit if the link were
+      // moved to the router before that.
       TRY(run_tool({"wg", "show", name, "listen-port"}));
     }
   }
@@ -157,7 +160,8 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   TRY(netlink::change_link(inside, *link, {.mtu = mtu, .up = true}));
   const auto routes = netlink::routes(inside);
   TRY(routes);
-  // The route can have the limit that an earlier process has measured.
+  // Keep an existing route, because it may hold the packet limit that an earlier agent process
+  // measured.
   const auto kept = std::ranges::find(*routes, range_of(table), &netlink::Route::to);
   packet_limit_ = kept == routes->end() ? 0 : kept->mtu;
   if (kept == routes->end())
@@ -166,7 +170,8 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   return link;
 }
 
-// The router lowers the segment size of TCP to the MTU of the route, and tells other senders of it.
+// The limit is set as the MTU of the route. The router clamps the TCP segment size to that MTU, and
+// reports the MTU to other senders.
 Result<void> Tunnel::limit_packets(const RouterTable& table, std::uint32_t bytes) {
   if (name_.empty() || bytes == packet_limit_) return {};
   auto inside = router_.inside().run([] { return netlink::Socket::open(); });
@@ -178,9 +183,10 @@ Result<void> Tunnel::limit_packets(const RouterTable& table, std::uint32_t bytes
   return {};
 }
 
-// wg empties the list of a peer before it fills it, and packets are lost meanwhile. So a peer whose
-// addresses stay is left alone. wireguard-go takes long for that, so it is told only the new ones,
-// until most of the list is outdated.
+// Configures the peers in `only`, or all peers if it is null. `wg` clears a peer's list of
+// addresses before refilling it, and packets are lost meanwhile, so peers with unchanged addresses
+// are skipped. wireguard-go is slow at refilling, so addresses are only added to its list until
+// most of the list is outdated.
 Result<void> Tunnel::configure_wireguard(const RouterTable& table, const std::set<Endpoint>* only) {
   std::string text;
   const auto add = [&](const RouterTable::Peer& peer) {
@@ -189,7 +195,8 @@ Result<void> Tunnel::configure_wireguard(const RouterTable& table, const std::se
     if (known == peer.addresses) return;
     for (const Ip ip : peer.addresses) {
       if (only == nullptr || known.contains(ip)) continue;
-      for (auto& [endpoint, others] : neighbours_) others.erase(ip);  // It passes to this peer.
+      // The address moves to this peer.
+      for (auto& [endpoint, others] : neighbours_) others.erase(ip);
     }
     if (only != nullptr && is_in_user_space() &&
         known.size() < kOutdatedMin + 2 * peer.addresses.size() && add_in_user_space(name_, peer)) {

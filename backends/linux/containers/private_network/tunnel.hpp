@@ -1,9 +1,10 @@
-// The Tunnel is the link of a router that leads to all other routers: mw and the router's id with
-// WireGuard, mv and the id with VXLAN. Its UDP port stays on the machine.
+// A Tunnel is the link that connects a router to all other routers. Its name is `mw` (WireGuard) or
+// `mv` (VXLAN) followed by the router's id. Its UDP socket stays in the machine's network
+// namespace.
 //
-// All addresses of the private network are routed there, but for those of the router's own
-// instances. WireGuard finds the peer of an address among its allowed IPs. With VXLAN the address
-// is a neighbour that has the MAC of the peer.
+// All addresses of the private network are routed into the tunnel, except the addresses of the
+// router's own instances. WireGuard finds the peer for an address through the peers' allowed IPs.
+// With VXLAN, each address has a neighbour entry with the MAC address of its peer.
 #pragma once
 
 #include <map>
@@ -15,22 +16,24 @@
 
 namespace meseta::private_network {
 
-// What fits into a packet of the link that has the machine's address, with either kind of tunnel.
+// Returns the MTU for the private network. Such a packet, plus the headers of either kind of
+// tunnel, fits through the link with the address `machine` and through the link of the default
+// route.
 [[nodiscard]] std::uint32_t private_mtu(Ip machine);
 
 class Tunnel {
  public:
-  // The router must outlive it.
+  // `router` must outlive the tunnel.
   Tunnel(const Router& router, std::uint16_t port) : router_(router), port_(port) {}
 
-  // Makes the key of the router if it has none.
+  // Returns the router's public WireGuard key. Generates a key pair first if the router has none.
   [[nodiscard]] Result<std::string> public_key() const;
-  // A router that is alone gets no link.
+  // Applies `change` to the tunnel's link and peers. A router without peers has no tunnel link.
   [[nodiscard]] Result<void> follow(const RouterTable& table, const RouterTable::Change& change);
-  // Refused: the link is gone, as with the process of wireguard-go.
+  // Fails if the tunnel's link has disappeared, which happens when wireguard-go exits.
   [[nodiscard]] Result<void> check() const;
   [[nodiscard]] bool is_in_user_space() const;
-  // Keeps packets in the tunnel at or below this size. With 0, only the size of the link counts.
+  // Limits the packets in the tunnel to `bytes`. With 0, only the link's MTU applies.
   [[nodiscard]] Result<void> limit_packets(const RouterTable& table, std::uint32_t bytes);
   [[nodiscard]] std::uint32_t packet_limit() const { return packet_limit_; }
 
@@ -46,9 +49,10 @@ class Tunnel {
 
   const Router& router_;
   std::uint16_t port_;
-  std::string name_;  // Empty: it has no link.
+  std::string name_;  // The name of the tunnel's link, or empty if there is no link.
   std::uint32_t packet_limit_ = 0;
-  std::map<Endpoint, std::set<Ip>> neighbours_;  // As the link has them.
+  // The addresses that are currently configured on the link for each peer.
+  std::map<Endpoint, std::set<Ip>> neighbours_;
 };
 
 }  // namespace meseta::private_network

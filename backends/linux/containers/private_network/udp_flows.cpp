@@ -8,7 +8,8 @@
 
 namespace meseta::private_network {
 
-// A line has `src=`, `dst=`, `sport=` and `dport=` of the first packet, and then those of a reply.
+// Each line of the listing has the fields `src=`, `dst=`, `sport=` and `dport=` twice: first for
+// the original direction, and then for the reply.
 std::set<Endpoint> misled_flows(const std::string& listing, const std::vector<Ip>& own,
                                 const Router::Ports& ports, Ip router) {
   constexpr Ip kLoopbackNetwork = 127;

@@ -1,5 +1,6 @@
-// A UDP flow is the kernel's memory of where the packets of one sender go. It lasts while the
-// sender sends, so it would keep an early sender from a port that is published later.
+// These functions remove outdated UDP flows, which are the kernel's records of where one sender's
+// packets go. A flow lasts as long as the sender keeps sending, so a client that started before a
+// port was published would never reach the service.
 #pragma once
 
 #include <cstdint>
@@ -11,13 +12,16 @@
 
 namespace meseta::private_network {
 
-// Returns the addresses and ports of the machine with flows that go elsewhere than `ports` demand.
-// `listing` is the output of `conntrack -L`, and `router` is where published ports lead.
+// Returns the machine's addresses and ports whose flows do not match `ports`: flows to a published
+// port that bypass the router, and flows to an unpublished port that go to the router. `listing` is
+// the output of `conntrack -L`, `own` holds the machine's addresses, and `router` is the router's
+// address.
 [[nodiscard]] std::set<Endpoint> misled_flows(const std::string& listing,
                                               const std::vector<Ip>& own,
                                               const Router::Ports& ports, Ip router);
 
-// Removes these flows from this thread's namespace. Does nothing without the program conntrack.
+// Removes the flows that misled_flows() finds in this thread's network namespace. Does nothing if
+// the program conntrack is not installed.
 void forget_misled_flows(const Router::Ports& ports, Ip router);
 
 }  // namespace meseta::private_network

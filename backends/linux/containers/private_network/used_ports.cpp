@@ -29,7 +29,8 @@ std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered) {
     std::istringstream lines(read_file("/proc/thread-self/net/" + file).value_or(""));
     for (std::string number, local, remote, rest;
          lines >> number >> local >> remote && std::getline(lines, rest);) {
-      const std::size_t colon = local.find(':');  // The heading has none.
+      // The header line has no colon in this column, and is skipped.
+      const std::size_t colon = local.find(':');
       if (colon == std::string::npos) continue;
       const auto port = static_cast<std::uint16_t>(std::strtoul(&local[colon + 1], nullptr, 16));
       if (port != 0 && remote.ends_with(":0000")) add({.port = port, .udp = true});

@@ -1,4 +1,5 @@
-// Finds the ports of this machine that are taken, so that no service publishes one of them.
+// These functions find the ports that programs on this machine already use, so that no service
+// publishes such a port.
 #pragma once
 
 #include <cstdint>
@@ -8,12 +9,13 @@
 
 namespace meseta::private_network {
 
-// As PublishedPort::key(), sorted. Without those in `offered`, which come and go with tasks, and
-// without those of connected UDP sockets, which are clients.
+// Returns the ports in use, as sorted values of PublishedPort::key(). It leaves out the ports in
+// `offered`, which tasks open and close, and the ports of connected UDP sockets, which belong to
+// clients.
 [[nodiscard]] std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered);
 
-// Returns `now` without the UDP ports in the range of clients that `before` did not have. Most of
-// these are open for a single query.
+// Returns the ports in `now`, except the UDP ports from 32768 up that are not also in `before`.
+// Most of those are client ports that are open for only a single query.
 [[nodiscard]] std::vector<std::uint32_t> lasting_ports(const std::vector<std::uint32_t>& before,
                                                        std::vector<std::uint32_t> now);
 

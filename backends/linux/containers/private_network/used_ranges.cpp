@@ -31,7 +31,8 @@ std::vector<UsedRange> used_ranges(const std::vector<services::Ip>& addresses) {
   const auto routes = netlink::Socket::open().and_then(
       [](netlink::Socket socket) { return netlink::routes_of_all_tables(socket); });
   for (const netlink::Route& route : routes.value_or(std::vector<netlink::Route>())) {
-    // A VPN replaces the default route by two halves.
+    // Skip very wide routes, because a VPN may replace the default route with two routes that each
+    // cover half of all addresses.
     const services::IpRange range{route.to.ip, static_cast<std::uint32_t>(route.to.prefix)};
     if (range.prefix >= services::IpRange::kPrefixMin && !is_route_to_router(route))
       used.push_back({range, "the network " + range.text()});
@@ -57,11 +58,12 @@ std::string overlap_with(const services::IpRange& range, const std::vector<UsedR
   return "";
 }
 
-// Docker takes its networks from 172.16.0.0/12 and 192.168.0.0/16, and VPNs take addresses from
-// 100.64.0.0/10 at any time. So these ranges are left to them.
+// The candidates avoid 172.16.0.0/12 and 192.168.0.0/16, where Docker creates its networks, and
+// 100.64.0.0/10, from which VPNs may take addresses at any time.
 std::optional<services::IpRange> free_range(const std::vector<UsedRange>& used) {
   constexpr services::Ip kTen = 10U << 24U;
-  constexpr services::IpRange kBenchmarks{0xc6120000, 15};  // 198.18.0.0, of RFC 2544.
+  // 198.18.0.0/15, which RFC 2544 reserves for benchmarks.
+  constexpr services::IpRange kBenchmarks{0xc6120000, 15};
   std::vector<services::IpRange> candidates;
   const services::IpRange usual;
   for (services::Ip first = usual.first; first >= kTen; first -= usual.size())

@@ -16,7 +16,8 @@ namespace {
 
 using services::NetworkEntry;
 
-// The rank of a claim to a plain name. A lower one wins.
+// The rank of a service's claim to a plain name, which is a name without a namespace. An earlier
+// value wins.
 enum class Claimant : std::uint8_t { OwnNamespace, OwnOwner, OtherOwner, Nobody };
 
 struct ServiceName {
@@ -34,7 +35,7 @@ std::vector<ServiceName> all_names_of(const NetworkEntry& entry) {
   return all;
 }
 
-// Returns true if the name is an alias only in networks that are not among `shared`.
+// Returns true if `one` is an alias that its service has only in networks that are not in `shared`.
 bool holds_elsewhere(const ServiceName& one, const std::set<std::string>& shared) {
   bool is_of_network = false;
   for (const services::JoinedNetwork& network : one.entry->joins.networks) {
@@ -47,7 +48,9 @@ bool holds_elsewhere(const ServiceName& one, const std::set<std::string>& shared
 
 void add_reached_names(const NetworkEntry& reader, const std::set<std::string>& carried,
                        const NetworkEntry& entry, std::vector<ServiceName>& names) {
-  std::set<std::string> shared;  // The empty name stands for `allow`.
+  // The networks through which the reader reaches `entry`. The empty name stands for access through
+  // `allow`.
+  std::set<std::string> shared;
   for (auto& [label, network] : services::reach_of(entry).admitted) {
     if (carried.contains(label)) shared.insert(std::move(network));
   }
@@ -67,13 +70,13 @@ void add_reached_names(const NetworkEntry& reader, const std::set<std::string>& 
   }
 }
 
-// Resolvers ignore the case of names.
+// Returns `name` in lower case, because resolvers ignore the case of names.
 std::string folded_name(std::string name) {
   for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   return name;
 }
 
-// Returns the words of a line after its address.
+// Returns the names on a line of /etc/hosts, which are the words after the address.
 std::vector<std::string> names_on_line(const std::string& line) {
   std::vector<std::string> names;
   for (std::size_t space = line.find(' '); space != std::string::npos;) {
@@ -114,7 +117,8 @@ std::vector<std::string> visible_names(const NetworkEntry& reader,
   for (const NetworkEntry* const entry : candidates) {
     if (entry->address != 0) add_reached_names(reader, carried, *entry, names);
   }
-  // Only plain names of other namespaces can lose.
+  // Collect the claims of other namespaces to plain names. Only these can lose to a competing
+  // claim.
   std::map<std::string, Claim> claims;
   for (const ServiceName& one : names) {
     if (one.claimant == Claimant::OwnNamespace || one.claimant == Claimant::Nobody) continue;
@@ -139,7 +143,8 @@ std::vector<std::string> visible_names(const NetworkEntry& reader,
   std::vector<std::string> lines;
   lines.reserve(names.size());
   for (const ServiceName& one : names) {
-    // An alias with dots can equal the full name of a service of another namespace.
+    // Leave out the full name of another owner's service if it is claimed as a plain name. That can
+    // happen because an alias may contain dots.
     const std::string full = one.name + "." + one.entry->space;
     const auto rival =
         one.claimant == Claimant::OtherOwner ? claims.find(folded_name(full)) : claims.end();
