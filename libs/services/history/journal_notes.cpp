@@ -6,7 +6,8 @@
 namespace meseta::services {
 namespace {
 
-// It cuts between two characters of UTF-8.
+// Shortens the text to Journal::kTextSizeMax bytes and appends "...", without splitting a UTF-8
+// character.
 std::string bounded_text(std::string text) {
   if (text.size() <= Journal::kTextSizeMax) return text;
   std::size_t end = Journal::kTextSizeMax;
@@ -15,8 +16,9 @@ std::string bounded_text(std::string text) {
   return text + "...";
 }
 
-// An agent also names the peak, which would make each kill look different. The words are a part of
-// the stored format: report/released_texts.cpp reads them.
+// Returns the text that the journal stores for a cause. The agent's text for a kill at the memory
+// limit is replaced, because it includes the peak usage, which would make each kill look different.
+// The wording is part of the stored format, because report/released_texts.cpp parses it.
 std::string recorded_text(const EndCause& cause) {
   if (cause.kind != EndCause::Kind::OutOfMemory) return bounded_text(cause.text);
   if (cause.megabytes == 0) return "killed for memory";
@@ -28,7 +30,8 @@ const JobRun* latest_run_of(const Service& job) {
   return job.job.runs.empty() || job.job.runs.back().missed() ? nullptr : &job.job.runs.back();
 }
 
-// Makes room for one more, first at the cost of those whose instance has been replaced as planned.
+// Frees a position for one more restart count. It first removes the counts whose instances were
+// replaced as planned, and then the oldest count if the list is still full.
 void trim_restart_counts(Service& service) {
   std::vector<RestartCount>& counts = service.journal.counts;
   if (counts.size() < std::min<std::size_t>(Journal::kCountsMax, service.terms.instances + 1))
@@ -37,7 +40,8 @@ void trim_restart_counts(Service& service) {
   for (const RestartCount& one : counts) {
     if (one.latest != 0) absent.insert(one.latest);
   }
-  // Counts belong to replacements, which are among the latest launches.
+  // Search from the end, because counts belong to replacement instances, which are among the latest
+  // launches.
   for (auto one = service.instances.rbegin(); one != service.instances.rend() && !absent.empty();
        ++one) {
     if (!one->is_gap) absent.erase(launch_number_of(one->task));
@@ -46,7 +50,8 @@ void trim_restart_counts(Service& service) {
   if (counts.size() >= Journal::kCountsMax) counts.erase(counts.begin());
 }
 
-// Returns the launch number of the first of its predecessors.
+// Counts a restart for the ended instance. Returns the launch number of the first instance in its
+// chain of restarts.
 std::uint64_t count_restart(Service& service, const Instance& ended) {
   std::vector<RestartCount>& counts = service.journal.counts;
   const std::uint64_t launch = launch_number_of(ended.task);
@@ -76,7 +81,9 @@ void note_run_outcome(Service& job) {
 }  // namespace
 
 void note_event(Service& service, ServiceEvent event) {
-  constexpr std::ptrdiff_t kCompared = 4;  // Two or three kinds of failure can take turns.
+  // The number of latest events to compare with. It is more than one because two or three kinds of
+  // failure can alternate.
+  constexpr std::ptrdiff_t kCompared = 4;
   std::vector<ServiceEvent>& events = service.journal.events;
   event.text = bounded_text(std::move(event.text));
   event.first = event.at;
@@ -90,7 +97,8 @@ void note_event(Service& service, ServiceEvent event) {
     events.erase(same);
   }
   if (events.size() >= Journal::kEventsMax) {
-    // The kind that has the most gives way, so that failing checks do not push out a deployment.
+    // Drop the oldest event of the most frequent kind, so that many failed checks do not push out
+    // the record of a deployment.
     const auto share = [&](const ServiceEvent& one) {
       return std::ranges::count(events, one.kind, &ServiceEvent::kind);
     };
@@ -151,7 +159,8 @@ void note_outcome_event(Service& service, Time wall) {
   std::string text = "version " + std::to_string(version);
   text += service.undone != 0 ? " was rolled back" : has_stopped ? " has failed" : " is ready";
   const std::string before = std::exchange(service.journal.outcome, text);
-  // Without an event it is from an earlier release, and has been so for an unknown time.
+  // A journal without an outcome and without events comes from an earlier release. The service has
+  // then been in this state for an unknown time, so no event is recorded.
   if (before == text || (before.empty() && service.journal.events.empty())) return;
   if (service.undone != 0 || has_stopped) text += ": " + service.failure;
   note_event(service, {.kind = "update", .text = std::move(text), .at = wall});

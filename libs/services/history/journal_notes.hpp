@@ -1,4 +1,4 @@
-// The notes are how the policy and the changes of users write the Journal of a service.
+// With these functions, the policy and the users' changes write to the Journal of a service.
 #pragma once
 
 #include <string>
@@ -9,15 +9,17 @@
 
 namespace meseta::services {
 
-// A repetition of one of the latest events only counts.
+// Adds an event to the service's journal. If it repeats one of the latest events, that event's
+// count is increased instead.
 void note_event(Service& service, ServiceEvent event);
 void note_launch(Service& service, const Instance& instance);
-// The instance has ended unasked.
+// Records in the journal that an instance has ended although the scheduler did not stop it.
 void note_end(Service& service, const Instance& ended, const EndCause& cause, bool failed,
               Time wall);
-// After each step of a service: whether its update or run has come to an end.
+// Records an event if the service's update or the job's run has just reached its outcome. Call it
+// after each step for the service.
 void note_outcome_event(Service& service, Time wall);
-// With the missed runs among its events.
+// Returns the service's journal as users see it, with the missed runs of a job added to the events.
 [[nodiscard]] Journal shown_journal(const Service& service);
 
 }  // namespace meseta::services

@@ -9,7 +9,8 @@ namespace meseta::services {
 void note_version(Service& service, const ChangeFacts& facts) {
   std::vector<PastVersion>& history = service.history;
   if (!history.empty() && history.back().version.number >= service.target.number) return;
-  if (history.empty()) {  // A state of an earlier format has these two only.
+  // A state in an older format has no history, only the previous and the stable version.
+  if (history.empty()) {
     for (const auto& good : {service.previous, service.stable}) {
       if (good) history.push_back({.version = *good, .outcome = PastVersion::Outcome::Good});
     }

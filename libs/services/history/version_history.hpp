@@ -1,4 +1,4 @@
-// The history of a service is its latest versions: who has made each, and how it has fared.
+// The history of a service lists its latest versions, with the author and the outcome of each.
 #pragma once
 
 #include <vector>
@@ -10,16 +10,18 @@ namespace meseta::services {
 
 inline constexpr std::size_t kHistorySizeMax = 10;
 
-// Adds the target if it is new, and forgets the oldest version.
+// Adds the service's target version to its history if the version is new. If the history is full,
+// the oldest version is dropped.
 void note_version(Service& service, const ChangeFacts& facts);
-// Of the target.
+// Records the outcome of the service's target version in its history.
 void note_outcome(Service& service, PastVersion::Outcome outcome);
-// The keys of a services file in which two tasks differ.
+// Returns the keys of a services file in which the two tasks differ.
 [[nodiscard]] std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b);
-// Those count as `environment` there.
+// Returns true if the two tasks differ in a secret environment variable. changed_keys() reports
+// such a difference only as `environment`.
 [[nodiscard]] bool differ_in_secrets(const TaskSpec& a, const TaskSpec& b);
 
-// All versions to which it can return, the oldest first.
+// Returns all versions to which the service can be rolled back, oldest first.
 [[nodiscard]] std::vector<VersionStatus> history_of(const Service& service);
 
 }  // namespace meseta::services
