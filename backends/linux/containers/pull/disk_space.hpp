@@ -1,4 +1,4 @@
-// DiskSpace keeps an image from filling the disk, on which agents store their records.
+// DiskSpace keeps an image from filling the disk on which agents store their records.
 #pragma once
 
 #include <cstddef>
@@ -11,19 +11,20 @@ namespace meseta {
 
 class DiskSpace {
  public:
-  // `file`: a descriptor of any file on the disk, which must stay open.
+  // `file` is a descriptor of any file on the disk, and must stay open.
   explicit DiskSpace(int file) : file_(file) {}
 
-  // What this process may remove to make room.
+  // Returns the caches from which this process may remove files to free disk space.
   [[nodiscard]] static KeptFiles& kept();
 
-  // Call it before that many bytes are written. Refused: the disk is nearly full, even without the
-  // kept files.
+  // Makes sure that `bytes` more bytes fit on the disk, and removes cached files if necessary. Call
+  // it before writing them. Fails if the disk is nearly full even after that.
   [[nodiscard]] Result<void> take(std::size_t bytes);
 
  private:
   int file_;
-  std::int64_t unchecked_ = 0;  // Bytes that may be written before the next check.
+  // The number of bytes that may be written before free space is checked again.
+  std::int64_t unchecked_ = 0;
 };
 
 }  // namespace meseta

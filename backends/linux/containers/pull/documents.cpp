@@ -14,7 +14,7 @@ namespace meseta {
 
 namespace {
 
-constexpr int kIndexesMax = 4;  // One inside the other.
+constexpr int kIndexesMax = 4;  // The limit on how deeply indexes can be nested.
 
 Platform platform_in(const JsonValue* json) {
   if (json == nullptr) return {};
@@ -22,14 +22,17 @@ Platform platform_in(const JsonValue* json) {
   return {part("os"), part("architecture"), part("variant")};
 }
 
-// The digest of the best manifest for this computer; of equal ones the first.
+// Returns the digest of the manifest that best suits this machine. Among equally good manifests,
+// the first wins.
 Result<std::string> choose(const JsonValue& manifests) {
   std::optional<int> best;
   std::string digest;
   std::string offered;
   for (const JsonValue& each : manifests.items) {
     const Platform platform = platform_in(value_at(each, {"platform"}));
-    if (platform.os != "unknown") offered += " " + to_string(platform);  // Else an attestation.
+    // An entry whose OS is "unknown" is an attestation and not an image, so the error does not list
+    // it.
+    if (platform.os != "unknown") offered += " " + to_string(platform);
     if (const auto rank = rank_of(platform); rank > best) {
       best = rank;
       digest = text_at(each, {"digest"});

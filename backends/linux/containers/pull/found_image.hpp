@@ -1,4 +1,4 @@
-// FoundImage is an image whose layers can be read, from wherever it is.
+// A FoundImage is an image whose layers can be read, whether it is in a registry or in local files.
 #pragma once
 
 #include <functional>
@@ -11,14 +11,17 @@
 namespace meseta {
 
 struct FoundLayer {
-  std::function<Result<NextBytes>()> open;  // Opens its archive, which may have to be fetched.
-  std::string source = {};                  // Where it is fetched from; empty: it is in a file.
+  // Opens the layer's archive, and downloads it first if necessary.
+  std::function<Result<NextBytes>()> open;
+  // Identifies where the layer is downloaded from. It is empty if the layer is in a local file.
+  std::string source = {};
 };
 
 struct FoundImage {
-  std::string config;              // The text of its configuration.
-  std::vector<FoundLayer> layers;  // The lowest is the first.
-  std::string digest = {};         // Of its index or manifest in a registry.
+  std::string config;              // The JSON text of the image's configuration.
+  std::vector<FoundLayer> layers;  // The layers, starting with the bottom layer.
+  // The digest of the image's index or manifest in its registry. It is empty for a local image.
+  std::string digest = {};
 };
 
 }  // namespace meseta

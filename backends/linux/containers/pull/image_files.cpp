@@ -18,13 +18,15 @@ namespace meseta {
 
 namespace {
 
-constexpr int kLinksMax = 8;  // Archives have links where layers are the same.
+// The most links that are followed for one name. Image archives use links for layers that are
+// identical.
+constexpr int kLinksMax = 8;
 
 tl::unexpected<Refusal> refuse_file(const std::string& name, const std::string& why) {
   return refuse("'" + name + "': " + why);
 }
 
-// Without `./` and `..`.
+// Returns `name` with its `.` and `..` components resolved.
 std::string plain(const std::string& name) {
   return std::filesystem::path(name).lexically_normal().string();
 }

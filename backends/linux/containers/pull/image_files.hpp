@@ -1,4 +1,4 @@
-// ImageFiles are the files of an image that is in a folder or in a tar archive.
+// ImageFiles gives access to the files of an image that is stored in a folder or in a tar archive.
 #pragma once
 
 #include <memory>
@@ -16,12 +16,12 @@ class ImageFiles {
   ImageFiles& operator=(const ImageFiles&) = delete;
   virtual ~ImageFiles() = default;
 
-  // `name`: a path below the folder or in the archive.
+  // Opens the file `name`, which is a path relative to the folder or inside the archive.
   [[nodiscard]] virtual Result<NextBytes> open(const std::string& name) const = 0;
   [[nodiscard]] Result<std::string> read(const std::string& name, std::size_t bytes_max) const;
 };
 
-// Null: there is neither an OCI layout nor an archive at that path.
+// Opens the OCI layout folder or tar archive at `path`. Returns null if `path` is neither.
 [[nodiscard]] std::shared_ptr<const ImageFiles> open_image_files(const std::string& path);
 
 }  // namespace meseta

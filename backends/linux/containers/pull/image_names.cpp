@@ -4,7 +4,7 @@
 
 namespace meseta {
 
-// No name of an image has a blank.
+// A private name cannot collide with an image's name, because image names contain no spaces.
 std::string ImageNames::private_name(const ImageReference& name) const {
   return to_string(name) + " " + framework_;
 }
@@ -23,7 +23,7 @@ void ImageNames::keep(const ImageReference& name, const std::string& config,
                    kept.error().message.c_str());
     }
   };
-  // An earlier private entry would hide the new image.
+  // Also update an existing private entry, because it would otherwise hide the new image.
   if (is_private || store_.find_image(private_name(name))) keep_as(private_name(name));
   if (!is_private) keep_as(to_string(name));
 }

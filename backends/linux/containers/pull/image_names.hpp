@@ -1,7 +1,8 @@
-// ImageNames are the names of a LayerStore that one framework can see.
+// ImageNames looks up and stores image names in a LayerStore on behalf of one framework.
 //
-// An image that was pulled with a private login is kept under its name and the id of the framework.
-// So another framework does not find it, and has to ask the registry itself.
+// An image that was pulled with a private login is stored under its name together with the
+// framework's id. Another framework therefore does not find it, and has to get it from the registry
+// itself.
 #pragma once
 
 #include <optional>
@@ -18,9 +19,11 @@ class ImageNames {
   ImageNames(const LayerStore& store, std::string framework)
       : store_(store), framework_(std::move(framework)) {}
 
-  // Returns the configuration of the image. The framework's own entry counts first.
+  // Returns the configuration of the image `name`, or nothing if it is not stored. The framework's
+  // private entry takes precedence over the shared entry.
   [[nodiscard]] std::optional<std::string> find(const ImageReference& name) const;
-  // A failure is only reported on the standard error, because the image can be pulled again.
+  // Stores `config` under the image's name, only for this framework if `is_private` is true. A
+  // failure is only printed to stderr, because the image can be pulled again.
   void keep(const ImageReference& name, const std::string& config, bool is_private) const;
 
  private:

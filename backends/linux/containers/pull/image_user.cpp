@@ -22,10 +22,13 @@ namespace {
 using Fields = std::vector<std::string>;
 
 constexpr std::size_t kGroupsMax = 1'024;
-constexpr int kLinksFollowedMax = 40;  // As in the kernel.
+// The most symbolic links that are followed in one path. The kernel has the same limit.
+constexpr int kLinksFollowedMax = 40;
 
-// What the layers together show as `name` in a folder, which consists of `folders`: a file, a link,
-// the parts of a folder, or nothing. See layer_writer.hpp for the marks of removed files.
+// Looks up `name` as overlayfs would. `folders` holds the copies of one folder in the layers,
+// topmost first. Returns one path for a file or a link, the path in each contributing layer for a
+// folder, and an empty list if the name does not exist. layer_writer.hpp describes how removed
+// files are marked.
 std::vector<std::string> find_entry(const std::vector<std::string>& folders,
                                     const std::string& name) {
   std::vector<std::string> found;
@@ -43,7 +46,8 @@ std::vector<std::string> find_entry(const std::vector<std::string>& folders,
   return found;
 }
 
-// Follows links inside the image, also from one layer into another. Empty: there is no such file.
+// Returns the content of the file `path` in the image, or an empty string if there is no such file.
+// Symbolic links are resolved inside the image, even from one layer into another.
 std::string read_in_layers(const std::vector<std::string>& layers, std::string path) {
   std::vector<std::vector<std::string>> way{layers};
   for (int links = 0; !path.empty();) {
@@ -64,7 +68,7 @@ std::string read_in_layers(const std::vector<std::string>& layers, std::string p
   return read_all(bytes_of(std::move(file)), kDocumentMax).value_or("");
 }
 
-// The lines of a file such as /etc/passwd.
+// Reads a file such as /etc/passwd from the image, and returns the first four fields of each line.
 std::vector<Fields> read_table(const std::vector<std::string>& layers, const char* path) {
   std::vector<Fields> table;
   std::istringstream lines(read_in_layers(layers, path));
@@ -81,7 +85,7 @@ std::optional<std::uint32_t> number_in(const std::string& text) {
   std::uint32_t number = 0;
   const char* const end = text.data() + text.size();
   const auto [rest, error] = std::from_chars(text.data(), end, number);
-  // The highest number means no change.
+  // UINT32_MAX is not a valid id, because system calls take it to mean "leave unchanged".
   const bool good = error == std::errc() && rest == end && !text.empty() && number != UINT32_MAX;
   return good ? std::optional(number) : std::nullopt;
 }
@@ -92,7 +96,7 @@ const Fields* find(const std::vector<Fields>& table, const std::string& name) {
   return found == table.end() ? nullptr : &*found;
 }
 
-// Whether the list `a,b,c` has the name.
+// Returns true if the comma-separated list `members` contains `name`.
 bool lists(const std::string& members, const std::string& name) {
   return ("," + members + ",").find("," + name + ",") != std::string::npos;
 }

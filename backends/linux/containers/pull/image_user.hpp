@@ -1,4 +1,5 @@
-// Finds the user that an image names, in the files of the image.
+// find_image_user() looks up the user that an image names in the image's own /etc/passwd and
+// /etc/group.
 #pragma once
 
 #include <string>
@@ -9,8 +10,9 @@
 
 namespace meseta {
 
-// `user`: `USER` or `USER:GROUP`, each a name or a number; empty: root. `layers`:
-// folders, the topmost first. Returns it as OWNER in init_protocol.hpp.
+// Returns the ids of `user` in the format of OWNER in init_protocol.hpp. `user` is `USER` or
+// `USER:GROUP`, where each part is a name or a number, and empty means root. `layers` holds the
+// folders of the image's layers, topmost first.
 [[nodiscard]] Result<std::string> find_image_user(const std::string& user,
                                                   const std::vector<std::string>& layers);
 

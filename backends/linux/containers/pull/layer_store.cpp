@@ -30,7 +30,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kDigestKindBytes = 7;  // Bytes of `sha256:`.
+constexpr std::size_t kDigestKindBytes = 7;  // The length of the prefix `sha256:`.
 
 tl::unexpected<Refusal> refuse_path(const std::string& path) {
   return refuse(path + ": " + strerror(errno));
@@ -41,7 +41,8 @@ bool exists(const std::string& path) {
   return stat(path.c_str(), &about) == 0;
 }
 
-// Makes a folder that only this user can change. Refused: another user has made it.
+// Creates a folder that only this user can access, unless it exists. Fails if the existing folder
+// belongs to another user.
 Result<void> make_own(const std::string& path) {
   if (mkdir(path.c_str(), 0700) == 0) return {};
   struct stat about {};
@@ -51,7 +52,8 @@ Result<void> make_own(const std::string& path) {
   return {};
 }
 
-// A user with write access could replace the layers. A sticky folder stays as it is.
+// Removes the write permission for other users from `path`, because they could replace the layers.
+// A folder with the sticky bit, or of another owner, is left unchanged.
 Result<void> close_to_others(const std::string& path) {
   constexpr mode_t kOthersWrite = S_IWGRP | S_IWOTH;
   struct stat about {};
@@ -93,7 +95,8 @@ Result<std::string> LayerStore::get(const std::string& digest,
   const std::string name = digest.substr(kDigestKindBytes);
   const auto lock = lock_layers(folder_, unpack_lock(name), LayerLock::Exclusive);
   TRY(lock);
-  if (auto path = find(digest)) return *std::move(path);  // Another process has unpacked it.
+  // Another process may have unpacked the layer while this process waited for the lock.
+  if (auto path = find(digest)) return *std::move(path);
   return make(folder_ + "/layers/" + name, unpack);
 }
 
@@ -104,7 +107,7 @@ Result<std::string> LayerStore::make(const std::string& path,
   if (mkdir(draft.c_str(), 0755) != 0) return refuse_path(draft);
   const Descriptor folder(::open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   Result<void> made = unpack(folder.get());
-  // Otherwise a crash could leave a layer with its name and without its content.
+  // Sync before the rename, so that a crash cannot leave an incomplete layer under the final name.
   if (made && syncfs(folder.get()) != 0) made = refuse_path(draft);
   if (made && rename(draft.c_str(), path.c_str()) != 0) made = refuse_path(path);
   if (made) return path;
@@ -112,7 +115,8 @@ Result<std::string> LayerStore::make(const std::string& path,
   return tl::unexpected(made.error());
 }
 
-// The lock keeps other processes from removing layers that this one is about to use.
+// The lock keeps other processes from removing the layers while this process records that they are
+// in use.
 Result<void> LayerStore::use(const std::string& container,
                              const std::vector<std::string>& digests) const {
   std::set<std::string>& names = DiskSpace::kept().wanted;

@@ -1,15 +1,16 @@
-// LayerStore is where the layers of images are kept, each once.
+// A LayerStore holds the unpacked layers of images, with one copy of each layer.
 //
-//     STORE/layers/HEX        a layer, by the SHA-256 of its archive
-//                 /HEX.new    one that is being unpacked; after a crash it is removed by the next
-//                 /HEX.old    one that is being removed
-//                 /lock       has a byte for each layer that is being fetched or unpacked
-//     STORE/names/NAME        the configuration of an image, by the image's name, or by the
-//                             digest of a name that is too long
-//     STORE/uses/CONTAINER    the layers that a container uses, one a line; the agent removes it
+//     STORE/layers/HEX        a layer, named by the SHA-256 of its archive
+//                 /HEX.new    a layer being unpacked; after a crash, the next attempt removes it
+//                 /HEX.old    a layer being removed
+//                 /lock       one byte is locked for each layer being fetched or unpacked
+//     STORE/names/NAME        the configuration of an image, named by the image's name, or by the
+//                             digest of that name if it is too long
+//     STORE/uses/CONTAINER    the layers that a container uses, one per line; the agent removes it
 //
-// A layer gets its name when all of it is on the disk. Layers that no container uses are removed
-// when their room is needed (container/kept_files.hpp). Several processes may use the store.
+// A layer gets its final name only when it is completely on the disk. Layers that no container uses
+// are removed when their disk space is needed (common/kept_files.hpp). Several processes may use
+// the store at the same time.
 #pragma once
 
 #include <cstdint>
@@ -26,29 +27,32 @@ namespace meseta {
 
 class LayerStore {
  public:
-  // Makes the folder if it is missing. Only its owner can see the layers. `headroom_milli`: part
-  // of the disk to keep free, 0 to 1,000.
+  // Opens the store in `folder`, and creates it if it is missing. Only the store's owner can see
+  // the layers. `headroom_milli` is the part of the disk to keep free, in thousandths from 0 to
+  // 1,000.
   [[nodiscard]] static Result<LayerStore> open(const std::string& folder,
                                                std::int64_t headroom_milli);
 
-  // The layer's folder. None: it is not in the store.
+  // Returns the folder of the layer with this digest, or nothing if the layer is not in the store.
   [[nodiscard]] std::optional<std::string> find(const std::string& digest) const;
-  // From now on these layers stay, if they are there. `container` empty: only for this process.
+  // Records that `container` uses these layers, which protects them from removal. If `container` is
+  // empty, the layers are protected only from removal by this process.
   [[nodiscard]] Result<void> use(const std::string& container,
                                  const std::vector<std::string>& digests) const;
-  // Waits until no other process fetches a layer or an image from there. Closing the descriptor
-  // lets the next one do so.
+  // Takes the lock for downloading the layer or image `source`, and waits while another process
+  // holds it. Closing the returned descriptor releases the lock.
   [[nodiscard]] Result<Descriptor> lock_source(const std::string& source) const;
-  // Returns the layer's folder. Unless it is there, `unpack` fills an empty one. Other processes
-  // that want the layer wait for that, so `unpack` must not wait for a server: an image chooses the
-  // digests of its layers, and could stop the containers of others.
+  // Returns the folder of the layer with this digest. If the layer is not in the store, `unpack` is
+  // called to fill an empty folder. Other processes that want the layer wait meanwhile, so `unpack`
+  // must not wait for a server. Otherwise an image, which can list any digest, could block the
+  // containers of other users.
   [[nodiscard]] Result<std::string> get(
       const std::string& digest, const std::function<Result<void>(int folder)>& unpack) const;
 
   [[nodiscard]] std::optional<std::string> find_image(const std::string& name) const;
   [[nodiscard]] Result<void> keep_image(const std::string& name, const std::string& config) const;
 
-  // An empty file without a name, for what is being fetched.
+  // Returns a new, empty file without a name on the store's disk, to hold a download.
   [[nodiscard]] Result<Descriptor> new_file() const;
 
  private:
@@ -58,7 +62,8 @@ class LayerStore {
   [[nodiscard]] Result<std::string> make(
       const std::string& path, const std::function<Result<void>(int folder)>& unpack) const;
 
-  // Restores the headroom, if it can. Refused: the disk is nearly full.
+  // Removes cached files to restore the headroom, as far as possible. Fails if the disk is still
+  // nearly full.
   [[nodiscard]] Result<void> prepare_disk() const;
   [[nodiscard]] std::string path_of_image(const std::string& name) const;
 

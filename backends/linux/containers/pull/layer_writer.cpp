@@ -23,7 +23,8 @@ namespace {
 
 constexpr std::string_view kHidden = ".wh.";
 constexpr std::string_view kOpaque = ".wh..wh..opq";
-constexpr std::string_view kForAufs = ".wh..wh.";  // Notes of another file system.
+// The prefix of metadata files of the aufs file system, which are skipped.
+constexpr std::string_view kForAufs = ".wh..wh.";
 constexpr const char* kCapabilities = "security.capability";
 constexpr std::size_t kPathMax = 4096;
 
@@ -52,7 +53,8 @@ struct Found {
   bool there;
 };
 
-// The mode comes after the owner, whose change resets it, and the capabilities as well.
+// Sets the owner and then the mode. The order matters, because changing the owner clears the setuid
+// bits, and also the file's capabilities.
 bool set_owner(int file, archive_entry* entry) {
   const auto uid = static_cast<uid_t>(archive_entry_uid(entry));
   const auto gid = static_cast<gid_t>(archive_entry_gid(entry));
@@ -66,7 +68,9 @@ bool set_owner_of_name(int folder, const char* name, archive_entry* entry) {
          utimensat(folder, name, times_of(entry).data(), AT_SYMLINK_NOFOLLOW) == 0;
 }
 
-// Other attributes would give orders to overlayfs or to the host's security modules.
+// Sets the entry's file capabilities and `user.*` attributes. All other attributes, and
+// `user.overlay.*`, are skipped, because they could control overlayfs or the host's security
+// modules.
 bool set_attributes(int file, archive_entry* entry) {
   const char* name = nullptr;
   const void* value = nullptr;
@@ -74,7 +78,8 @@ bool set_attributes(int file, archive_entry* entry) {
   archive_entry_xattr_reset(entry);
   while (archive_entry_xattr_next(entry, &name, &value, &size) == ARCHIVE_OK) {
     const std::string_view key = name == nullptr ? "" : name;
-    // File systems have different limits for these, and an image also runs without them.
+    // Errors are ignored for `user.*` attributes. File systems have different limits for them, and
+    // an image runs without them.
     if (key.starts_with("user.") && !key.starts_with("user.overlay."))
       fsetxattr(file, name, value, size, 0);
     if (key != kCapabilities) continue;
@@ -125,7 +130,7 @@ Result<void> LayerWriter::open_parent(const std::string& path) {
   parent_path_ = path;
   parent_ = open_folder_of_layer(root_, path);
   if (parent_.get() >= 0) return {};
-  // From the root on, as any of the folders may be missing.
+  // Walk the path from the root, because any of its folders may be missing.
   Descriptor above = open_folder_of_layer(root_, "");
   for (std::size_t end = 0; end < path.size(); ++end) {
     const std::size_t begin = end;
@@ -164,7 +169,8 @@ void LayerWriter::remove(const Place& place) {
   remove_tree("/proc/self/fd/" + std::to_string(place.folder) + "/" + place.name);
 }
 
-// Files of the same layer stay.
+// Applies a whiteout, which hides `name` in the lower layers. An entry with that name in this layer
+// stays visible.
 Result<void> LayerWriter::hide(const Place& place, const std::string& name) const {
   if (name.empty() || name == "." || name == "..") return refuse("removes no file");
   const Found found(place.folder, name);
@@ -212,12 +218,14 @@ Result<void> LayerWriter::keep_name(const std::string& path) {
 }
 
 Result<void> LayerWriter::make_link(const Place& place, const std::string& target) {
-  const int folder = dup(place.folder);  // The parent of the other one takes its place.
+  // Duplicate the descriptor, because the call of place_of() below may close the original.
+  const int folder = dup(place.folder);
   const Descriptor owner(folder);
   const std::string parent = parent_path_;
   const auto original = place_of(target);
   TRY(original);
-  if (parent_path_ == parent && original->name == place.name) return {};  // It is itself.
+  // The entry is a hard link to itself.
+  if (parent_path_ == parent && original->name == place.name) return {};
   if (Found(original->folder, original->name).is_folder()) return refuse("link to a folder");
   remove({folder, place.name});
   if (!Found(original->folder, original->name).there &&
@@ -249,7 +257,7 @@ Result<void> LayerWriter::make(const Place& place, archive* reader, archive_entr
 }
 
 Result<void> LayerWriter::add(archive* reader, archive_entry* entry) {
-  constexpr std::size_t kBlock = 4096;  // Bytes that also an empty file may take.
+  constexpr std::size_t kBlock = 4096;  // The disk space that even an empty file may take.
   const char* const path = archive_entry_pathname(entry);
   if (path == nullptr) return refuse("a file has no valid name");
   TRY(space_.take(kBlock));
@@ -268,7 +276,7 @@ Result<void> LayerWriter::add(archive* reader, archive_entry* entry) {
   return done ? done : refuse(std::string(path) + ": " + done.error().message);
 }
 
-// Files that were written into a folder have changed its time.
+// The folders' times are set last, because writing files into a folder changes its time.
 Result<void> LayerWriter::finish() {
   for (const auto& [path, time] : folders_) {
     const Descriptor folder = open_folder_of_layer(root_, path);

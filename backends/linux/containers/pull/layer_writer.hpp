@@ -1,13 +1,15 @@
-// LayerWriter writes the files of an image's layer into a folder, as overlayfs expects a layer.
+// LayerWriter writes the files of an image's layer into a folder, in the form that overlayfs
+// expects.
 //
-// Paths and links are resolved as if the folder were the root, so nothing outside of it is reached.
-// What a layer removes from those below it becomes:
+// Paths and links are resolved as if the folder were the root, so nothing outside of it can be
+// reached. The entries with which a layer removes files of lower layers (whiteouts) are converted
+// as follows:
 //
-//     .wh.NAME         a device 0/0 called NAME
-//     .wh..wh..opq     an attribute of its folder: what lower layers have there is hidden
+//     .wh.NAME         a character device 0/0 called NAME
+//     .wh..wh..opq     an attribute on its folder that hides the folder's files in lower layers
 //
-// Devices are left out, and so are links to them: a container has those of the host, and no others
-// work in it.
+// Device nodes and hard links to them are skipped. A container gets its devices from the host, and
+// other device nodes do not work in it.
 #pragma once
 
 #include <archive.h>
@@ -28,39 +30,44 @@ namespace meseta {
 
 class LayerWriter {
  public:
-  // `root`: a descriptor of the folder, which must stay open.
+  // `root` is a descriptor of the layer's folder, and must stay open.
   explicit LayerWriter(int root) : root_(root), space_(root) {}
 
-  // Writes the file that the reader has come to.
+  // Writes `entry`, which is the current entry of `reader`.
   [[nodiscard]] Result<void> add(archive* reader, archive_entry* entry);
-  // Call it when all files are there.
+  // Sets the times of the folders. Call it after all entries have been added.
   [[nodiscard]] Result<void> finish();
 
  private:
   struct Place {
-    int folder = -1;   // Belongs to this object.
-    std::string name;  // Empty: the root itself.
+    int folder = -1;   // A descriptor of the parent folder. The LayerWriter owns it.
+    std::string name;  // The entry's name in `folder`, or empty for the layer's root.
   };
 
-  // Missing folders are made.
+  // Returns the parent folder and the name for `path`, and creates missing parent folders.
   [[nodiscard]] Result<Place> place_of(std::string_view path);
   [[nodiscard]] Result<void> open_parent(const std::string& path);
   [[nodiscard]] Result<void> hide(const Place& place, const std::string& name) const;
   [[nodiscard]] Result<void> make(const Place& place, archive* reader, archive_entry* entry);
   [[nodiscard]] Result<void> make_folder(const Place& place, archive_entry* entry);
   [[nodiscard]] Result<void> make_link(const Place& place, const std::string& target);
-  // Leaves out the file at that path below the root.
+  // Records that the entry at `path`, which is relative to the root, has been skipped.
   [[nodiscard]] Result<void> leave_out(std::string path);
   [[nodiscard]] Result<void> keep_name(const std::string& path);
   void remove(const Place& place);
 
   int root_;
   DiskSpace space_;
-  std::string parent_path_;  // Of the latest file. Most files follow others of their folder.
+  // The path of `parent_`, the folder of the latest entry. It stays open because consecutive
+  // entries are usually in the same folder.
+  std::string parent_path_;
   Descriptor parent_;
-  std::vector<std::pair<std::string, timespec>> folders_;  // Their times, until all is written.
-  std::set<std::string> left_out_;                         // Devices, and links to them.
-  std::size_t names_ = 0;                                  // Bytes of the names in both.
+  // The path and modification time of each folder. finish() applies the times.
+  std::vector<std::pair<std::string, timespec>> folders_;
+  // The paths of the skipped devices, and of the hard links to them.
+  std::set<std::string> left_out_;
+  // The total length of the paths in `folders_` and `left_out_`, which kNamesMax limits.
+  std::size_t names_ = 0;
 };
 
 }  // namespace meseta

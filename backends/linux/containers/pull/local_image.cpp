@@ -18,11 +18,13 @@ namespace {
 
 using Files = std::shared_ptr<const ImageFiles>;
 
-// What was asked for.
+// Wanted describes the requested image.
 struct Wanted {
   std::string registry;
   ImageReference image;
-  bool exact = false;  // The file is called as the image, so a single image in it is that one.
+  // True if the file is named exactly like the requested image, so that a single image in the file
+  // matches regardless of its tag.
+  bool exact = false;
 };
 
 bool is_meant(const std::string& name, const Wanted& wanted) {
@@ -31,7 +33,8 @@ bool is_meant(const std::string& name, const Wanted& wanted) {
   return name == wanted.image.tag || (image && *image == wanted.image);
 }
 
-// The number of the image that is meant. `names`: the names, tags and digests of each.
+// Returns the index of the requested image, or nothing if no image matches. `names` holds the
+// names, tags and digests of each image in the file.
 std::optional<std::size_t> choose_by_name(const std::vector<std::vector<std::string>>& names,
                                           const Wanted& wanted) {
   for (std::size_t i = 0; i < names.size(); ++i) {
@@ -91,7 +94,8 @@ Result<std::optional<FoundImage>> find_in_layout(const Files& files, const Wante
   return FoundImage{*std::move(config), layers_at(files, paths)};
 }
 
-// As `docker save` writes it.
+// Looks for the image in an archive from `docker save`. `list` is the text of the archive's
+// manifest.json.
 Result<std::optional<FoundImage>> find_saved(const Files& files, const std::string& list,
                                              const Wanted& wanted) {
   const auto images = parse_json(list);
@@ -121,7 +125,8 @@ Result<std::optional<FoundImage>> find_local_image(const std::string& folder,
                                                    const std::string& registry) {
   auto image = parse_image_reference(name, registry);
   TRY(image);
-  // The tag comes after the last slash; a port comes before it.
+  // Look for the tag only after the last slash, because an earlier colon belongs to the registry's
+  // port.
   const std::size_t slash = name.rfind('/');
   const std::size_t tag = name.find_first_of(":@", slash == std::string::npos ? 0 : slash);
   const bool exact = tag == std::string::npos;

@@ -1,9 +1,10 @@
-// Finds an image in the folder --images-dir.
+// find_local_image() looks for an image in the folder --images-dir.
 //
-// The image `team/app:1.2` is looked for as `team/app:1.2`, `team/app:1.2.tar`, `team/app` and
-// `team/app.tar`. That is an OCI layout (a folder, or an archive of one) or an archive of
-// `docker save`. Of several images in it, the one with that name or tag is meant. A single one is
-// meant whatever its tag is, if the file is called as the image that was asked for.
+// For the image `team/app:1.2`, it tries the files `team/app:1.2`, `team/app:1.2.tar`, `team/app`
+// and `team/app.tar`. Each can be an OCI layout (a folder or a tar archive) or an archive from
+// `docker save`. If a file has several images, the image with the requested name or tag is chosen.
+// If a file has a single image and is named exactly like the requested image, that image is chosen
+// regardless of its tag.
 #pragma once
 
 #include <optional>
@@ -14,7 +15,8 @@
 
 namespace meseta {
 
-// `name`: as it was given. `registry`: that of names without one. None: it is not there.
+// Returns the image `name` from `folder`, or nothing if it is not there. `name` is the name as the
+// task gave it, and `registry` is the default for names without a registry.
 [[nodiscard]] Result<std::optional<FoundImage>> find_local_image(const std::string& folder,
                                                                  const std::string& name,
                                                                  const std::string& registry);

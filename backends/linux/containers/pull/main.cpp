@@ -1,30 +1,31 @@
-// meseta-pull gets an image of Docker or the OCI for a container. The container's meseta-init runs
-// it as root, before it mounts the image.
+// meseta-pull downloads and unpacks a Docker or OCI image for a container. The container's
+// meseta-init runs it as root before mounting the image.
 //
 //     meseta-pull --store DIR [--container ID] [--headroom N] [--images-dir DIR]
 //                 [--registry HOST] [--layer-timeout N] [--force] [--as-root]
 //                 [--user USER[:GROUP]] [--kept-fetched DIR] [--framework ID] IMAGE
 //     meseta-pull --resolve [--registry HOST] IMAGE
 //
-//   --store DIR        where layers are kept (layer_store.hpp)
-//   --container ID     that uses them
-//   --framework ID     to which the container belongs (image_names.hpp)
-//   --headroom N       thousandths of the disk to keep free of layers that no container uses
-//   --images-dir DIR   where an image is looked for first (local_image.hpp)
-//   --registry HOST    of names without a registry; it can have a path
-//   --layer-timeout N  seconds in which a registry must have sent a layer, 1 to 604,800 (a week).
+//   --store DIR        the folder in which layers are stored (layer_store.hpp)
+//   --container ID     the container that uses the layers
+//   --framework ID     the framework to which the container belongs (image_names.hpp)
+//   --headroom N       thousandths of the disk to keep free by removing unused layers
+//   --images-dir DIR   the folder that is searched for the image first (local_image.hpp)
+//   --registry HOST    the registry for names that have none; it can include a path
+//   --layer-timeout N  the time limit for downloading one layer in seconds, 1 to 604,800 (a week).
 //                      Default: 21,600 (6 hours)
-//   --force            ask the registry, even if the image is there already
-//   --as-root          ignore the user of the image
-//   --user USER        in place of that of the image
-//   --kept-fetched DIR caches of fetched files, which can be removed to make room
-//   --resolve          only print the digest that the tag has in its registry. It needs no root
+//   --force            ask the registry even if the image is already in the store
+//   --as-root          ignore the image's user
+//   --user USER        use this user instead of the image's user
+//   --kept-fetched DIR the caches of fetched files, which can be removed to free disk space
+//   --resolve          only print the digest of the tag in its registry; this does not need root
 //
-// DOCKER_AUTH_CONFIG has Docker's configuration with the logins for registries. A login of the task
-// counts first (pull_protocol.hpp).
+// The variable DOCKER_AUTH_CONFIG holds a Docker configuration with logins for registries. A task's
+// own login takes precedence (pull_protocol.hpp).
 //
-// Prints `layers` and `image` as lines of a ContainerPlan. The exit code is 1 if there is no image,
-// 2 for invalid arguments, and 3 if the registry wants another login; then it prints why.
+// On success, the program prints `layers` and `image` as lines of a ContainerPlan. On failure, it
+// prints the reason. The exit code is 1 if the image could not be pulled, 2 for invalid arguments,
+// and 3 if the registry requires a different login.
 #include <getopt.h>
 #include <sys/stat.h>
 
@@ -62,7 +63,9 @@ namespace meseta {
 namespace {
 
 constexpr int kHelperSecondsMax = 30;
-constexpr int kLookupHelperSecondsMax = 5;  // A command waits for the whole lookup only briefly.
+// The time limit for a credential helper with --resolve. It is short, because the calling command
+// waits only briefly for the whole lookup.
+constexpr int kLookupHelperSecondsMax = 5;
 
 struct Arguments {
   std::string store;
@@ -117,7 +120,8 @@ std::optional<Arguments> read_arguments(int argc, char** argv) {
   return read;
 }
 
-// A layer is fetched before others have to wait for it (LayerStore::get).
+// Returns the folder of a layer, and downloads and unpacks the layer if necessary. The download
+// comes before LayerStore::get(), which makes other processes wait.
 Result<std::string> get_layer(const std::string& digest, const FoundLayer& layer,
                               const LayerStore& store) {
   if (auto folder = store.find(digest)) return *std::move(folder);
@@ -133,8 +137,9 @@ Result<std::string> get_layer(const std::string& digest, const FoundLayer& layer
   return store.get(digest, [&](int empty) { return unpack_layer(*packed, digest, empty); });
 }
 
-// The layers of the image, the topmost first. One that is there twice counts where it is higher:
-// the other has nothing that it does not have, and the kernel takes no layer twice.
+// Returns the folders of the image's layers, topmost first. A layer that occurs twice is listed
+// only at its higher position, because the kernel refuses duplicate layers and the lower copy adds
+// nothing.
 Result<std::vector<std::string>> get_layers(const ImageConfig& config, const FoundImage& image,
                                             const LayerStore& store) {
   if (config.layers.size() != image.layers.size()) {
@@ -151,7 +156,8 @@ Result<std::vector<std::string>> get_layers(const ImageConfig& config, const Fou
   return folders;
 }
 
-// Refused: a layer is missing, or no such image was pulled before.
+// Returns the image with the stored configuration `text`. Fails if there is no stored
+// configuration, or if one of the layers is missing from the store.
 Result<FoundImage> find_stored(const LayerStore& store, std::optional<std::string> text) {
   const auto refuse_all = []() -> Result<NextBytes> { return refuse("not in the store"); };
   if (!text) return refuse("not in the store");
@@ -165,7 +171,8 @@ Result<FoundImage> find_stored(const LayerStore& store, std::optional<std::strin
   return image;
 }
 
-// Another architecture is no error: the kernel may have an emulator, or the label may be wrong.
+// Fails for a Windows image. Any other platform that does not match causes only a warning, because
+// the kernel may have an emulator, or the image's label may be wrong.
 Result<void> check_platform(const Platform& platform, const std::string& image) {
   if (rank_of(platform)) return {};
   const std::string words =
@@ -194,7 +201,8 @@ Result<ContainerPlan> plan_of(const Arguments& arguments, const FoundImage& imag
   return plan;
 }
 
-// Also refused if another process removes its layers before they are in use.
+// Returns the plan for an image that is already in the store. Fails if it is not, or if another
+// process removes its layers before they are marked as used.
 Result<ContainerPlan> stored_plan(const Arguments& arguments, const ImageReference& name,
                                   const LayerStore& store) {
   const ImageNames names(store, arguments.framework);
@@ -203,7 +211,8 @@ Result<ContainerPlan> stored_plan(const Arguments& arguments, const ImageReferen
   });
 }
 
-// A task cannot name a credential helper, which would run as root.
+// Returns the task's own login for `registry`, or else the agent's login. A credential helper in
+// the task's configuration is ignored, because it would run as root.
 Result<RegistryLogin> configured_login(const std::string& registry) {
   if (const char* const path = std::getenv(pull_protocol::kTaskLoginsVariable)) {
     auto own = find_login(read_file(path).value_or(""), registry);
@@ -215,7 +224,8 @@ Result<RegistryLogin> configured_login(const std::string& registry) {
   return find_login(logins == nullptr ? "" : logins, registry);
 }
 
-// A helper that fails does not stop the pull, because the image may need no login.
+// Creates the client for the image's registry. A failing credential helper does not stop the pull,
+// because the image may need no login.
 Result<std::shared_ptr<Registry>> registry_for(const Arguments& arguments,
                                                const ImageReference& name) {
   const auto configured = configured_login(name.registry);
@@ -231,8 +241,9 @@ Result<std::shared_ptr<Registry>> registry_for(const Arguments& arguments,
                         .waits_for_server = !arguments.resolve});
 }
 
-// Containers take turns for one image, because registries count each GET of a manifest. One that
-// has waited long makes no other wait: if the registry is down, their times would add up.
+// Takes a lock so that containers pull the same image one at a time, because registries count each
+// GET of a manifest. A process that had to wait for more than 5 seconds releases the lock at once.
+// Otherwise the timeouts of all waiting processes would add up when the registry is down.
 Result<Descriptor> await_turn(const ImageReference& name, const LayerStore& store) {
   constexpr std::chrono::seconds kLong(5);
   const auto begun = std::chrono::steady_clock::now();
@@ -274,12 +285,13 @@ ErrorOr<std::string> printed(const Result<ContainerPlan>& plan, bool is_denied =
   return refuse_as(is_denied ? ErrorKind::Denied : ErrorKind::Other, plan.error().message);
 }
 
-// Returns the text of the plan.
+// Pulls the image, and returns its layers and settings as the text of a ContainerPlan.
 ErrorOr<std::string> pull(const Arguments& arguments) {
   DiskSpace::kept() = {.layers = arguments.store, .fetched = arguments.fetched};
   const auto store = LayerStore::open(arguments.store, arguments.headroom_milli);
   TRY(store);
-  umask(0);  // The files of layers have their own modes.
+  // Clear the umask, so that the files of layers get exactly the modes in their archives.
+  umask(0);
   const auto name = parse_image_reference(arguments.image, arguments.registry);
   TRY(name);
   if (!arguments.images.empty()) {
@@ -296,7 +308,8 @@ ErrorOr<std::string> pull(const Arguments& arguments) {
   return printed(plan, (*registry)->has_denied());
 }
 
-// Of the index if there is one, so that it holds for all processors.
+// Returns the digest of the image in its registry. If the image has an index, it is the index's
+// digest, which is valid for all architectures.
 Result<std::string> resolve(const Arguments& arguments) {
   const auto name = parse_image_reference(arguments.image, arguments.registry);
   TRY(name);
@@ -316,7 +329,7 @@ Result<std::string> resolve(const Arguments& arguments) {
 }  // namespace meseta
 
 int main(int argc, char** argv) {
-  // Without it libarchive cannot unpack files whose names are not ASCII.
+  // Without a UTF-8 locale, libarchive cannot unpack files whose names are not ASCII.
   std::setlocale(LC_CTYPE, "C.UTF-8");
   const auto arguments = meseta::read_arguments(argc, argv);
   if (!arguments) {

@@ -11,7 +11,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kPart = 1U << 18U;  // Bytes.
+constexpr std::size_t kPart = 1U << 18U;  // The number of bytes that are read at a time.
 
 la_ssize_t read_part(archive* reader, void* context, const void** data) {
   const Result<std::string_view> part = (*static_cast<NextBytes*>(context))();

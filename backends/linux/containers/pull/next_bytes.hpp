@@ -1,4 +1,5 @@
-// NextBytes gives the content of a file part by part, wherever it comes from.
+// NextBytes is a function that returns the content of a file part by part, regardless of where the
+// file comes from.
 #pragma once
 
 #include <archive.h>
@@ -14,19 +15,21 @@
 
 namespace meseta {
 
-// An empty part is the end. A part stays valid until the next call.
+// Each call returns the next part, which stays valid until the following call. An empty part means
+// the end of the file.
 using NextBytes = std::function<Result<std::string_view>()>;
 
-// The rest of an open file.
+// Returns a NextBytes that reads `file` from its current position.
 [[nodiscard]] NextBytes bytes_of(Descriptor file);
-// All of it. Refused: it has more bytes than that.
+// Reads all remaining parts into one string. Fails if there are more than `bytes_max` bytes.
 [[nodiscard]] Result<std::string> read_all(const NextBytes& next, std::size_t bytes_max);
 
 using ArchiveReader = std::unique_ptr<archive, decltype(&archive_free)>;
 
-// Opens the reader, whose formats are set, on these bytes. They must outlive it.
+// Opens `reader` on the bytes from `next`, which must outlive the reader. The reader's formats must
+// already be set.
 [[nodiscard]] Result<void> open_archive(const ArchiveReader& reader, NextBytes& next);
-// What the library says about its last error.
+// Returns libarchive's last error for `reader` as a failure.
 [[nodiscard]] tl::unexpected<Refusal> refuse_archive(archive* reader);
 
 }  // namespace meseta

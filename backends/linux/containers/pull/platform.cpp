@@ -15,7 +15,8 @@ namespace meseta {
 
 namespace {
 
-// Some tools write the kernel's names into images.
+// Converts the kernel's name for an architecture, such as `x86_64`, to the name that images use. It
+// is also applied to images, because some tools write the kernel's names into them.
 std::string architecture_of(const std::string& machine) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kNames{
       {{"x86_64", "amd64"},
@@ -34,7 +35,8 @@ std::set<std::string> words_of(const std::string& line) {
   return {std::istream_iterator<std::string>(words), {}};
 }
 
-// The kernel leaves out the features that it has switched off.
+// Returns the processor's x86-64 level, from 1 to 4. It reads /proc/cpuinfo, which omits the
+// features that the kernel has disabled.
 int amd64_level() {
   constexpr std::array kFromSecondLevel{"cx16 lahf_lm popcnt pni sse4_1 sse4_2 ssse3",
                                         "abm avx avx2 bmi1 bmi2 f16c fma movbe xsave",

@@ -20,7 +20,8 @@ namespace meseta {
 
 namespace {
 
-// The value in `Bearer realm="https://host/token",service="host"`.
+// Returns the value of the parameter `name` in a challenge such as `Bearer
+// realm="https://host/token",service="host"`.
 std::string part_of(const std::string& challenge, const std::string& name) {
   const std::size_t found = challenge.find(name + "=\"");
   if (found == std::string::npos) return {};
@@ -60,7 +61,9 @@ std::string meaning_of(long status) {
   }
 }
 
-// Registries have `errors`, and servers of tokens `details`. Proxies have a line, or a web page.
+// Extracts the server's own error message from a response body. Registries put it in the JSON field
+// `errors`, and token servers in `details`. Proxies send a line of text, or a web page, which is
+// ignored.
 std::string own_words_in(const std::string& body) {
   const auto json = parse_json(body);
   if (!json)
@@ -77,14 +80,16 @@ std::string own_words_in(const std::string& body) {
 }
 
 std::string refusal_of(const CurlClient::Answer& answer) {
-  constexpr std::size_t kOwnWordsMax = 200;  // Bytes.
+  // The most bytes of the server's own message that are shown.
+  constexpr std::size_t kOwnWordsMax = 200;
   if (answer.status == 0) return "no TLS connection with the registry: " + answer.tls_error;
   const std::string words = shown_line(own_words_in(answer.error_body), kOwnWordsMax);
   return meaning_of(answer.status) + (words.empty() ? "" : " (it says: " + words + ")") +
          answer.attempts;
 }
 
-// Many registries deny access to a repository that they do not have.
+// Returns true if `status` may mean that the image is in another repository. Many registries answer
+// "access denied" for a repository that does not exist.
 bool may_be_elsewhere(long status) {
   return status == 400 || status == 401 || status == 403 || status == 404;
 }
@@ -114,7 +119,7 @@ std::string Registry::note_refusal(const CurlClient::Answer& answer) {
          (login_failure_.empty() ? "--docker-config has no valid login for it" : login_failure_);
 }
 
-// A token is valid for a few minutes only, so each request may need another.
+// A token is valid for only a few minutes, so any request may have to authenticate again.
 Result<CurlClient::Answer> Registry::send(const RepositoryPlace& place, CurlClient::Request request,
                                           const CurlClient::Sink& sink) {
   const std::string path = place.root + "/v2/" + place.repository + request.url;
@@ -142,7 +147,7 @@ Result<CurlClient::Answer> Registry::search(const CurlClient::Request& request,
   CurlClient::Answer first;
   denied_ = false;
   for (const RepositoryPlace& place : places_) {
-    if (places_.size() > 1) authorization_.clear();  // A token is for one repository.
+    if (places_.size() > 1) authorization_.clear();  // A token is valid for only one repository.
     auto answer = send(place, request, sink);
     if (answer && answer->status == 200) places_ = std::vector{place};
     if (!answer || !may_be_elsewhere(answer->status)) return answer;
@@ -163,7 +168,8 @@ Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
   authorization_ = basic;
   if (!asks_for(challenge, "bearer")) return CurlClient::Answer{.status = 200};
   const std::string realm = part_of(challenge, "realm");
-  // Otherwise a registry could send this program to any server of this computer.
+  // Allow a token server without TLS only if the registry itself uses plain HTTP. Otherwise a
+  // remote registry could direct this program to any server on this machine.
   const bool plain = base_.starts_with("http://") && realm.starts_with("http://");
   if (!plain && !realm.starts_with("https://")) return refuse("tokens come from '" + realm + "'");
   const std::string scope = part_of(challenge, "scope");

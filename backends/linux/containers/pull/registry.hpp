@@ -1,6 +1,7 @@
-// Registry is a server from which an image is pulled, by the protocol of Docker's registries.
+// Registry is a client that pulls one image from a server that speaks Docker's registry protocol.
 //
-// It is asked by HTTPS. A registry on this computer that does not speak TLS is asked by HTTP.
+// It uses HTTPS, and falls back to HTTP only for a registry on this machine that does not support
+// TLS.
 #pragma once
 
 #include <cstdint>
@@ -21,42 +22,52 @@ class Registry {
  public:
   struct Options {
     ImageReference image;
-    std::vector<RepositoryPlace> places;  // At least one.
+    // The repositories in which to look for the image, in order. There must be at least one.
+    std::vector<RepositoryPlace> places;
     RegistryLogin login;
-    std::string login_failure;   // Why a credential helper gave no login. Empty if none has failed.
-    long layer_seconds_max = 0;  // For fetching one layer.
-    bool waits_for_server = true;  // See CurlClient.
+    // The reason why a credential helper failed to provide a login, or empty if no helper failed.
+    std::string login_failure;
+    long layer_seconds_max = 0;  // The time limit for downloading one layer.
+    // If true, a request is retried when the server cannot be reached. See CurlClient::Options.
+    bool waits_for_server = true;
   };
 
   explicit Registry(Options options);
 
-  // The digest that the image's name leads to, by a request that registries do not count. Empty:
-  // the registry does not tell it, and manifest() has to find out.
+  // Returns the digest that the image's name currently has. It uses a HEAD request, which
+  // registries do not count against their rate limits. Returns an empty string if the registry does
+  // not report the digest, in which case the caller must use manifest().
   [[nodiscard]] Result<std::string> present_digest();
-  // `digest`: of a manifest; empty: that which the image's name leads to.
+  // Fetches the manifest or index with this digest. If `digest` is empty, fetches the document that
+  // the image's name refers to.
   [[nodiscard]] Result<std::string> manifest(const std::string& digest);
   [[nodiscard]] Result<std::string> config(const std::string& digest);
-  // Stands for where the layer is fetched from.
+  // Returns a text that identifies where the layer `digest` is downloaded from, for
+  // LayerStore::lock_source().
   [[nodiscard]] std::string source_of(const std::string& digest) const;
-  // Fetches a layer into an empty file, and returns its content.
+  // Downloads a layer into the empty `file`, verifies its digest, and returns a reader for its
+  // content.
   [[nodiscard]] Result<NextBytes> layer(const std::string& digest, Descriptor file);
 
-  // Returns true if the latest request has failed because the registry wants another login.
+  // Returns true if the latest request failed because the registry requires a different login.
   [[nodiscard]] bool has_denied() const { return denied_; }
   [[nodiscard]] bool has_private_login() const { return login_.is_private; }
 
  private:
   [[nodiscard]] std::string note_refusal(const CurlClient::Answer& answer);
-  // `request` has the path below the repository for a URL. The answer can have any status.
+  // Sends `request` to one repository, and authenticates if the registry asks for it. `request.url`
+  // is a path relative to the repository. The answer can have any status.
   [[nodiscard]] Result<CurlClient::Answer> send(const RepositoryPlace& place,
                                                 CurlClient::Request request,
                                                 const CurlClient::Sink& sink);
-  // The same at each place, until one has the image. Only that one is asked from then on.
+  // Sends `request` to each candidate repository until one has the image. Later requests go only to
+  // that repository.
   [[nodiscard]] Result<CurlClient::Answer> search(const CurlClient::Request& request,
                                                   const CurlClient::Sink& sink);
   [[nodiscard]] Result<void> get(const CurlClient::Request& request, const CurlClient::Sink& sink);
   [[nodiscard]] Result<std::string> text(const std::string& path, const std::string& digest);
-  // Gets the right to pull, as the registry's challenge says. Returns the answer about the token.
+  // Obtains the authorization to pull from `repository` in the way that `challenge` requests.
+  // Returns the token server's answer, or status 200 if no token is needed.
   [[nodiscard]] Result<CurlClient::Answer> authenticate(const std::string& challenge,
                                                         const std::string& repository);
 
@@ -68,11 +79,13 @@ class Registry {
   long layer_seconds_max_;
   bool local_;
   CurlClient http_;
-  std::string base_;           // `https://HOST`.
-  std::string authorization_;  // A header; empty: none is needed yet.
+  std::string base_;  // The scheme and host of the registry, such as `https://HOST`.
+  // The Authorization header for requests, or empty if none has been needed yet.
+  std::string authorization_;
 };
 
-// The image with all that is needed to read its layers, which are fetched one by one.
+// Fetches the image's manifest and configuration. Each layer of the result is downloaded only when
+// it is opened.
 [[nodiscard]] Result<FoundImage> find_in_registry(const std::shared_ptr<Registry>& registry,
                                                   const LayerStore& store);
 

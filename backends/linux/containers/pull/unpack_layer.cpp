@@ -14,10 +14,11 @@ namespace meseta {
 
 namespace {
 
-// The bytes of the archive, without compression. They are counted and hashed as they pass.
+// PlainBytes decompresses a layer's archive, and counts and hashes the bytes as they are read.
 class PlainBytes {
  public:
-  // Images have no other compressions. That of xz lets the archive choose how much memory it takes.
+  // Only gzip and zstd are supported, because images use no other compression. With xz, an archive
+  // could choose how much memory the decompressor takes.
   Result<void> open(NextBytes& packed) {
     archive_read_support_filter_gzip(reader_.get());
     archive_read_support_filter_zstd(reader_.get());
@@ -79,7 +80,7 @@ Result<void> unpack_layer(NextBytes packed, const std::string& digest, int folde
   TRY(plain.open(packed));
   NextBytes next = [&plain] { return plain.next(); };
   TRY(write_files(next, folder));
-  for (;;) {  // The archive ends before its last bytes.
+  for (;;) {  // Read the padding after the end of the tar, because the digest covers it.
     const auto rest = next();
     TRY(rest);
     if (rest->empty()) break;

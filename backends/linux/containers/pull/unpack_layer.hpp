@@ -1,4 +1,4 @@
-// Unpacks a layer of an image: a tar archive, mostly compressed.
+// unpack_layer() unpacks one layer of an image, which is a tar archive that is usually compressed.
 #pragma once
 
 #include <string>
@@ -8,8 +8,9 @@
 
 namespace meseta {
 
-// `digest`: that of the archive, without compression. `folder`: a descriptor of an empty folder.
-// Also refuses a layer with another digest, when its files are there already.
+// Unpacks `packed` into the empty folder with the descriptor `folder`. Fails if the uncompressed
+// archive does not have the `digest`. This is detected only at the end, when the files have already
+// been written.
 [[nodiscard]] Result<void> unpack_layer(NextBytes packed, const std::string& digest, int folder);
 
 }  // namespace meseta
