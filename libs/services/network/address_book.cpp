@@ -11,7 +11,9 @@ namespace meseta::services {
 namespace {
 
 constexpr Duration kRefillRepeat = seconds(2);
-constexpr Duration kHandlerSetup = seconds(3);  // A signal ends a program that has just started.
+// How long to wait after a program's start before sending it a signal. A signal would kill a
+// program that has not installed its handler yet.
+constexpr Duration kHandlerSetup = seconds(3);
 
 std::vector<Address> lasting_addresses(const Service& service) {
   if (!service.has_data()) return listed_addresses(service);
@@ -33,7 +35,8 @@ std::vector<Address> lasting_addresses(const Service& service) {
   return all;
 }
 
-// Null if the instance needs no addresses, or is about to go.
+// Returns the task of an instance whose addresses of other services must be kept up to date.
+// Returns null if the instance uses no addresses, is being stopped, or belongs to a job.
 const TaskSpec* following_task(const Service& service, const Instance& instance) {
   if (!instance.live() || service.terms.job) return nullptr;
   const Version* const version = service.version(instance.version);
@@ -63,7 +66,7 @@ bool follow_agents(Service& service, const std::map<AgentId, Text>& ips) {
   bool moved = false;
   const auto follow = [&](auto& one) {
     const auto ip = ips.find(one.agent);
-    // One that goes by the hostname needs no other.
+    // An instance or a volume that is addressed by hostname needs no update.
     if (ip == ips.end() || one.address == one.hostname || one.address == ip->second.view()) return;
     one.address = ip->second.str();
     moved = true;
@@ -112,7 +115,9 @@ const std::vector<Address>& AddressBook::of(const std::string& service) const {
   return found == addresses_.end() ? kNone : found->second;
 }
 
-// Never 0, which stands for a file whose content is unknown.
+// Returns a hash of the addresses that belong into the task's templates, either the templates with
+// a signal or the templates without. The result is never 0, which stands for a file with unknown
+// content.
 std::uint64_t AddressBook::digest(const TaskSpec& task, bool with_signal) const {
   std::vector<std::uint64_t> parts;
   for (const Template& one : task.templates) {
@@ -132,8 +137,10 @@ std::string AddressBook::lacking(const TaskSpec& task) const {
   return "";
 }
 
-// Of the latest version, so that an update of the used service replaces the instance only once.
-// A canary gets only its share. Addresses of volumes have no version; there all use the first.
+// The instance gets an address of the used service's latest version, so that an update of that
+// service replaces the instance only once. While that service has a canary, all versions are used
+// in turn, so that the canary gets only its share. The addresses of a service with data have no
+// version, and all instances get the first of them.
 void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
   for (const std::string& name : task.uses) {
     const std::vector<Address>& all = of(name);
@@ -150,7 +157,9 @@ void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
 }
 
 bool AddressBook::needs_restart(const TaskSpec& task, const Instance& instance) const {
-  if (!lacking(task).empty()) return false;  // Its replacement could not start.
+  // Do not restart the instance while a used service has no address, because its replacement could
+  // not start.
+  if (!lacking(task).empty()) return false;
   const auto is_gone = [&](const Peer& peer) {
     const std::vector<Address>& all = of(peer.service);
     const auto fixed = fixed_.find(peer.service);
@@ -210,8 +219,8 @@ AddressBook::Laggard AddressBook::laggard(const State& state, const Service& ser
     for (const Instance& instance : user->instances) {
       const TaskSpec* const task = following_task(*user, instance);
       if (task == nullptr || !instance.healthy) continue;
-      // A restart counts only for services that it needs. Those form no cycle, so none waits for
-      // itself.
+      // A pending restart is waited for only if the instance needs this service to start. Such
+      // dependencies form no cycle, so no service ends up waiting for itself.
       const std::vector<std::string> used = state.used_by(*task);
       const bool needs = std::find(used.begin(), used.end(), service.name) != used.end();
       const bool is_stale =

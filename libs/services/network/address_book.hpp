@@ -1,9 +1,11 @@
-// AddressBook is how instances get the addresses of other services, and new ones when those change.
+// AddressBook gives instances the addresses of other services, and updates the instances when these
+// addresses change.
 //
 //     web.3 drains --> the book changes --> proxy is refilled or replaced --> web.3 is killed
 //
-// `uses` gives an instance one address, which is stale only when that one is gone and there is
-// another. A template has all of them. An instance with data keeps its address while it is away.
+// The key `uses` gives an instance one address of a service. That address counts as outdated only
+// when it is gone and the service has another address. A template gets all addresses of a service.
+// An instance with data keeps its address while it is not running.
 #pragma once
 
 #include <map>
@@ -15,38 +17,46 @@
 
 namespace meseta::services {
 
-// The healthy instances. If there is none, those that were healthy until their checks failed or
-// their agents became unreachable: it may be the check that is wrong, or the master that is cut
-// off.
+// Returns the addresses of the service's healthy instances. If no instance is healthy, it returns
+// the instances that were healthy until their checks failed or their agents became unreachable.
+// These may still work, because the check may be wrong or the master may be cut off.
 [[nodiscard]] std::vector<Address> listed_addresses(const Service& service);
 
-// Gives instances and volumes the address that their agent has now. Returns whether any has moved.
+// Updates the addresses of the service's instances and volumes to the current IP addresses of their
+// agents. Returns true if any address has changed.
 [[nodiscard]] bool follow_agents(Service& service, const std::map<AgentId, Text>& ips);
 
 class AddressBook {
  public:
-  static constexpr Duration kRefillPatience = seconds(30);  // Then the instance is replaced.
+  // How long an instance's templates may stay outdated while refills are attempted. After that, the
+  // instance is replaced.
+  static constexpr Duration kRefillPatience = seconds(30);
 
-  // After each change of what is wanted.
+  // Rebuilds the book from the state. Call it after each change of the desired state.
   void rebuild(const State& state);
-  // Takes the present addresses of the service. If they are new, returns the services that use
-  // them.
+  // Updates the book with the current addresses of the service. If they have changed, returns the
+  // names of the services that use them.
   [[nodiscard]] std::set<std::string> update(const Service& service);
   [[nodiscard]] const Addresses& all() const { return addresses_; }
 
-  // The first service of `uses` that has no address, or an empty text.
+  // Returns the first service in the task's `uses` that has no address, or an empty string if all
+  // have one.
   [[nodiscard]] std::string lacking(const TaskSpec& task) const;
-  // Before its launch. No address may be lacking.
+  // Gives an instance its addresses of other services before it is launched. lacking() must be
+  // empty for the task.
   void equip(const TaskSpec& task, Instance& instance) const;
-  // Refills the templates that have old addresses. Adds instances that need a restart to `stale`.
-  // Returns when it must be called again.
+  // Refills the templates of the service's instances that contain outdated addresses, and adds the
+  // instances that need a restart instead to `stale`. Returns the time at which the function must
+  // be called again.
   [[nodiscard]] Time follow(Service& service, Host& host, Time now, std::set<Text>& stale) const;
 
   struct Laggard {
-    std::string service;  // Empty: there is none.
+    // The name of the service that still has old addresses, or empty if there is no such service.
+    std::string service;
     Time until = kTimeMax;
   };
-  // A service that may still send clients to old addresses of this one, and how long that counts.
+  // Returns another service that may still send clients to old addresses of `service`, and the time
+  // until which to wait for it.
   [[nodiscard]] Laggard laggard(const State& state, const Service& service, Time now) const;
 
  private:
@@ -56,10 +66,13 @@ class AddressBook {
   [[nodiscard]] Time refill(const InstanceFacts& facts, Instance& instance, Host& host,
                             Time now) const;
 
-  Addresses addresses_;  // Only of services that are used.
+  // The addresses of the services that some service names in `uses` or in a template.
+  Addresses addresses_;
   std::map<std::string, std::uint64_t> digests_;
   std::map<std::string, bool> has_canary_;
-  std::map<std::string, std::string> fixed_;  // What `uses` gives in the private network, or empty.
+  // For each service, the fixed address in the private network that `uses` gives out, or an empty
+  // string if it has none.
+  std::map<std::string, std::string> fixed_;
   std::map<std::string, std::set<std::string>> users_;
 };
 

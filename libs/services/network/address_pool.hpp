@@ -1,8 +1,9 @@
-// AddressPool is the addresses of the private network that no service and no instance has.
+// AddressPool hands out the addresses of the private network that no service and no instance uses.
 //
-// The states are the only record of what is taken. Addresses go out in rotation, and none is given
-// back: when too few are left, the pool looks at all states again. So one is used again as late as
-// possible, when no table of an agent has it any more.
+// The states of the namespaces are the only record of which addresses are taken. Addresses are
+// handed out in rotation and are never returned individually. When too few are left, the pool scans
+// all states again. So an address is reused as late as possible, when no agent's routing table
+// contains it any more.
 #pragma once
 
 #include <cstdint>
@@ -18,19 +19,22 @@ class AddressPool {
   class Users {
    public:
     virtual ~Users() = default;
-    // Calls mark() with each state that takes from the pool.
+    // Must call `pool.mark()` for each state that takes addresses from the pool.
     virtual void mark_all(AddressPool& pool) const = 0;
   };
 
-  // A state from a backup lacks later instances, which may still run. So each leader begins at
-  // another place, which `turn` chooses. `users` must outlive the pool.
+  // `turn` selects the position in the range at which the pool starts. Each leader should start at
+  // a different position, because a state from a backup lacks later instances, which may still be
+  // running. `users` must outlive the pool.
   AddressPool(IpRange range, std::uint64_t turn, const Users& users);
 
   void mark(const State& state);
-  // Whether take() can be called so often.
+  // Returns true if at least `count` addresses are free, so that take() can be called that many
+  // times.
   [[nodiscard]] bool has(std::size_t count);
   [[nodiscard]] Ip take();
-  // Gives a service in the private network the addresses that it lacks. False: too few are left.
+  // Gives a service in the private network the addresses that it still lacks. Returns false if too
+  // few addresses are free.
   [[nodiscard]] bool equip(Service& service);
 
  private:
@@ -41,7 +45,9 @@ class AddressPool {
   std::uint32_t size_;
   std::uint32_t next_;
   const Users& users_;
-  std::vector<bool> taken_;  // Empty until an address is needed.
+  // One flag for each address, which is true if the address is taken. Empty until the first address
+  // is needed.
+  std::vector<bool> taken_;
   std::size_t free_ = 0;
 };
 

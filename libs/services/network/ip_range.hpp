@@ -1,4 +1,4 @@
-// An IpRange is all addresses of the private network.
+// An IpRange is the range of addresses of the private network. It is divided like this:
 //
 //     first 256      the gateway of each instance, and the links between routers and machines
 //     middle         services and instances
@@ -15,7 +15,8 @@
 namespace meseta::services {
 
 [[nodiscard]] std::string ip_text(Ip ip);
-[[nodiscard]] Ip ip_in(std::string_view text);  // 0 unless it is an address.
+// Parses an IPv4 address in dotted notation. Returns 0 if the text is not an address.
+[[nodiscard]] Ip ip_in(std::string_view text);
 
 struct IpRange {
   static constexpr std::uint32_t kPrefixMin = 8;
@@ -26,7 +27,7 @@ struct IpRange {
   Ip first = 0x0ad00000;  // 10.208.0.0
   std::uint32_t prefix = 12;
 
-  // Such as `10.208.0.0/12`.
+  // Parses a range in CIDR notation, such as `10.208.0.0/12`.
   [[nodiscard]] static Result<IpRange> parse(std::string_view text);
   [[nodiscard]] std::string text() const;
 

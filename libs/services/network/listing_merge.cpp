@@ -17,7 +17,8 @@ std::string merge_listings(const Stack& stack, const std::string& file, State& s
     named.insert(listing.file.name);
     state.origins.push_back({listing.file.name, file});
   }
-  // All listings without an origin are from one file, so one of them identifies it.
+  // All listings without a recorded origin come from the same services file. So if the stack
+  // defines one of them, the stack is that file.
   const bool owns_unknown = std::any_of(earlier.begin(), earlier.end(), [&](const Listing& one) {
     return named.contains(one.file.name) && !origins.contains(one.file.name);
   });

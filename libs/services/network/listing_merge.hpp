@@ -1,7 +1,8 @@
-// merge_listings() is what `meseta up` does to the listings.
+// merge_listings() updates the stored listings when `meseta up` deploys a services file.
 //
-// A listing replaces the one that writes the same file. It goes when the services file that has
-// named it last no longer does. An empty list removes all.
+// A new listing replaces the stored listing that writes the same file. A stored listing is removed
+// when the services file that defined it last is deployed without it. An empty `listings` list
+// removes all listings.
 #pragma once
 
 #include <string>
@@ -10,7 +11,9 @@
 
 namespace meseta::services {
 
-// `file`: as in ChangeFacts. Returns a line for each earlier listing that the stack does not name.
+// Merges the stack's listings into the state. `file` is the absolute path of the services file, or
+// empty. Returns a line of text for the user about each stored listing that the stack does not
+// define.
 [[nodiscard]] std::string merge_listings(const Stack& stack, const std::string& file, State& state);
 
 }  // namespace meseta::services

@@ -32,7 +32,8 @@ std::vector<std::string> unagreed_names(
   }
   std::vector<std::string> unagreed;
   for (const std::string& item : offered_names(name, next)) {
-    // An admin who deploys a team's file again has not consented for others by that.
+    // A pending name stays pending. An admin who merely redeploys a team's file has not consented
+    // on behalf of other namespaces.
     if (pending.contains(item) || (!agreed.contains(item) && !speaks_for(namespace_in_offer(item))))
       unagreed.push_back(item);
   }

@@ -10,7 +10,7 @@ namespace meseta::services {
 namespace {
 
 bool is_resolver_word(std::string_view text, std::string_view signs) {
-  constexpr std::size_t kBytesMax = 253;  // The limit of DNS.
+  constexpr std::size_t kBytesMax = 253;  // The maximum length of a DNS name.
   return !text.empty() && text.size() <= kBytesMax && std::ranges::all_of(text, [&](char c) {
     return ('0' <= c && c <= '9') || ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') ||
            signs.find(c) != std::string_view::npos;
@@ -19,8 +19,9 @@ bool is_resolver_word(std::string_view text, std::string_view signs) {
 
 bool is_ipv4_address(std::string_view text) { return text == "0.0.0.0" || ip_in(text) != 0; }
 
-// Counts the groups of 16 bits in a part of an IPv6 address without `::`. Returns nothing if the
-// part is malformed. The last part can end in an IPv4 address.
+// Counts the 16-bit groups in a part of an IPv6 address that contains no `::`. Returns nothing if
+// the part is malformed. If `is_last` is true, the part may end in an IPv4 address, which counts as
+// two groups.
 std::optional<std::size_t> count_ipv6_groups(std::string_view text, bool is_last) {
   constexpr std::size_t kDigitsMax = 4;
   if (text.empty()) return 0;

@@ -1,5 +1,5 @@
-// Name settings are the values of `extra_hosts`, `dns`, `dns_search` and `dns_options`. They become
-// words in /etc/hosts and /etc/resolv.conf of a container.
+// These functions validate the values of the keys `extra_hosts`, `dns`, `dns_search` and
+// `dns_options`. The values are written into a container's /etc/hosts and /etc/resolv.conf.
 #pragma once
 
 #include <optional>
@@ -9,14 +9,15 @@
 
 namespace meseta::services {
 
-// In `extra_hosts`, this address stands for the machine of the instance.
+// In `extra_hosts`, this word stands for the address of the machine on which the instance runs.
 inline constexpr std::string_view kHostGateway = "host-gateway";
 
-// Returns true for an address of IPv4 or IPv6, without brackets and without a zone.
+// Returns true if the text is an IPv4 or IPv6 address without brackets and without a zone.
 [[nodiscard]] bool is_ip_address(std::string_view text);
 [[nodiscard]] bool is_host_name(std::string_view text);
 [[nodiscard]] bool is_resolver_option(std::string_view text);
-// Reads `NAME=ADDRESS`. The address can be in brackets, which the result lacks.
+// Parses `NAME=ADDRESS`, or returns nothing if the text is invalid. Brackets around the address are
+// allowed, and are removed.
 [[nodiscard]] std::optional<ContainerSettings::Pair> extra_host_in(std::string_view text);
 
 }  // namespace meseta::services

@@ -1,4 +1,5 @@
-// The warnings about networks say what `meseta up` does to services that its file does not name.
+// network_warnings() tells the user how `meseta up` affects the network connections of services
+// that are not in the deployed file.
 #pragma once
 
 #include <string>
@@ -7,8 +8,9 @@
 
 namespace meseta::services {
 
-// Returns a line for a deployed service that loses its way to a service of the stack, and one for
-// another project that shares the default network. `state` is the state before the change.
+// Returns a warning line for each deployed service that will lose its connection to a service of
+// the stack. It also warns if another project shares the default network with the stack. `state` is
+// the state before the change.
 [[nodiscard]] std::string network_warnings(const Stack& stack, const State& state);
 
 }  // namespace meseta::services

@@ -71,7 +71,8 @@ const NetworkDirectory::Use* NetworkDirectory::use_of(const std::string& space,
   return use == its->second.uses.end() ? nullptr : &use->second;
 }
 
-// Returns another namespace of the same owner that names the network, or an empty text.
+// Returns another namespace with the same owner that uses the network, or an empty string if there
+// is none.
 std::string NetworkDirectory::partner_of(const std::string& space, const std::string& network,
                                          bool only_open) const {
   const Owner& owner = spaces_.at(space).owner;
@@ -84,7 +85,8 @@ std::string NetworkDirectory::partner_of(const std::string& space, const std::st
   return other == spaces->second.end() ? "" : *other;
 }
 
-// Returns true if a namespace that the network joins to this one defines it as internal.
+// Returns true if the network is defined as internal in this namespace, or in another namespace
+// that the network connects to this namespace.
 bool NetworkDirectory::is_internal_elsewhere(const std::string& space,
                                              const JoinedNetwork& network) const {
   const Use* const own = use_of(space, network.name);
@@ -98,8 +100,10 @@ bool NetworkDirectory::is_internal_elsewhere(const std::string& space,
   });
 }
 
-// In Docker, the project that defines a network decides for all that join it. Here no file changes
-// what a service of another file reaches, so the user is told.
+// Returns a warning if the service can reach the outside only through external networks that
+// another file defines as internal. In Docker, the project that defines a network decides this for
+// all services that join it. In Meseta, no file changes what the services of another file can
+// reach.
 std::optional<Condition> NetworkDirectory::review_way_out(
     const std::string& space, const std::vector<JoinedNetwork>& networks) const {
   std::string names;
@@ -115,8 +119,10 @@ std::optional<Condition> NetworkDirectory::review_way_out(
       "add `internal: true` beside `external` in its own file", "networks"};
 }
 
-// The result must not show whether a namespace of another owner exists, unless that has agreed.
-// `key` is how the file writes `shared_with`.
+// Returns a warning if the network does not connect the namespaces that the file expects. The
+// result must not reveal whether a namespace of another owner exists, unless that namespace has
+// agreed to share the network. `key` is the name of the key `shared_with` as the user's file writes
+// it.
 std::optional<Condition> NetworkDirectory::review(const std::string& space,
                                                   const JoinedNetwork& network,
                                                   const std::string& key) const {
@@ -141,7 +147,9 @@ std::optional<Condition> NetworkDirectory::review(const std::string& space,
                               key);
 }
 
-// The table of needs covers only services that have `networks`.
+// Returns a warning if an instance runs on an agent that cannot connect a default network to
+// another namespace. The table in abilities/needs.cpp covers this only for services that have
+// `networks`.
 std::optional<Condition> NetworkDirectory::review_defaults(const std::string& space,
                                                            const Service& service,
                                                            const ClusterAbilities& cluster) const {

@@ -1,6 +1,6 @@
-// NetworkDirectory is the list of the namespaces that name each network. A leader keeps it to tell
-// users why a network does not join what they expect. Routers do not need it: see
-// network_reach.hpp.
+// NetworkDirectory records which namespaces use each network name. The leader keeps it so that it
+// can tell users why a network does not connect the services that they expect. Routers do not need
+// the directory, see network_reach.hpp.
 #pragma once
 
 #include <map>
@@ -16,24 +16,32 @@ namespace meseta::services {
 
 class NetworkDirectory {
  public:
-  using Owner = std::optional<std::string>;  // See NetworkEntry::Joins.
+  // Identifies the owner of a namespace, or has no value if the owner is unknown. See
+  // NetworkEntry::Joins::owner.
+  using Owner = std::optional<std::string>;
 
-  // Replaces what is known of the namespace. An empty state removes it.
+  // Replaces the directory's information about the namespace. A state without any network removes
+  // the namespace from the directory.
   void put(const std::string& space, const Owner& owner, const State& state);
-  // Returns true once after a change that can alter the conditions in this namespace.
+  // Returns true if something has changed since the last call that can affect the conditions of
+  // this namespace's services.
   [[nodiscard]] bool take_changed(const std::string& space) { return changed_.erase(space) > 0; }
 
-  // The service must be in the state of the latest put(). `cluster` can be null.
+  // Returns the problems with the service's networks. The service must be part of the state that
+  // was last passed to put() for this namespace. `cluster` can be null.
   [[nodiscard]] std::vector<Condition> conditions_of(const std::string& space,
                                                      const Service& service,
                                                      const ClusterAbilities* cluster) const;
 
  private:
-  // What the services of one namespace say about one network.
+  // Summarizes how the services of one namespace use one network.
   struct Use {
-    bool is_open = false;      // For some service it is not private to the project.
-    bool is_declared = false;  // For some service it is not external.
-    bool is_internal = false;  // For some service it is internal, and not external.
+    // True if, for at least one service, the network is not private to the service's project.
+    bool is_open = false;
+    // True if at least one service defines the network itself, instead of marking it as external.
+    bool is_declared = false;
+    // True if at least one service defines the network as internal without marking it as external.
+    bool is_internal = false;
     std::set<std::string> projects;
     std::set<std::string> shared_with;
 
@@ -41,12 +49,15 @@ class NetworkDirectory {
   };
   struct Space {
     Owner owner;
-    std::map<std::string, Use> uses;  // By network_key().
+    // The networks that the namespace uses, keyed by network_key().
+    std::map<std::string, Use> uses;
   };
   struct Users {
     std::map<Owner, std::set<std::string>> all;
-    std::map<Owner, std::set<std::string>> open;      // The namespaces whose Use is open.
-    std::map<Owner, std::set<std::string>> internal;  // The namespaces whose Use is internal.
+    // The namespaces for which Use::is_open is true, grouped by owner.
+    std::map<Owner, std::set<std::string>> open;
+    // The namespaces for which Use::is_internal is true, grouped by owner.
+    std::map<Owner, std::set<std::string>> internal;
   };
 
   void list(const std::string& space, const Space& its, bool present);
@@ -65,7 +76,8 @@ class NetworkDirectory {
                                                          const ClusterAbilities& cluster) const;
 
   std::map<std::string, Space> spaces_;
-  std::map<std::string, Users> users_;  // By network_key().
+  // The namespaces that use each network, keyed by network_key().
+  std::map<std::string, Users> users_;
   std::set<std::string> changed_;
 };
 

@@ -31,7 +31,8 @@ Result<void> check_network_names(const State& state) {
   return {};
 }
 
-// An alias that the service has everywhere is not listed for any of its networks.
+// Fills in `entry.joins`. An alias that the service has in all networks is not repeated in the
+// lists of the individual networks.
 void add_joins(const Service& service, NetworkEntry& entry) {
   entry.joins = {.project = network_project_of(service),
                  .networks = service.terms.networks,
@@ -47,13 +48,14 @@ void add_joins(const Service& service, NetworkEntry& entry) {
     aliases.insert(network.aliases.begin(), network.aliases.end());
   }
   entry.aliases.assign(aliases.begin(), aliases.end());
-  if (are_all_internal(entry.joins.networks)) entry.published.clear();  // As in Docker.
+  // As in Docker, a service that has only internal networks publishes no ports.
+  if (are_all_internal(entry.joins.networks)) entry.published.clear();
 }
 
 Result<void> check_joined_networks(const State& state, const Service& service) {
   const std::vector<JoinedNetwork>& networks = service.terms.networks;
-  // A state that was handed over has not passed the reader, and agents drop an update with such a
-  // name.
+  // Check the names again here. A state that was handed over has not been validated by the reader
+  // of services files, and agents discard an update that has an invalid name.
   if (!has_valid_names({.project = service.project.name, .networks = networks}))
     return refuse("'" + service.name +
                   "' has a project, a network or an alias with an invalid name");
@@ -105,7 +107,9 @@ std::optional<NetworkEntry> network_entry_of(const std::string& space, const Ser
 Result<void> check_private_network(const State& state) {
   TRY(check_network_names(state));
   std::map<std::uint32_t, const Service*> publishers;
-  std::size_t indexes = 0;  // They keep their addresses, which all namespaces take from one range.
+  // The total number of indexes with an address. It is limited because indexes keep their
+  // addresses, and all namespaces share one address range.
+  std::size_t indexes = 0;
   for (const Service& service : state.services) {
     const bool has_indexes = service.has_data() && service.target.task.private_network;
     indexes += std::max<std::size_t>(service.index_addresses.size(),

@@ -1,4 +1,4 @@
-// A NetworkEntry is all that agents know of one service or job in the private network.
+// A NetworkEntry is everything that agents know about one service or job in the private network.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +13,10 @@ namespace meseta::services {
 struct NetworkEntry {
   struct Member {
     Ip address = 0;
-    std::uint64_t agent = 0;  // AgentId::word().
-    bool serves = false;      // The address of the service and its published ports lead to it.
+    std::uint64_t agent = 0;  // The instance's agent, as AgentId::word().
+    // True if connections to the service's address and to its published ports are routed to this
+    // instance.
+    bool serves = false;
 
     friend bool operator==(const Member&, const Member&) = default;
     template <class Self, class V>
@@ -22,10 +24,11 @@ struct NetworkEntry {
       visit_all(v, self.address, self.agent, self.serves);
     }
   };
-  // What `db-0` stands for.
+  // An Index is the fixed address behind a name such as `db-0`, and the instance that it leads to.
   struct Index {
     Ip address = 0;
-    Ip member = 0;  // 0: it has no instance.
+    // The address of the instance that currently has this index, or 0 if there is no such instance.
+    Ip member = 0;
 
     friend bool operator==(const Index&, const Index&) = default;
     template <class Self, class V>
@@ -33,15 +36,20 @@ struct NetworkEntry {
       visit_all(v, self.address, self.member);
     }
   };
-  // The facts from which network_reach.hpp derives whom the service reaches. Agents before 0.4.0 do
-  // not know them, so a NetworkUpdate has them after all its other fields.
+  // The facts from which network_reach.hpp derives which other services this service can reach.
+  // Agents older than 0.4.0 do not know these fields, so a NetworkUpdate encodes them after all its
+  // other fields.
   struct Joins {
-    // Namespaces with the same text have the same owner. Empty if the owner is not known.
+    // A text that identifies the owner of the namespace, so equal texts mean the same owner. It has
+    // no value if the owner is unknown.
     std::optional<std::string> owner = {};
     std::string project = {};
     std::vector<JoinedNetwork> networks = {};
-    std::vector<std::string> calls = {};     // The namespaces whose names the service accepts.
-    std::vector<std::string> unagreed = {};  // Its names that need consent, as `NAMESPACE/NAME`.
+    // The namespaces whose service names this service agrees to see in its hosts file.
+    std::vector<std::string> calls = {};
+    // The names of this service that still need another namespace's consent, each as
+    // `NAMESPACE/NAME`.
+    std::vector<std::string> unagreed = {};
 
     friend bool operator==(const Joins&, const Joins&) = default;
     template <class Self, class V>
@@ -52,14 +60,15 @@ struct NetworkEntry {
 
   std::string space;
   std::string service;
-  Ip address = 0;  // A job has none.
-  // With the aliases of its networks, which an agent before 0.4.0 applies in all networks.
+  Ip address = 0;  // The address of the service as a whole. It is 0 for a job.
+  // Further names of the service. The list includes the aliases for individual networks, which an
+  // agent older than 0.4.0 applies in all networks.
   std::vector<std::string> aliases;
   std::vector<std::string> allowed;
   std::vector<PublishedPort> published;
   std::vector<Index> indexes;
-  std::vector<Member> members;  // All instances that may run.
-  bool is_single = false;       // It wants one instance.
+  std::vector<Member> members;  // All instances of the service that may be running.
+  bool is_single = false;       // True if the service is meant to have exactly one instance.
   Joins joins = {};
 
   [[nodiscard]] std::string key() const { return space + "/" + service; }
@@ -72,14 +81,16 @@ struct NetworkEntry {
   }
 };
 
-// None: it has no address in that network. The caller sets the owner.
+// Returns the entry for the service, or nothing if neither the service nor any of its instances has
+// an address in the private network. The caller must set `joins.owner`.
 [[nodiscard]] std::optional<NetworkEntry> network_entry_of(const std::string& space,
                                                            const Service& service);
 
-// Refuses names and ports that two services have, and `uses` that cannot be reached.
+// Returns an error if two services have the same name or publish the same port in the private
+// network, or if a service `uses` another service that it cannot reach.
 [[nodiscard]] Result<void> check_private_network(const State& state);
 
-// `80`, or `53/udp`. `key`: see PublishedPort.
+// Formats a published port as `80` or `53/udp`. `key` is the result of PublishedPort::key().
 [[nodiscard]] std::string port_text(std::uint32_t key);
 
 }  // namespace meseta::services

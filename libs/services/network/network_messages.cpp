@@ -15,7 +15,8 @@ std::string network_bytes(const Message& message) {
   return bytes;
 }
 
-// Daemons before 0.4.0 append nothing.
+// Decodes the fields that are appended to a message, if they are present. Daemons older than 0.4.0
+// append no fields.
 void decode_appended(Decoder& decoder, NetworkReport& report) {
   if (decoder.done()) return;
   decoder.decode(report.silent);
@@ -28,7 +29,8 @@ void decode_appended(Decoder& decoder, NetworkUpdate& update) {
   if (!decoder.done()) decoder.decode(update.departed);
 }
 
-// A later release may append more fields.
+// Decodes a message. Bytes after the known fields are ignored, because a later release may append
+// more fields.
 template <class Message>
 std::optional<Message> network_message_in(std::string_view bytes) {
   Message message;
@@ -46,7 +48,8 @@ bool has_only(std::string_view text, std::string_view signs) {
   });
 }
 
-// 32 bytes in Base64, whose last digit has two bits to spare.
+// Returns true if the text is empty or a WireGuard key. A key is 32 bytes in Base64, so the two
+// lowest bits of its last digit must be zero.
 bool is_key(std::string_view text) {
   constexpr std::size_t kDigits = 43;
   return text.empty() ||
@@ -64,7 +67,8 @@ bool is_valid_entry(const NetworkEntry& entry) {
 }  // namespace
 
 bool is_network_name(std::string_view name) {
-  constexpr std::size_t kNameBytesMax = 189;  // With a namespace it is still a name of DNS.
+  // With this limit, the name followed by a namespace is still a valid DNS name.
+  constexpr std::size_t kNameBytesMax = 189;
   return !name.empty() && name.size() <= kNameBytesMax && has_only(name, "-._");
 }
 

@@ -1,4 +1,4 @@
-// Network messages are what a master and its agents tell each other about the private network.
+// These are the messages that a master and its agents exchange about the private network.
 //
 //     agent  --NetworkReport-->  master     when a session begins, and when the report changes
 //     agent  <--NetworkUpdate--  master     first the whole table, then each change
@@ -42,12 +42,16 @@ struct Endpoint {
   }
 };
 
-// A process with agents. Its tunnel has the UDP port with the number of its TCP port.
+// A NetworkPeer is a process that runs one or more agents. Its tunnel uses the UDP port with the
+// same number as its TCP port.
 struct NetworkPeer {
   Endpoint endpoint;
-  std::vector<std::uint64_t> agents;  // As in NetworkEntry. Empty: the peer is forgotten.
-  Ip router = 0;                      // 0: it has no private network.
-  std::string key;                    // The public one of WireGuard. Empty: it has none yet.
+  // The agents of the process, each as AgentId::word(). In an update, an empty list means that the
+  // peer is to be removed.
+  std::vector<std::uint64_t> agents;
+  // The address of the peer's router, or 0 if the peer is not in the private network.
+  Ip router = 0;
+  std::string key;  // The peer's public WireGuard key. Empty if the peer has no key yet.
 
   friend bool operator==(const NetworkPeer&, const NetworkPeer&) = default;
   template <class Self, class V>
@@ -58,19 +62,24 @@ struct NetworkPeer {
 
 struct NetworkUpdate {
   std::uint64_t revision = 0;
-  bool whole = false;  // Other entries are removed, unless they are of `kept` namespaces.
-  // Other peers are removed. A new leader does not know the agents that are down, whose instances
-  // still run.
+  // True if the update contains the whole table. The agent then removes all other entries, except
+  // for the entries of the namespaces in `kept`.
+  bool whole = false;
+  // True if `peers` is complete, so that the agent removes all other peers. It is false at first
+  // with a new leader, which does not know the agents that are down but whose instances still run.
   bool has_all_peers = false;
   NetworkTerms terms;
-  Endpoint receiver;  // Only if it is whole.
+  // The endpoint of the peer that receives this update. It is set only if `whole` is true.
+  Endpoint receiver;
   std::vector<std::string> kept;
   std::vector<NetworkEntry> entries;
-  std::vector<std::string> removed;  // Keys of entries.
+  std::vector<std::string> removed;  // The NetworkEntry::key() of each entry that has been removed.
   std::vector<NetworkPeer> peers;
-  std::vector<Endpoint> masters;  // With their stores. Instances must not reach them.
-  // These agents have left the cluster, and the leader does not know their peers. The list is
-  // appended to the message, so it is not among the fields below.
+  // The endpoints of the masters and of their stores. Instances must not be able to reach these
+  // endpoints.
+  std::vector<Endpoint> masters;
+  // The agents that have left the cluster, and whose peers the leader may not know. The list is
+  // appended to the encoded message, so visit_fields() does not include it.
   std::vector<std::uint64_t> departed = {};
 
   template <class Self, class V>
@@ -85,18 +94,24 @@ struct NetworkReport {
   static constexpr std::size_t kFaultsMax = 8;
   static constexpr std::size_t kTextBytesMax = 300;
 
-  std::string obstacle;       // Why it can never have the network.
-  std::string failure;        // Why the latest update is not applied.
-  std::uint64_t applied = 0;  // A revision.
-  Ip router = 0;              // The address that its router has. 0: it has none.
+  std::string obstacle;  // The reason why the agent can never join the private network, or empty.
+  std::string failure;   // The reason why the agent could not apply the latest update, or empty.
+  std::uint64_t applied = 0;  // The revision of the latest update that the agent has applied.
+  Ip router = 0;              // The address of the agent's router, or 0 if the agent has no router.
   std::string key;
-  std::vector<std::uint32_t> used_ports;  // By programs of its machine. See PublishedPort::key().
-  std::vector<Endpoint> unreached;        // Peers that answer no large packet.
-  // The next two lists are appended to the message, so they are not among the fields below.
-  std::vector<std::uint64_t> silent = {};  // The machines of these agents do not answer at all.
-  // Each sentence says what the agent's checks have found wrong with its own machine.
+  // The ports that other programs on the agent's machine already use, each as PublishedPort::key().
+  std::vector<std::uint32_t> used_ports;
+  std::vector<Endpoint> unreached;  // The peers that do not answer large packets from this agent.
+  // `silent` and `faults` are appended to the encoded message, so visit_fields() does not include
+  // them.
+  //
+  // The agents whose machines do not answer this agent's probes at all.
+  std::vector<std::uint64_t> silent = {};
+  // Messages about the problems that the agent's checks have found on its own machine.
   std::vector<std::string> faults = {};
-  std::string why_unchecked = {};  // Why the firewall could not be checked. It is not sent.
+  // The reason why the firewall could not be checked, or empty. This field is not sent to the
+  // master.
+  std::string why_unchecked = {};
 
   friend bool operator==(const NetworkReport&, const NetworkReport&) = default;
   template <class Self, class V>
@@ -107,16 +122,18 @@ struct NetworkReport {
 };
 
 [[nodiscard]] std::string to_bytes(const NetworkUpdate& update);
-// Returns the bytes of the update with another `receiver`, at the cost of a copy. `bytes` are those
-// of the update as it is.
+// Returns the encoding of `update` with `receiver` as its receiver. `bytes` must be
+// to_bytes(update). This only costs a copy, instead of encoding the update again.
 [[nodiscard]] std::string with_receiver(std::string bytes, const NetworkUpdate& update,
                                         const Endpoint& receiver);
 [[nodiscard]] std::string to_bytes(const NetworkReport& report);
-// None: it is damaged. Texts of both reach the files of programs and terminals, and are checked.
+// These two functions decode a message, or return nothing if it is malformed. They validate the
+// strings in the message, because these strings end up in programs' files and on terminals.
 [[nodiscard]] std::optional<NetworkUpdate> read_network_update(std::string_view bytes);
 [[nodiscard]] std::optional<NetworkReport> read_network_report(std::string_view bytes);
 
-// Letters, digits and `-._`.
+// Returns true if `name` is a valid name in the private network. It must have 1 to 189 characters,
+// which are letters, digits, `-`, `.` or `_`.
 [[nodiscard]] bool is_network_name(std::string_view name);
 [[nodiscard]] bool has_valid_names(const NetworkEntry::Joins& joins);
 

@@ -25,7 +25,8 @@ bool is_network_named_after(const std::string& network, const std::string& proje
 }  // namespace
 
 std::string network_project_of(const Service& service) {
-  // A conversion can have named the networks before the user has chosen another namespace.
+  // If the service lists networks, keep the project's name. The conversion from Compose may have
+  // named these networks before the user chose another namespace.
   return service.project.names_namespace && service.terms.networks.empty() ? ""
                                                                            : service.project.name;
 }
@@ -54,7 +55,8 @@ bool are_all_internal(const std::vector<JoinedNetwork>& networks) {
   return !networks.empty() && std::ranges::all_of(networks, &JoinedNetwork::internal);
 }
 
-// Only the name of an owner can have a slash. It comes last, so no two labels can be confused.
+// In a label, only the owner's name can contain a slash. That name comes last, so different inputs
+// never produce the same label.
 Reach reach_of(const NetworkEntry& entry) {
   const NetworkEntry::Joins& joins = entry.joins;
   const std::vector<JoinedNetwork> networks = networks_of(entry.space, joins);
@@ -63,7 +65,8 @@ Reach reach_of(const NetworkEntry& entry) {
     reach.carried.push_back(label);
     reach.admitted.push_back({label, network.name});
   };
-  // Routers try the labels in this order, and most connections stay in their namespace.
+  // The labels of the service's own namespace come first, because routers try the labels in order
+  // and most connections stay within a namespace.
   for (const JoinedNetwork& one : networks) meet(one, network_key(one.name) + "/" + entry.space);
   for (const JoinedNetwork& one : networks) {
     const std::string key = network_key(one.name);

@@ -21,7 +21,8 @@ void NetworkTables::Delivery::encode(
                       : send(links[i], with_receiver(bytes, update, receivers[i]));
 }
 
-// An agent can report a revision of an earlier leader.
+// The first revision is derived from the clock, so that it differs from a revision of an earlier
+// leader, which an agent may still report.
 NetworkTables::NetworkTables(NetworkTerms terms, Time now)
     : terms_(terms),
       awaits_agents_until_(now + kAgentsWait),
@@ -41,7 +42,8 @@ NetworkTables::Entry NetworkTables::without_unknown_servers(const Entry& entry) 
   NetworkEntry changed = *entry;
   for (Member& one : changed.members) one.serves = one.serves && known.contains(one.address);
   if (std::ranges::none_of(changed.members, &Member::serves)) {
-    // The instances that are about to be replaced run on until the entry is routed.
+    // No instance that all routers know would serve. So keep routing to the instances that are
+    // about to be replaced, which run until this entry is routed.
     std::set<Ip> served;
     for (const Member& one : entries_.at(entry->key())->members) {
       if (one.serves && known.contains(one.address)) served.insert(one.address);
@@ -84,8 +86,9 @@ void NetworkTables::set_masters(std::vector<Endpoint> masters) {
   has_changed_ = true;
 }
 
-// Agents bring their addresses to a new leader, and some come late. So a new one gets an address at
-// a place that its endpoint chooses, where another is unlikely to be.
+// Assigns a router address, preferably `wish`, which is the address that the router already has.
+// Agents report their existing addresses to a new leader, and some report late. So a new router
+// gets an address that is derived from a hash of its endpoint, which is unlikely to be in use.
 Ip NetworkTables::router_for(const Endpoint& endpoint, Ip wish) {
   const IpRange range = terms_.range.routers();
   if (routers_.size() == range.size()) return 0;
@@ -99,7 +102,8 @@ Ip NetworkTables::router_for(const Endpoint& endpoint, Ip wish) {
 
 void NetworkTables::hear(const Sender& sender, NetworkReport report) {
   const auto [found, is_new] = sessions_.try_emplace(sender.link);
-  // An agent that has got another address brings its ids and its router along.
+  // An agent whose IP address has changed keeps its ids and its router, so remove the peer at its
+  // old endpoint.
   for (auto other = peers_by_agents_.lower_bound({sender.agents, {}});
        is_new && other != peers_by_agents_.end() && other->first == sender.agents; ++other) {
     if (other->second == sender.endpoint) continue;
@@ -110,7 +114,8 @@ void NetworkTables::hear(const Sender& sender, NetworkReport report) {
     departed_.erase(agent);
     expected_.erase(agent);
   }
-  // If two machines have swapped their addresses, the router at this endpoint is another one.
+  // If two machines have swapped their IP addresses, this endpoint now has a different router, so
+  // remove the old peer.
   if (const auto before = peers_.find(sender.endpoint);
       is_new && before != peers_.end() && before->second.peer.agents != sender.agents &&
       report.router != 0 && report.router != before->second.peer.router)
@@ -158,8 +163,8 @@ void NetworkTables::lose(Link link, Time now) {
 
 void NetworkTables::remove_agent(std::uint64_t agent) {
   expected_.erase(agent);
-  // Until this leader knows all peers, routers keep those that a whole table leaves out. So a
-  // router that is away now must be told of the removal.
+  // Until this leader knows all peers, routers keep the peers that a whole table does not list. So
+  // a router that is disconnected now must later be told explicitly about the removal.
   if (!knows_all_peers_) has_changed_ |= departed_.insert(agent).second;
   const auto known = std::ranges::find_if(
       peers_, [&](const auto& one) { return std::ranges::count(one.second.peer.agents, agent); });
@@ -247,7 +252,8 @@ std::vector<NetworkTables::Delivery> NetworkTables::take_updates(Time now) {
   return all;
 }
 
-// One router can find all others silent, if its own port is closed.
+// Returns the agents that a majority of the routers report as not answering. One router's report is
+// not enough, because a router whose own port is closed gets no answer from anyone.
 std::set<std::uint64_t> NetworkTables::silent_agents() const {
   std::map<std::uint64_t, std::size_t> votes;
   std::size_t voters = 0;
@@ -308,7 +314,9 @@ std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now) {
   return routed;
 }
 
-// A dead machine sends no more reports. So if two machines report each other, both of them run.
+// Returns a message about a broken network path that this session has reported, or an empty string.
+// If two machines report each other as silent, both are running, because a dead machine sends no
+// reports.
 std::string NetworkTables::path_problem(
     const Session& session, const std::map<std::uint64_t, const Session*>& by_agent) const {
   const Sender& own = session.sender;
@@ -330,7 +338,8 @@ std::string NetworkTables::path_problem(
   for (const Endpoint& endpoint : session.report.unreached) {
     const auto peer = peers_.find(endpoint);
     if (peer == peers_.end() || !by_agent.contains(peer->second.peer.agents.front())) continue;
-    // An agent of an earlier release does not tell this apart from a closed port.
+    // The advice names the ports too, because an agent of an earlier release cannot distinguish
+    // dropped large packets from a closed port.
     const Sender& its = by_agent.at(peer->second.peer.agents.front())->sender;
     return "the private network does not carry large packets from " + own.hostname + " to " +
            its.hostname + " and back; check the MTU of the path, and " + ports(own, its);
@@ -339,7 +348,8 @@ std::string NetworkTables::path_problem(
 }
 
 std::vector<std::string> NetworkTables::problems(Time now) const {
-  constexpr std::size_t kProblemsMax = 4;  // The limit is for each of the three kinds.
+  // This limit applies separately to each of the three lists below.
+  constexpr std::size_t kProblemsMax = 4;
   std::vector<std::string> failures;
   std::vector<std::string> paths;
   std::vector<std::string> faults;

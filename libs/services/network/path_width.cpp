@@ -5,7 +5,8 @@
 
 namespace meseta::services {
 
-// Nearly all narrow paths are tunnels, which take less than 200 bytes. So the steps are fine there.
+// Nearly all paths with a small MTU are tunnels, whose headers take less than 200 bytes. So the
+// probe sizes are close together from kFineStepsFrom on.
 std::vector<std::uint32_t> PathWidth::sizes_to_try() const {
   constexpr std::uint32_t kFineStepsFrom = 1'200;
   constexpr std::uint32_t kFineStep = 20;

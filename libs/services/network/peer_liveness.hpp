@@ -1,10 +1,12 @@
-// PeerLiveness is what one router knows about which other machines answer. It needs no leader.
+// PeerLiveness tracks, for one router, which other machines answer its probes. It works without a
+// leader.
 //
-//   1. In each round the router sends the other machines a small probe. Their kernels answer it,
-//      also while their agents restart.
-//   2. An agent is silent once its machine has missed kMissesMax probes in a row, and until the
-//      next answer. A router counts rounds and not time, so its own pause makes no agent silent.
-//   3. New connections avoid silent agents, unless all instances that serve are on such agents.
+//   1. In each round the router sends a small probe to the other machines. Their kernels answer the
+//      probe, even while their agents restart.
+//   2. An agent counts as silent from the time its machine has missed kMissesMax probes in a row
+//      until the next answer. The router counts rounds instead of time, so a pause of the router
+//      itself makes no agent silent.
+//   3. New connections avoid silent agents, unless all serving instances are on silent agents.
 //
 // The scheduler does not use this result. It replaces the instances of a silent agent only when the
 // master has lost that agent.
@@ -24,14 +26,14 @@ class PeerLiveness {
   static constexpr Duration kRound = seconds(1);
   static constexpr int kMissesMax = 4;
 
-  using Agents = std::set<std::uint64_t>;  // Each is an AgentId::word().
+  using Agents = std::set<std::uint64_t>;  // A set of agents, each as AgentId::word().
 
   PeerLiveness() = default;
-  // Continues with the result of an earlier process.
+  // Starts with the agents that an earlier process of this router found to be silent.
   explicit PeerLiveness(Agents silent);
 
-  // All agents that are not in `missed` count as having answered. So each round must probe the
-  // agents for which has_missed() is true.
+  // Records one round of probes. Every agent that is not in `missed` counts as having answered, so
+  // each round must probe all agents for which has_missed() is true.
   void count_round(const Agents& missed);
 
   [[nodiscard]] bool has_missed(std::uint64_t agent) const { return misses_.contains(agent); }
@@ -42,7 +44,8 @@ class PeerLiveness {
   Agents silent_;
 };
 
-// Returns the members of the entry to which a router leads new connections.
+// Returns the instances of the entry to which a router sends new connections. Instances on `silent`
+// agents are left out, unless no other instance serves.
 [[nodiscard]] std::vector<NetworkEntry::Member> targets_of(const NetworkEntry& entry,
                                                            const PeerLiveness::Agents& silent);
 

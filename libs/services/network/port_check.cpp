@@ -40,7 +40,7 @@ std::optional<TaskSpec> with_port_check(const Version& version, const Instance& 
   const auto port = port_in_doubt(version, instance, in_cluster);
   if (!port || task.health.kind != CheckKind::None) return std::nullopt;
   TaskSpec checked = task;
-  // It kills nothing: `update.timeout` says how long a start may take.
+  // This check never kills the task. `update.timeout` alone limits how long the start may take.
   checked.health = {.kind = CheckKind::Tcp,
                     .port = static_cast<std::uint32_t>(*port),
                     .interval = kPortCheck.interval,
