@@ -47,7 +47,7 @@ Result<void> open_archive_pipe(Descriptor& read_end, Descriptor& write_end) {
 
 }  // namespace
 
-// It outlives the ArchiveProcess until the process is reaped.
+// The state outlives its ArchiveProcess until the child process has been reaped.
 struct ArchiveProcess::State : std::enable_shared_from_this<State> {
   explicit State(Reactor& given) : reactor(given) {}
 
@@ -101,10 +101,13 @@ struct ArchiveProcess::State : std::enable_shared_from_this<State> {
   Reactor& reactor;
   std::function<void(Result<void>)> ended;
   bool wanted = true;
-  int pid = 0;  // 0 once it is reaped, as the number can then be that of another process.
+  // The child's pid. It is reset to 0 when the child is reaped, because the pid may then be reused.
+  int pid = 0;
   std::optional<Pipe> data;
   std::optional<Pipe> errors;
-  Descriptor kept_reader;  // So that a write after the end of the process raises no SIGPIPE.
+  // The read end of the child's stdin. It stays open, so that a write after the child has exited
+  // raises no SIGPIPE.
+  Descriptor kept_reader;
   std::string reason;
 };
 

@@ -1,7 +1,8 @@
-// An ArchiveProcess is a running meseta-archive, with the pipe that carries its archive.
+// An ArchiveProcess is a running meseta-archive process, together with the pipe that carries its
+// archive.
 //
-// Destroying it kills the process. No callback is called from within a function of it, or after its
-// end, and each callback may destroy it.
+// Destroying the object kills the process. Callbacks are never called from inside a member function
+// or after the object has been destroyed. Any callback may destroy the object.
 #pragma once
 
 #include <functional>
@@ -19,14 +20,16 @@ class ArchiveProcess {
  public:
   enum class Job : std::uint8_t { Pack, Unpack };
 
-  // `ended` is called once, also if it cannot be started. What it has packed can still be unread.
+  // Starts the process. `ended` is called once, when the process has exited or could not be
+  // started. At that time, a part of a packed archive may still be unread in the pipe.
   ArchiveProcess(Reactor& reactor, const ArchiveTerms& terms, Job job,
                  std::function<void(Result<void>)> ended);
   ArchiveProcess(const ArchiveProcess&) = delete;
   ArchiveProcess& operator=(const ArchiveProcess&) = delete;
   ~ArchiveProcess();
 
-  // Reads the next part of the archive from a process that packs. None: its output has ended.
+  // Reads the next part of the archive from a process that packs. `done` gets the part, or nothing
+  // at the end of the output.
   void read(std::function<void(std::optional<std::string>)> done);
   // Writes to a process that unpacks. If the process ends first, `done` may never be called.
   void write(std::string part, std::function<void()> done);

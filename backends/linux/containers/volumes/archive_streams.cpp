@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-// What the three streams share: the process, the first failure, and the one call of `done`.
+// The base class of the three kinds of copy. It manages the process, records the first failure, and
+// calls `done` exactly once.
 class ArchiveStream : public ArchiveCopy {
  public:
   ArchiveStream(Reactor& reactor, ArchiveTerms terms, ArchiveDone done)
@@ -19,7 +20,8 @@ class ArchiveStream : public ArchiveCopy {
   [[nodiscard]] std::uint64_t bytes() const final { return bytes_; }
 
  protected:
-  // The callback does nothing once the copy has failed, is done, or is destroyed.
+  // Wraps `callback` so that it does nothing once the copy has failed, has finished, or has been
+  // destroyed.
   template <class Callback>
   auto while_going(Callback callback) {
     return [going = std::weak_ptr(going_), callback](auto&&... values) {
@@ -42,7 +44,8 @@ class ArchiveStream : public ArchiveCopy {
     runs_ ? process_->kill() : finish();
   }
 
-  // The last step of its caller, as `done` may destroy this.
+  // Ends the copy and calls `done`. The caller must not use this object afterwards, because `done`
+  // may destroy it.
   void finish() {
     going_ = nullptr;
     process_.reset();
@@ -99,14 +102,16 @@ class ArchiveSending final : public ArchiveStream {
     });
   }
 
-  // It waits for the first bytes, so that an early failure has a status and a reason.
+  // Starts the response. It is called only when the first bytes are ready, so that an earlier
+  // failure can still be answered with a status and a reason.
   void begin_answer() {
     stream_ = std::exchange(exchange_, nullptr)
                   ->stream({.headers = {{"Content-Type", "application/x-tar"}}});
     stream_->on_closed(while_going([this] { break_off("the receiver has disconnected"); }));
   }
 
-  // It counts looks and not time, so a pause of this process is not taken for one of the peer.
+  // Checks periodically whether the receiver has stalled. It counts checks instead of measuring
+  // time, so that a pause of this process is not mistaken for a pause of the peer.
   void watch() {
     reactor_.after(Duration{terms_.silence_max.ns / kLooksAtSilence}, while_going([this] {
                      if (silent_looks_ && ++*silent_looks_ > kLooksAtSilence)
@@ -128,14 +133,17 @@ class ArchiveSending final : public ArchiveStream {
       exchange->answer(refused(500, failure ? failure->why : "The archive is empty"));
   }
 
-  std::shared_ptr<HttpExchange> exchange_;  // Until the stream begins.
+  // The unanswered request. It is null once the response stream has begun.
+  std::shared_ptr<HttpExchange> exchange_;
   std::shared_ptr<HttpStream> stream_;
-  std::optional<int> silent_looks_;  // While a part waits for the peer.
+  // The number of checks during which the current part has been waiting for the peer. It is unset
+  // if no part is waiting.
+  std::optional<int> silent_looks_;
   bool all_sent_ = false;
 };
 
-// It waits for the peer only between two parts. So a slow disk, the sync and the verification are
-// never taken for silence.
+// The base class of the copies that unpack. The silence timeout runs only while the next part is
+// awaited, so a slow disk, the sync and the verification are never mistaken for a silent peer.
 class ArchiveUnpacking : public ArchiveStream {
  public:
   using ArchiveStream::ArchiveStream;

@@ -1,10 +1,11 @@
-// Archive streams copy the folder of a volume from or to an HTTP connection.
+// These functions copy the folder of a volume to or from an HTTP connection, as a tar archive.
 //
 //     folder --> meseta-archive --> send_archive ~~~> fetch_archive   --> meseta-archive --> folder
 //                                        client  ~~~> receive_archive -->
 //
-// None blocks the reactor, and each holds one part at a time, so the slowest step sets the pace.
-// Call them in the reactor's thread: the process ends with the thread that has started it.
+// The functions never block the reactor. Each copy holds only one part of the archive at a time, so
+// the slowest step determines the speed. Call them in the reactor's thread, because meseta-archive
+// is killed when the thread that started it ends.
 #pragma once
 
 #include <cstdint>
@@ -24,23 +25,28 @@ namespace meseta {
 struct ArchiveTerms {
   enum class Use : std::uint8_t {
     Move,
-    Client,      // An export or an import.
-    LiveClient,  // An export while a task may change the folder.
+    Client,      // An export or an import by a client.
+    LiveClient,  // An export while a task may be changing the folder.
   };
 
-  std::string program;  // Path of meseta-archive.
-  std::string folder;   // It must exist. Unpacking empties it, and a failure leaves a part.
+  std::string program;  // The path of meseta-archive.
+  // The folder to pack or to unpack into, which must exist. Unpacking empties it first, and leaves
+  // partial data after a failure.
+  std::string folder;
   Use use = Use::Client;
-  std::uint64_t bytes_max = 0;  // Of an import, on the disk. 0: no limit.
+  std::uint64_t bytes_max = 0;  // The most disk space that an import may take. 0 means no limit.
   bool has_folders = false;
-  Duration silence_max = minutes(1);  // Of the peer, while the copy waits for it.
+  // The longest time that the copy waits for the peer to send or accept data.
+  Duration silence_max = minutes(1);
   services::ImportedPart part = {};
-  // The folder of the volume that has the folders other than `part.folder`. Empty: none are kept.
+  // The path of the old volume, whose folders other than `part.folder` are copied into the new
+  // volume. If empty, no folders are copied.
   std::string replaced_folder = {};
 };
 
-// Destroying it stops the copy and its process, and answers a request that has no answer yet.
-// `done` is not called after that. The reactor must outlive it.
+// An ArchiveCopy is a handle to a running copy. Destroying it stops the copy and its process, and
+// answers the request if that has not happened yet. The callback `done` is not called after that.
+// The reactor must outlive the handle.
 class ArchiveCopy {
  public:
   ArchiveCopy() = default;
@@ -48,31 +54,36 @@ class ArchiveCopy {
   ArchiveCopy& operator=(const ArchiveCopy&) = delete;
   virtual ~ArchiveCopy() = default;
 
-  [[nodiscard]] virtual std::uint64_t bytes() const = 0;  // Of the archive, so far.
+  // Returns the number of bytes of the archive that have been transferred so far.
+  [[nodiscard]] virtual std::uint64_t bytes() const = 0;
 };
 
 struct ArchiveFailure {
   std::string why;
-  bool of_network = false;  // A repetition may succeed.
+  // True if the network or the peer caused the failure, so that a retry may succeed.
+  bool of_network = false;
 };
 
-// Called once, later, in the reactor's thread, when the process has ended. It may destroy the copy.
+// The callback for the end of a copy, which gets the failure or nothing on success. It is called
+// once, asynchronously in the reactor's thread, after the process has exited. It may destroy the
+// ArchiveCopy.
 using ArchiveDone = std::function<void(std::optional<ArchiveFailure>)>;
 
-// Answers the request with the archive. A failure is a 500 with its reason, or, after the first
-// bytes, an answer without its last chunk. Success says that all was sent, not that it has arrived.
+// Answers the request with an archive of the folder. A failure before the first bytes gives status
+// 500 with the reason. A later failure cuts off the response before its last chunk. Success means
+// that everything was sent, not that it has arrived.
 [[nodiscard]] std::unique_ptr<ArchiveCopy> send_archive(Reactor& reactor, ArchiveTerms terms,
                                                         std::shared_ptr<HttpExchange> exchange,
                                                         ArchiveDone done);
 
-// Unpacks the body of a request that was admitted as `streamed`, and answers it: 200, or 400 with
-// the reason.
+// Unpacks the body of a request that was admitted as `streamed`. Answers the request with status
+// 200, or with status 400 and the reason for the failure.
 [[nodiscard]] std::unique_ptr<ArchiveCopy> receive_archive(Reactor& reactor, ArchiveTerms terms,
                                                            std::shared_ptr<HttpExchange> exchange,
                                                            ArchiveDone done);
 
-// GETs `target` at `address`, and unpacks it. Any status but 200 is a failure of the network, with
-// the body as its reason, and leaves the folder as it is.
+// Downloads `target` from `address` with a GET, and unpacks it. Any status other than 200 counts as
+// a network failure, with the response body as the reason, and leaves the folder unchanged.
 [[nodiscard]] std::unique_ptr<ArchiveCopy> fetch_archive(Reactor& reactor, ArchiveTerms terms,
                                                          const std::string& address,
                                                          const std::string& target,

@@ -44,7 +44,7 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
     if (held.id == volume.id && held.role == volume.role) volume.bytes = held.bytes;
   }
   if (note && std::exchange(note->volume.bytes, volume.bytes) != volume.bytes)
-    TRY(note->write(container.work));  // It has grown.
+    TRY(note->write(container.work));  // The volume's size has changed, so update its note.
   std::error_code error;
   PlannedVolume place{.role = volume.role,
                       .id = volume.id,

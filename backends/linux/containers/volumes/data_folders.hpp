@@ -1,10 +1,12 @@
-// Data folders are the parts of a persistent volume whose id has services::kFoldersSuffix. Tasks of
-// its role name them by api::kDataFolderLabel, also while another task has the volume.
+// Data folders are the parts of a persistent volume whose id ends with services::kFoldersSuffix. A
+// task of the volume's role mounts such a folder by naming it in the label api::kDataFolderLabel,
+// even while another task holds the volume.
 //
 //     VOLUME/NAME/data    what containers see, as with a local named volume
 //
-// No container gets more of such a volume. So none can turn a folder into a link before the Docker
-// engine opens it as root. That is not so for a subpath below `data`: see PlannedVolume.
+// No container can access more of such a volume than these `data` folders. So no container can
+// replace a folder with a symbolic link before the Docker engine opens it as root. This guarantee
+// does not hold for a subpath below `data` (see PlannedVolume).
 #pragma once
 
 #include <vector>
@@ -17,7 +19,8 @@ namespace meseta {
 [[nodiscard]] bool has_data_folders(const std::string& volume_id);
 [[nodiscard]] bool names_data_folders(const ContainerConfig& container);
 
-// The folders that the container's labels name. It creates each folder that does not exist yet.
+// Returns the data folders that the container's labels name, and creates each folder that does not
+// exist yet.
 [[nodiscard]] Result<std::vector<PlannedVolume>> data_folders_of(const ContainerConfig& container);
 
 }  // namespace meseta

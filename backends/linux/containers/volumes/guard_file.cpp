@@ -21,7 +21,8 @@ std::string guard_path(const std::string& work, const PersistentVolume& volume) 
   return VolumeNote::folder(work, volume) + "/guard";
 }
 
-// A disk that is full is a reason to move its data, and that needs a block for the guard.
+// Reserves a disk block in a spare file, which write_guard() frees. A full disk is a reason to move
+// data away, and the move must be able to write the guard.
 void keep_block_for(const std::string& guard) {
   const std::string path = guard + ".spare";
   if (access(path.c_str(), F_OK) != 0) std::ofstream(path) << std::string(1'024, ' ');
@@ -53,7 +54,8 @@ Result<void> write_guard(const std::string& work, const PersistentVolume& volume
 
 Result<void> begin_guard(const std::string& work, const PersistentVolume& volume, bool adopted) {
   const std::string path = guard_path(work, volume);
-  if (!adopted) ::unlink(path.c_str());  // A removal that has failed can leave one.
+  // A failed removal of an earlier volume can have left a guard file behind.
+  if (!adopted) ::unlink(path.c_str());
   if (!adopted || access(path.c_str(), F_OK) == 0 ||
       services::VolumeGuard::of_new(volume.id).obstacle().empty())
     return {};

@@ -1,5 +1,6 @@
-// A guard file has the services::VolumeGuard of a persistent volume. It lies beside the VolumeNote,
-// and ends with it. Most volumes have none. All functions wait for the disk.
+// A guard file stores the services::VolumeGuard of a persistent volume, which decides whether this
+// copy of the data may be used. The file is next to the VolumeNote and is removed with it. Most
+// volumes have no guard file. All functions block on disk I/O.
 #pragma once
 
 #include <string>
@@ -10,15 +11,18 @@
 
 namespace meseta {
 
-// `work` is the agent's folder.
+// Returns the guard of `volume`, or the guard of a new volume if there is no guard file. `work` is
+// the agent's work folder.
 [[nodiscard]] Result<services::VolumeGuard> read_guard(const std::string& work,
                                                        const PersistentVolume& volume);
 [[nodiscard]] Result<void> write_guard(const std::string& work, const PersistentVolume& volume,
                                        const services::VolumeGuard& guard);
-// For a volume that was just made. One that is `adopted` keeps its guard, or else is open.
+// Sets up the guard of a volume that has just been created. If the volume has `adopted` existing
+// data, it keeps its guard file, or gets a guard that allows use if it has none.
 [[nodiscard]] Result<void> begin_guard(const std::string& work, const PersistentVolume& volume,
                                        bool adopted);
-// Whether a task may have the volume: it is ready, and its guard is open.
+// Fails unless a task may use `volume`: the volume must be ready (volume_store.hpp), and its guard
+// must allow use.
 [[nodiscard]] Result<void> check_volume_is_usable(const std::string& work,
                                                   const PersistentVolume& volume);
 

@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-// With those that are being made or removed.
+// Returns the folders of all volumes of an agent, including the volumes that are set aside, being
+// created or being removed.
 std::set<std::string> folders_of_volumes(const Resources& total, const agent::VolumeWork& others,
                                          const std::string& work) {
   std::set<std::string> folders;
@@ -55,7 +56,9 @@ void LocalVolumes::join(NodeId node, const Agent& agent, const std::string& work
   agent::VolumeWork others;
   others.recover(stored, agent.info()->resources);
   const std::set<std::string> known = folders_of_volumes(stored.total, others, work);
-  for (const VolumeNote& note : VolumeNote::all(work)) {  // A CREATE that was cut short leaves one.
+  // Remove the notes that have neither a known volume nor data. An interrupted CREATE leaves such a
+  // note.
+  for (const VolumeNote& note : VolumeNote::all(work)) {
     const std::string folder = note.volume.folder(work);
     if (!known.contains(folder) && !holds_data(folder)) note.remove(work);
   }
@@ -96,7 +99,8 @@ void LocalVolumes::change(NodeId agent, const ApplyOperation& request) {
         done);
   }
   const std::vector<PersistentVolume> volumes = persistent_volumes_in(request.to);
-  const std::set<std::string> taken = claimed(agent);  // The agents here have the same disks.
+  // The agents in this process share the same disks, so another agent may already use the folder.
+  const std::set<std::string> taken = claimed(agent);
   for (const PersistentVolume& volume : volumes) {
     if (const std::string folder = volume.folder(member->work); taken.contains(folder)) {
       return answer(agent, request.uuid, refuse(folder + " is a volume of another agent"));
@@ -136,7 +140,8 @@ void LocalVolumes::survey_at_intervals() {
   reactor_.after(interval_, [this] { survey_at_intervals(); });
 }
 
-// The pause joins the surveys of many changes. The agents handle what was posted to them first.
+// Schedules a survey. The short delay lets one survey cover many changes, and the agents first
+// handle the events that were posted to them.
 void LocalVolumes::survey_soon() {
   if (std::exchange(surveying_, true)) return;
   reactor_.after(milliseconds(100), [this] { reactor_.between_turns([this] { survey(); }); });

@@ -1,5 +1,6 @@
-// LocalVolumes is the VolumeStore of the agents in a process. It works on the disks in the
-// background, and surveys them at the start, after each change and at intervals.
+// LocalVolumes is the VolumeStore for the agents in one process. It does its disk work in the
+// background. It surveys the disks (volume_survey.hpp) at the start, after each change, and
+// periodically.
 #pragma once
 
 #include <atomic>
@@ -19,23 +20,27 @@ namespace meseta {
 class LocalVolumes final : public VolumeStore {
  public:
   struct Listener {
-    std::function<void(const SurveyedVolume&)> troubled;  // It has become missing or unknown.
-    std::function<void(const std::string& why)> failed;   // Data were not made or removed.
+    // Called when a volume has newly become missing or unknown.
+    std::function<void(const SurveyedVolume&)> troubled;
+    // Called when the data of a volume could not be created or removed.
+    std::function<void(const std::string& why)> failed;
   };
 
-  // The reactor must outlive this, and not run when this is gone.
+  // `reactor` must outlive this object, and must not run after this object has been destroyed.
   LocalVolumes(Reactor& reactor, Duration survey_interval, Listener listener)
       : reactor_(reactor), interval_(survey_interval), listener_(std::move(listener)) {}
   ~LocalVolumes() override { *stopped_ = true; }
 
-  // Adds an agent that will boot with these records, and recovers the data of their volumes.
+  // Adds an agent that will start with the checkpointed `records`, and recovers the data of the
+  // volumes in those records.
   void join(NodeId node, const Agent& agent, const std::string& work,
             const std::vector<Record>& records);
   void change(NodeId agent, const ApplyOperation& request) override;
 
-  // `agent` counts in the order of join().
+  // Returns a survey that is ready to run for one agent. `agent` is the agent's index in the order
+  // of the calls of join().
   [[nodiscard]] VolumeSurvey survey_of(std::size_t agent) const;
-  // By the latest survey.
+  // Returns the number of volumes that were in `state` at the latest survey.
   [[nodiscard]] std::uint64_t count(SurveyedVolume::State state) const;
   [[nodiscard]] Reactor& reactor() const { return reactor_; }
 
@@ -61,7 +66,8 @@ class LocalVolumes final : public VolumeStore {
   std::vector<Member> members_;
   std::vector<SurveyedVolume> surveyed_;
   bool surveying_ = false;
-  bool outdated_ = false;  // A change has begun or ended during the present survey.
+  // True if a change began or ended during the current survey, which must then be repeated.
+  bool outdated_ = false;
   std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
 };
 

@@ -13,7 +13,8 @@ namespace meseta {
 
 namespace {
 
-// A volume of `owner` in whose place `user` has a plain folder, or null.
+// Returns a volume of the task `owner` whose path the task `user` names without having the volume,
+// so that `user` would get a plain folder. Returns null if there is no such volume.
 const PersistentVolume* volume_missed_by(const MemberPaths& user, const MemberPaths& owner) {
   for (const PersistentVolume& volume : owner.volumes) {
     if (volume.holder == PersistentVolume::Holder::Group) continue;
@@ -29,7 +30,8 @@ const PersistentVolume* volume_missed_by(const MemberPaths& user, const MemberPa
   return nullptr;
 }
 
-// Each note is a link with the text ID/PATH, as a crash leaves a link whole or not at all.
+// Returns the folder of the records that note_in() writes. Each record is a symbolic link with the
+// text ID/PATH, because a crash cannot leave a link half written.
 std::string notes_of_members(const std::string& parent) {
   return parent + "/" + kMemberLinks + "/.volumes";
 }
@@ -48,7 +50,9 @@ MemberPaths MemberPaths::of(const ContainerConfig& container) {
 
 MemberPaths MemberPaths::of(const ContainerPlan& plan, const std::string& parent) {
   MemberPaths paths;
-  for (const PlannedVolume& place : plan.volumes) {  // The first place is at the container_path.
+  // Only the first entry for each volume is used, because that entry is at the volume's
+  // container_path.
+  for (const PlannedVolume& place : plan.volumes) {
     const auto same = [&](const auto& one) { return one.id == place.id && one.role == place.role; };
     if (std::none_of(paths.volumes.begin(), paths.volumes.end(), same))
       paths.volumes.push_back({.role = place.role, .id = place.id, .target = place.target});
@@ -56,7 +60,8 @@ MemberPaths MemberPaths::of(const ContainerPlan& plan, const std::string& parent
   for (const ContainerPlan::Mount& mount : plan.mounts) {
     if (mount.kind == ContainerPlan::Mount::Kind::Parent) paths.sources.push_back(mount.source);
   }
-  // The request to Docker has them as "PARENT/SOURCE:TARGET:MODE" or as "PARENT/SOURCE".
+  // For a Docker container, the PARENT volumes appear in the request to the engine, as
+  // "PARENT/SOURCE:TARGET:MODE" or as "PARENT/SOURCE".
   const std::string& request = plan.docker.request;
   const std::string above = container_name(parent) + "/";
   for (auto at = request.find(above); at != std::string::npos; at = request.find(above, at)) {

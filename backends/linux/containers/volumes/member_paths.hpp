@@ -1,8 +1,9 @@
-// MemberPaths is what a task of a group expects at paths in the sandbox of its executor.
+// MemberPaths describes what one task of a task group expects to find at paths in its executor's
+// sandbox.
 //
-// Only the task itself has a persistent volume of its resources. Another task that named that path
-// would get a plain folder, and lose its data. The master sees one LAUNCH_GROUP at a time, so the
-// agent compares all tasks of an executor.
+// A persistent volume in a task's resources is mounted only for that task. Another task that named
+// the volume's path would get a plain folder instead, and would lose its data. The master sees only
+// one LAUNCH_GROUP at a time, so the agent compares all tasks of an executor.
 #pragma once
 
 #include <string>
@@ -14,23 +15,29 @@
 namespace meseta {
 
 struct MemberPaths {
-  std::vector<PersistentVolume> volumes;  // With those of the executor.
-  std::vector<std::string> sources;       // Of its volumes of the type PARENT.
+  // The task's persistent volumes, including the executor's volumes.
+  std::vector<PersistentVolume> volumes;
+  std::vector<std::string> sources;  // The source paths of the task's volumes of the type PARENT.
 
   [[nodiscard]] static MemberPaths of(const ContainerConfig& container);
-  // Of a recovered task, whose executor has the sandbox `parent`. A plan does not say which volumes
-  // are the executor's.
+  // Returns the paths of a task that was recovered after a restart. `parent` is its executor's
+  // sandbox. A plan does not record which volumes belong to the executor, so the result does not
+  // mark them.
   [[nodiscard]] static MemberPaths of(const ContainerPlan& plan, const std::string& parent);
 
   [[nodiscard]] bool empty() const { return volumes.empty() && sources.empty(); }
-  // Refuses this new task if it or `other`, which is named `name`, names a volume of the other.
+  // Checks this new task against the task `other`, which is named `name`. Fails if either task
+  // names the path of a volume that only the other task has.
   [[nodiscard]] Result<void> check_beside(MemberPaths other, const std::string& name) const;
-  // Refuses this new task if it names a volume of `earlier`.
+  // Fails if this new task names the path of a volume in `earlier`, which holds the volumes of
+  // tasks that have ended.
   [[nodiscard]] Result<void> check_after(const MemberPaths& earlier) const;
-  // Adds the volumes of a task, one for each path.
+  // Adds the volumes of `task` that do not belong to its executor, keeping only one volume for each
+  // path.
   void add_volumes_of(const MemberPaths& task);
 
-  // Notes the volumes of this task in its executor's sandbox, for the agent's next process.
+  // Records this task's volumes in its executor's sandbox `parent`, so that the agent can read them
+  // with noted_in() after a restart.
   [[nodiscard]] Result<void> note_in(const std::string& parent) const;
   [[nodiscard]] static MemberPaths noted_in(const std::string& parent);
 };

@@ -17,7 +17,8 @@ namespace meseta {
 
 namespace {
 
-// Only root can look into that of a new file system.
+// Returns true if `path` is an empty lost+found that belongs to root. It also counts as empty if
+// access is denied, because only root can read the lost+found of a new file system.
 bool is_unused_lost_and_found(const std::filesystem::path& path) {
   struct stat about {};
   if (path.filename() != "lost+found" || lstat(path.c_str(), &about) != 0) return false;
@@ -38,7 +39,7 @@ Result<void> make_durable_folder(const std::string& path, mode_t mode) {
   const std::string above = std::filesystem::path(path).parent_path();
   if (!above.empty() && access(above.c_str(), F_OK) != 0) TRY(make_durable_folder(above, 0755));
   if (mkdir(path.c_str(), mode) == 0) {
-    chmod(path.c_str(), mode);  // Whatever the umask is.
+    chmod(path.c_str(), mode);  // Set the mode again, because the umask may have reduced it.
   } else if (errno != EEXIST) {
     return refuse(path + ": " + strerror(errno));
   }

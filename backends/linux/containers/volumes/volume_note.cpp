@@ -15,7 +15,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> kNotedSources{"ROOT", "PATH", "MOUNT"};  // As DiskSource.
+// The names of the disk types, in the order of the values of DiskSource.
+constexpr std::array<std::string_view, 3> kNotedSources{"ROOT", "PATH", "MOUNT"};
 
 std::string note_folder(const std::string& work, const PersistentVolume& volume) {
   std::string role = volume.role;

@@ -1,9 +1,10 @@
-// VolumeNote is a file that says that the agent has made the folder of a persistent volume, and on
-// which disk: `WORK/volume_notes/ROLE/ID/note`.
+// A VolumeNote is the file `WORK/volume_notes/ROLE/ID/note`. It records that the agent has created
+// the folder of a persistent volume, and on which disk.
 //
-// It tells a folder that is lost from one that was never made. It is not in the volume, whose files
-// all belong to tasks. Its lines are the type of the disk, its percent-encoded root, `identity`,
-// and as decimal numbers `mode` and its bytes. Earlier agents wrote no bytes.
+// The note lets the agent distinguish a lost folder from a folder that was never created. It is
+// stored outside of the volume, because all files in a volume belong to tasks. Its lines are the
+// type of the disk, the disk's percent-encoded root, `identity`, `mode` in decimal, and the
+// volume's size in bytes. Notes from earlier releases lack the size.
 #pragma once
 
 #include <optional>
@@ -15,13 +16,17 @@
 
 namespace meseta {
 
-// `work` is the agent's folder.
+// In all functions, `work` is the agent's work folder.
 struct VolumeNote {
-  PersistentVolume volume;  // Only its role, id, source, root and bytes.
-  std::string identity;     // One word that tells a Mount disk from others.
-  unsigned mode = 0755;     // That a Mount disk gets back when the volume is destroyed.
+  PersistentVolume volume;  // The volume. Only its role, id, source, root and bytes are stored.
+  // For a Mount disk, one word that distinguishes it from other disks. It is empty for other kinds
+  // of disk.
+  std::string identity;
+  // The mode that is restored on the top folder of a Mount disk when the volume is destroyed.
+  unsigned mode = 0755;
 
-  // None if there is no note of this volume on this disk.
+  // Returns the note of `volume`, or nothing if there is no note or the note names a different
+  // disk.
   [[nodiscard]] static std::optional<VolumeNote> of(const std::string& work,
                                                     const PersistentVolume& volume);
   [[nodiscard]] static std::vector<VolumeNote> all(const std::string& work);

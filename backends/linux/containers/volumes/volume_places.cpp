@@ -29,13 +29,15 @@ using WantedVolume = api::Container::Volume;
 
 constexpr std::size_t kVolumePlacesMax = 256;
 
-// Root in an unprivileged container cannot.
+// Returns true if this agent can create mounts. Being root is not enough, because root in an
+// unprivileged container cannot mount.
 bool agent_can_mount() {
   constexpr unsigned kCopy = OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_RECURSIVE;
   return geteuid() == 0 && Descriptor(open_tree(AT_FDCWD, "/proc", kCopy)).get() >= 0;
 }
 
-// An empty path is the sandbox itself.
+// Returns true if one path is equal to or inside the other. An empty path stands for the whole
+// sandbox, and overlaps every path.
 bool paths_overlap(const std::string& a, const std::string& b) {
   return a.empty() || b.empty() || path_holds(a, b) || path_holds(b, a);
 }
@@ -48,7 +50,9 @@ Result<void> check_place_paths(const PlannedVolume& place) {
   return refuse(place.error("'" + place.inner + "': expected a path in the volume without .."));
 }
 
-// Adds the places that `wanted` gives to these volumes. True: nothing else is left of it.
+// Adds to `places` the paths at which `volumes` become visible through the mount `wanted`. Returns
+// true if the source of `wanted` lies entirely within one of the volumes, so that the new place
+// replaces `wanted`.
 bool add_places_through(const WantedVolume& wanted, const VolumePlaces& volumes,
                         VolumePlaces& places) {
   const std::string source = tidy_path(wanted.path);
@@ -84,7 +88,8 @@ Result<void> add_volume_place(const PlannedVolume& place, ContainerConfig& conta
   TRY(check_place_is_free(place, container));
   if (container.places.size() == kVolumePlacesMax) return refuse("expected at most 256 volumes");
   const bool in_docker = container.wants.type == api::Container::Type::Docker;
-  // The engine opens the path as root, and by then another task could have made it a link.
+  // The Docker engine opens the path as root, and by then another task could have replaced the
+  // inner folder with a symbolic link.
   if (in_docker && place.shared && !place.inner.empty() && !has_data_folders(place.id)) {
     return refuse(
         place.error("Docker mounts a shared volume only as a whole, not '" + place.inner + "'"));
@@ -150,7 +155,9 @@ Result<void> allow_link_to(const PlannedVolume& place, unsigned uid) {
   static std::mutex lists;
   const std::scoped_lock lock(lists);
   const std::filesystem::path role = std::filesystem::path(place.folder).parent_path();
-  if (role.parent_path().filename() != "roles") return {};  // The operator has moved it.
+  // The operator has moved the volume out of the usual layout, so its parent folders are left
+  // unchanged.
+  if (role.parent_path().filename() != "roles") return {};
   for (const auto& folder : {role, role.parent_path(), role.parent_path().parent_path()}) {
     struct stat about {};
     if (stat(folder.c_str(), &about) == 0 && (about.st_mode & S_IXOTH) == 0)
@@ -170,7 +177,9 @@ Result<void> place_persistent_volumes(ContainerConfig& container) {
   for (const PersistentVolume& volume : container.persistent) {
     if (has_data_folders(volume.id) && names_data_folders(container)) continue;
     auto place = place_of_volume(volume, container.work);
-    if (volume.holder == Holder::Task) {  // The task is refused later, and its executor runs.
+    // A problem with a task's volume must not fail the executor's launch. The task itself is
+    // refused later.
+    if (volume.holder == Holder::Task) {
       if (place && check_passing_place(*place, container.wants)) of_tasks.push_back(*place);
       continue;
     }

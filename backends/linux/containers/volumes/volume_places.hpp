@@ -1,10 +1,12 @@
-// The places of persistent volumes are all paths at which a container finds them.
+// These functions compute the places of persistent volumes. A place is a path at which a container
+// sees a volume.
 //
-// One is the volume's container_path. Each volume of the ContainerInfo whose source is at, in or
-// above that path gives another. Those of a group's executor have only the second kind.
+// One place is the volume's container_path. Each volume in the ContainerInfo whose source is at,
+// inside or above that path adds another place. The volumes of a task group's executor have only
+// places of this second kind.
 //
-// Nothing is mounted on the host. So no crash leaves a mount, and nothing that fills or removes a
-// sandbox can reach a volume.
+// Nothing is mounted in the host's mount namespace. A crash therefore leaves no mount behind, and
+// code that fills or removes a sandbox cannot reach a volume.
 #pragma once
 
 #include <string>
@@ -14,19 +16,22 @@
 
 namespace meseta {
 
-// Fills `container.places`, and puts those that a containerizer mounts into `container.wants`.
-// Refused: a folder is missing, a path is invalid, or this agent cannot provide what is asked for.
+// Fills `container.places`, and adds the places that a containerizer must mount to
+// `container.wants`. Fails if a folder is missing, a path is invalid, or this agent cannot provide
+// what the container requests.
 [[nodiscard]] Result<void> place_persistent_volumes(ContainerConfig& container);
-// Adds the places to a plan that the isolators have completed.
+// Adds the container's places to `plan`. Call it after the isolators have completed the plan.
 void plan_persistent_volumes(const ContainerConfig& container, ContainerPlan& plan);
 
-// The place at its container_path. `work`: the agent's folder.
+// Returns the place of `volume` at its container_path. `work` is the agent's work folder.
 [[nodiscard]] Result<PlannedVolume> place_of_volume(const PersistentVolume& volume,
                                                     const std::string& work);
-// Refuses a place that cannot come and go while a container with `wants` runs.
+// Fails if `place` cannot be added to and removed from a running container with the settings
+// `wants`.
 [[nodiscard]] Result<void> check_passing_place(const PlannedVolume& place,
                                                const api::Container& wants);
-// Lets the user follow a link to the volume. Refused: it is to be read-only.
+// Lets the user `uid` follow a symbolic link to the volume, for a container that gets a link
+// instead of a mount. Fails if the place is read-only, because a link cannot enforce that.
 [[nodiscard]] Result<void> allow_link_to(const PlannedVolume& place, unsigned uid);
 
 }  // namespace meseta

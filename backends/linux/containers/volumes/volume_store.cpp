@@ -32,7 +32,7 @@ std::string mount_point_mark(const std::string& work, const PersistentVolume& di
   return work + "/mount_points/" + encoded_file_name(disk.root);
 }
 
-// The data of one volume.
+// VolumeData implements the operations on the data of one volume.
 class VolumeData {
  public:
   VolumeData(const std::string& work, const PersistentVolume& volume)
@@ -67,7 +67,8 @@ class VolumeData {
     return refuse(folder_ + " has data that belong to no known volume; adopt or remove them");
   }
 
-  // A task may have made the file, as anything but a short text.
+  // Returns true if the folder has a valid `.meseta-adopt` file for this volume. The file is
+  // checked carefully, because a task may have created it as a link, a pipe or a huge file.
   [[nodiscard]] bool to_adopt() const {
     const Descriptor file(
         open((folder_ + kAdoptionFile).c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
@@ -96,7 +97,8 @@ class VolumeData {
     if (struct stat about{}; stat(folder_.c_str(), &about) == 0)
       note.mode &= about.st_mode | S_IRWXU;
     if (auto written = note.write(work_); !written) {
-      // As on a full disk. No destruction will follow, and rmdir(2) leaves a folder with data.
+      // Writing can fail on a full disk. Clean up here, because the volume will never be destroyed.
+      // rmdir(2) does not remove a folder that holds data.
       if (!VolumeNote::of(work_, volume_)) note.remove(work_);
       if (!is_mount()) rmdir(folder_.c_str());
       return written;
@@ -110,7 +112,7 @@ class VolumeData {
   }
 
   [[nodiscard]] Result<void> destroy(const std::atomic<bool>& stopped) const {
-    if (!check_names()) return {};  // It never had a folder.
+    if (!check_names()) return {};  // A volume with invalid names never had a folder.
     const auto note = VolumeNote::of(work_, volume_);
     Result<void> done = check_ready();
     if (done) done = check_no_link_to_data();
@@ -147,8 +149,9 @@ class VolumeData {
     return {};
   }
 
-  // The folder of a Mount disk is there without the disk, too. Numbers of devices and of file
-  // systems can change with a reboot, but the time at which the top folder was made cannot.
+  // Returns the identity of a Mount disk, or an empty string for other disks. It is needed because
+  // the disk's folder also exists when the disk is not mounted. The identity is the creation time
+  // of the top folder, because device and file system numbers can change with a reboot.
   [[nodiscard]] Result<std::string> identify() const {
     struct statx about {};
     if (statx(AT_FDCWD, folder_.c_str(), 0, STATX_TYPE | STATX_BTIME, &about) != 0) {
@@ -168,7 +171,8 @@ class VolumeData {
            std::to_string(about.stx_btime.tv_nsec);
   }
 
-  // The inode of the folder in which fsck(8) needs room, or 0. A task's user may own it by now.
+  // Returns the inode of the disk's lost+found, which must be kept for fsck(8), or 0 if there is
+  // none to keep. A task's user may have become its owner.
   [[nodiscard]] ino_t lost_and_found() const {
     struct statx about {};
     const bool stays = statx(AT_FDCWD, (folder_ + kLostAndFound).c_str(), AT_SYMLINK_NOFOLLOW,
@@ -179,7 +183,8 @@ class VolumeData {
   }
 
   [[nodiscard]] Result<void> remove_data(mode_t mode, const std::atomic<bool>& stopped) const {
-    if (is_mount()) reset_rights(folder_, 0700);  // Closed for as long as it has the old data.
+    // Keep other users out of the disk while it still holds the old data.
+    if (is_mount()) reset_rights(folder_, 0700);
     const ino_t kept = is_mount() ? lost_and_found() : 0;
     bool begun = false;
     const auto keeps = [&](const struct stat& about) {
@@ -187,7 +192,7 @@ class VolumeData {
       if (std::exchange(begun, true)) fault_point("destroy: entry removed");
       return stopped.load();
     };
-    // The top folder of a disk stays, as `.` cannot be removed.
+    // For a Mount disk, pass `FOLDER/.`, so that the top folder itself is not removed.
     const int error = remove_tree(is_mount() ? folder_ + "/." : folder_, keeps);
     if (kept != 0) reset_rights(folder_ + kLostAndFound, 0700);
     if (holds_data(folder_))
@@ -196,7 +201,8 @@ class VolumeData {
     return sync_entries_of(is_mount() ? folder_ : all_of_role());
   }
 
-  // The link can lead anywhere, so the data stay. With the link they are reported as unknown.
+  // Fails if the volume's folder is a symbolic link to data. The link can point anywhere, so the
+  // data are not removed. The link is kept too, so that surveys report the data as unknown.
   [[nodiscard]] Result<void> check_no_link_to_data() const {
     std::error_code no_link;
     const std::string target = std::filesystem::read_symlink(folder_, no_link);
@@ -204,7 +210,8 @@ class VolumeData {
     return refuse(folder_ + " is a link to " + target + "; remove the data and the link yourself");
   }
 
-  // As far as the agent's user may.
+  // Removes the ACLs of `folder`, and gives it to the agent's user with `mode`, as far as the
+  // agent's privileges allow.
   static void reset_rights(const std::string& folder, mode_t mode) {
     for (const char* const list : {"system.posix_acl_access", "system.posix_acl_default"}) {
       removexattr(folder.c_str(), list);

@@ -1,10 +1,11 @@
-// The volume store is the data of an agent's persistent volumes on its disks.
+// These functions create, check and remove the data of an agent's persistent volumes on its disks.
 //
 // A volume is ready if it has a note (volume_note.hpp) and the folder that the note describes. Only
-// the data of a ready volume are ever removed. Other data become those of a volume only if the
-// operator has put the file `.meseta-adopt` among them, with `ROLE/ID` in it.
+// the data of a ready volume are ever removed. Other existing data are adopted as a volume's data
+// only if the operator has put a file `.meseta-adopt` with the text `ROLE/ID` into their folder.
 //
-// All functions wait for the disk. `work` is the agent's folder. An error names the volume.
+// All functions block on disk I/O. `work` is the agent's work folder. Each error message names the
+// volume.
 #pragma once
 
 #include <atomic>
@@ -19,19 +20,23 @@ namespace meseta {
 [[nodiscard]] Result<void> check_volume_is_ready(const std::string& work,
                                                  const PersistentVolume& volume);
 
-// Refused if there are data in the place of one of them.
+// Creates the folders and notes of `volumes`. Fails if the folder of any of them already holds data
+// that are not marked for adoption.
 [[nodiscard]] Result<void> create_volume_data(const std::string& work,
                                               const std::vector<PersistentVolume>& volumes);
-// Leaves files when another thread sets `stopped`.
+// Removes the data and the note of `volume`. If another thread sets `stopped`, the remaining files
+// are left in place.
 [[nodiscard]] Result<void> destroy_volume_data(const std::string& work,
                                                const PersistentVolume& volume,
                                                const std::atomic<bool>& stopped);
 
-// If the root of this Mount disk is a mount point, the disk counts as absent whenever it is none.
+// Records that the root of this Mount disk is a mount point, if it currently is one. From then on,
+// the disk counts as absent whenever nothing is mounted there.
 [[nodiscard]] Result<void> remember_mount_point(const std::string& work,
                                                 const PersistentVolume& disk);
-// For a volume of the checkpoint, when an agent starts. Adopts data, and makes the folder that an
-// earlier release did not make. A folder that is lost is not made again.
+// Prepares a volume from the checkpoint when the agent starts. It adopts data that are marked for
+// adoption, and creates the folder if an earlier release never created it. A folder that was lost
+// is not created again.
 [[nodiscard]] Result<void> recover_volume_data(const std::string& work,
                                                const PersistentVolume& volume);
 

@@ -26,7 +26,7 @@ std::vector<SurveyedVolume> VolumeSurvey::run() const {
   };
   const auto look_on = [&](PersistentVolume place) {
     if (place.source == DiskSource::Mount) return look_at(place);
-    // Without role and id this is the folder of all roles.
+    // `place` has no role and no id yet, so its folder is the parent folder of all roles.
     for (const PersistentVolume& named : volumes_below(place.folder(work))) {
       place.role = named.role;
       place.id = named.id;

@@ -1,5 +1,5 @@
-// VolumeSurvey is a comparison of the volumes that an agent knows with what is on its disks. It
-// changes nothing, and can pass from one thread to another.
+// A VolumeSurvey compares the volumes that an agent knows with the data on its disks. It changes
+// nothing, and can be passed to another thread.
 #pragma once
 
 #include <cstdint>
@@ -14,23 +14,27 @@ namespace meseta {
 struct SurveyedVolume {
   enum class State : std::uint8_t {
     Ready,
-    Missing,  // The agent knows it, but no task can have it.
-    Unknown,  // Data that belong to no volume. On a Mount disk role and id can be empty.
+    Missing,  // The agent knows the volume, but no task can use it.
+    // The data belong to no known volume. On a Mount disk, the role and the id can be empty.
+    Unknown,
   };
   PersistentVolume volume;
   std::string path;
   State state = State::Ready;
-  std::string why;  // It is missing.
+  std::string why;  // The reason why the volume is missing. It is empty in the other states.
 };
 
 struct VolumeSurvey {
-  std::string work;  // The agent's folder.
+  std::string work;  // The agent's work folder.
   std::vector<PersistentVolume> offered;
-  std::vector<PersistentVolume> set_aside;  // They do not fit the agent's resources.
-  std::vector<PersistentVolume> disks;      // Path and Mount disks: only `source` and `root`.
-  std::set<std::string> claimed;            // The folders of all volumes of the process.
+  // The volumes that are not offered because they do not fit the agent's resources.
+  std::vector<PersistentVolume> set_aside;
+  // The agent's Path and Mount disks. Only `source` and `root` are set.
+  std::vector<PersistentVolume> disks;
+  std::set<std::string> claimed;  // The folders of all volumes of all agents in this process.
 
-  // Waits for the disks.
+  // Examines the disks, and returns the state of each known volume and of any unknown data. It
+  // blocks on disk I/O.
   [[nodiscard]] std::vector<SurveyedVolume> run() const;
 };
 

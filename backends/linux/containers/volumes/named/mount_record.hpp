@@ -1,7 +1,8 @@
-// MountRecord is a file that says that a plugin may have mounted a volume for a container.
+// A MountRecord is a file that records that a volume plugin may have mounted a volume for a
+// container.
 //
-// It is on the disk before the call Mount, and is removed after Unmount. It has no options, which
-// can be passwords.
+// The file is written before the plugin's Mount is called, and is removed after its Unmount. It
+// does not store the driver's options, because they can contain passwords.
 #pragma once
 
 #include <string>
@@ -13,15 +14,18 @@
 namespace meseta {
 
 struct MountRecord {
-  std::string id;  // The file's name, and the ID in the calls.
+  // The name of the record's file, which is also the ID in the calls to the plugin.
+  std::string id;
   std::string driver;
   std::string name;
   std::string container;
   TaskId task;
 
-  // `work`: the agent's folder. If it is a copy, the records of the original are dropped.
+  // Reads all records in the agent's work folder `work`. If that folder is a copy of another work
+  // folder that still exists, the copied records are deleted.
   [[nodiscard]] static std::vector<Result<MountRecord>> read_all(const std::string& work);
-  // The task's name must stay in its thread, so text() is apart from the write.
+  // Returns the content of the record's file. It is separate from write(), which runs in another
+  // thread, because the task's name may only be used in the thread that owns it.
   [[nodiscard]] std::string text(const std::string& work) const;
   [[nodiscard]] static Result<void> write(const std::string& work, const std::string& id,
                                           const std::string& text);

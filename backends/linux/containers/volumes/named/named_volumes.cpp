@@ -33,7 +33,9 @@ bool is_plain_volume_name(const std::string& name) {
          });
 }
 
-// Some plugins take a server's path or options as a name. Others make a path of it, unchecked.
+// Returns true if `name` may be passed to a plugin. Most characters are allowed, because some
+// plugins take a server's path or options as the name. `..` is refused, because other plugins use
+// the name as a path without checking it.
 bool is_plugin_volume_name(const std::string& name) {
   return !name.empty() && name.size() <= kVolumeNameMax && !name.starts_with('.') &&
          (name + "/").find("/../") == std::string::npos &&
@@ -44,7 +46,9 @@ bool has_agent_rights(const ContainerConfig& container) {
   return !container.owner || container.owner->uid == 0;
 }
 
-// A driver runs as root, and options can make it mount any folder or device.
+// Checks the driver options of `volume`. Tasks that are not root may use only the options that the
+// operator allows, because a driver runs as root and options can make it mount any folder or
+// device.
 Result<void> check_driver_options(const api::Container::Volume& volume, bool root,
                                   const NamedVolumeOptions& options) {
   std::set<std::string> keys;
@@ -68,7 +72,8 @@ Result<void> take_named_volume(api::Container::Volume& volume, const ContainerCo
   if (volume.path.empty()) return refuse("name: is empty");
   TRY(check_driver_options(volume, root, options));
   if (container.wants.type == api::Container::Type::Docker) return {};
-  if (volume.path.starts_with('/')) {  // As in `docker run --volume`, whatever the driver is.
+  // An absolute path is a host path regardless of the driver, as in `docker run --volume`.
+  if (volume.path.starts_with('/')) {
     volume.from = api::Container::Volume::From::Host;
     return {};
   }
@@ -96,7 +101,9 @@ Result<void> take_named_volume(api::Container::Volume& volume, const ContainerCo
   return {};
 }
 
-// The first task decides. Root could mount the folder by its path, so it is not refused.
+// Checks that `role` is listed in the volume's file of roles at `path`. The first task that uses
+// the volume creates the file with its own role. A root task is always admitted, because it could
+// mount the folder by its path anyway.
 Result<void> admit_to_volume(const std::string& path, const std::string& role, bool root) {
   static std::mutex first;
   const std::lock_guard lock(first);
@@ -117,7 +124,8 @@ std::uint64_t mount_of(const std::string& path) {
                                               : makedev(about.stx_dev_major, about.stx_dev_minor);
 }
 
-// Without its disk a volume would begin again, empty.
+// Fails if the volume was on a separate disk that is not mounted at the moment, because the volume
+// would silently start out empty. Records the separate disk when it is first seen.
 Result<void> check_disk_of(const std::string& work, const std::string& name) {
   const std::string all = named_volumes_in(work);
   const std::string note = all + "/on_disks/" + name;
@@ -172,7 +180,8 @@ void NamedVolumes::plan_mounted(const std::vector<std::string>& folders,
   if (options.chown) plan.given_volumes = folders;
 }
 
-// Plans have no `..`, and that can follow a link.
+// The path is made canonical, because a plan must not contain `..`. Removing `..` as text would be
+// wrong if it follows a symbolic link.
 std::string named_volumes_in(const std::string& work) {
   std::error_code error;
   const std::filesystem::path real = std::filesystem::canonical(work, error);

@@ -1,11 +1,11 @@
-// NamedVolumes are the volumes of the type DOCKER_VOLUME that one container asks for.
+// NamedVolumes holds the volumes of the type DOCKER_VOLUME that one container requests.
 //
-//     WORK/named_volumes/local/NAME/roles    the roles that can use it, one a line
+//     WORK/named_volumes/local/NAME/roles    the roles that may use the volume, one per line
 //                                  /...      see init/named_volumes.hpp
-//                       /on_disks/NAME       it was on another file system, which it needs
+//                       /on_disks/NAME       marks a volume that needs its own mounted disk
 //                       /mounts/ID           see mount_record.hpp
 //
-// Nothing is made, and no plugin is called, before a containerizer has accepted the container.
+// Nothing is created, and no plugin is called, until a containerizer has accepted the container.
 #pragma once
 
 #include <string>
@@ -20,25 +20,31 @@ namespace meseta {
 struct NamedVolumes {
   struct OfPlugin {
     api::Container::Volume volume;
-    std::string source;  // Stands in the plan until the plugin has named a folder.
+    // A placeholder for the mount's source in the plan, until the plugin has returned the real
+    // folder.
+    std::string source;
   };
-  std::vector<std::string> local;  // Names.
+  std::vector<std::string> local;  // The names of the volumes that use the driver `local`.
   std::vector<OfPlugin> plugins;
 
-  // Checks them, and replaces them by paths of the host, unless the Docker engine provides them.
+  // Checks the named volumes of `container`, and replaces them in `container` with paths on the
+  // host. The volumes of a Docker container are not replaced, because the Docker engine provides
+  // them.
   [[nodiscard]] static Result<NamedVolumes> take_from(ContainerConfig& container,
                                                       const NamedVolumeOptions& options);
-  // Refused: also if one belongs to other roles. An empty `role` is `*`.
+  // Creates the folders of the local volumes and adds them to `plan`. Fails, among other reasons,
+  // if a volume belongs only to other roles. An empty `role` means `*`.
   [[nodiscard]] Result<void> make_local(const ContainerConfig& container, const std::string& role,
                                         ContainerPlan& plan) const;
-  // `folders`: where each of `plugins` is mounted.
+  // Replaces the placeholders in `plan` with `folders`, which holds the mount point for each
+  // element of `plugins`.
   void plan_mounted(const std::vector<std::string>& folders, const NamedVolumeOptions& options,
                     ContainerPlan& plan) const;
 };
 
-// The path of `named_volumes` in the folder `work` of an agent.
+// Returns the path of the folder `named_volumes` in the agent's work folder `work`.
 [[nodiscard]] std::string named_volumes_in(const std::string& work);
-// Makes `path` in there. No other user can reach it.
+// Creates the folder `path` below the folder `named_volumes`, which no other user can access.
 [[nodiscard]] Result<void> make_in_named_volumes(const std::string& work, const std::string& path);
 
 }  // namespace meseta

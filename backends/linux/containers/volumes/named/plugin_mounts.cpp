@@ -8,7 +8,8 @@ namespace meseta {
 namespace {
 
 constexpr Duration kUnmountPauseMax = minutes(5);
-// A plugin also refuses to unmount what it has not mounted, and the protocol does not tell why.
+// An Unmount is abandoned after this many refusals. A plugin also refuses to unmount a volume that
+// it has not mounted, and the protocol cannot distinguish that from other refusals.
 constexpr int kUnmountRefusalsMax = 20;
 constexpr Duration kRecoveredMountInterval = seconds(10);
 constexpr Duration kLastUnmountsMax = seconds(10);
@@ -59,7 +60,9 @@ void PluginMounts::recover() {
   }
 }
 
-// An agent that has lost its checkpoint does not know the container, and never releases it.
+// Periodically checks a recovered mount, and releases it when its container has ended. This is
+// needed because an agent that has lost its checkpoint does not know the container, and would never
+// release it.
 void PluginMounts::watch(const UseRef& use) {
   later(kRecoveredMountInterval, [this, use] {
     if (use->state != State::Mounted) return;
@@ -114,7 +117,7 @@ bool PluginMounts::awaited(const Use& use) const {
   return found != containers_.end() && found->second.mounted != nullptr;
 }
 
-// Begins the volume's next mount or unmount.
+// Starts the next mount or unmount for the volume `key`, unless a call is already in progress.
 void PluginMounts::advance(const Key& key) {
   const auto found = volumes_.find(key);
   if (found == volumes_.end() || found->second.calling) return;
@@ -140,7 +143,7 @@ void PluginMounts::advance(const Key& key) {
     return later({}, [this, use, why = plugin.error().message] { activated(use, {why}); });
   }
   use->plugin = *std::move(plugin);
-  // Each time, as the plugin may have restarted.
+  // Activate the plugin before every mount and unmount, because it may have restarted.
   call(use, "Plugin.Activate", "", &PluginMounts::activated);
 }
 
@@ -167,7 +170,8 @@ void PluginMounts::activated(const UseRef& use, const Answer& answer) {
   call(use, "VolumeDriver.Get", "", &PluginMounts::looked_up);
 }
 
-// Some plugins refuse to create a volume that exists.
+// Handles the answer to Get. Create is called only for a missing volume, because some plugins
+// refuse to create a volume that exists.
 void PluginMounts::looked_up(const UseRef& use, const Answer& answer) {
   const bool missing = answer.failure.empty()
                            ? plugin_field(plugin_field(answer.body, "Volume"), "Name").text.empty()
@@ -216,7 +220,8 @@ void PluginMounts::finish(const UseRef& use, State state, const Answer& answer) 
   Volume& volume = volumes_.at(key_of(*use));
   volume.calling = nullptr;
   settle(use, state, answer.failure);
-  // Otherwise each of those that wait would add a timeout.
+  // If the plugin gave no usable answer, also fail the other uses that wait for this volume.
+  // Otherwise each of them would wait for its own timeout in turn.
   if (!answer.failure.empty() && !answer.refused) {
     for (const UseRef& other : volume.uses) {
       if (other->state == State::Wanted) settle(other, State::Gone, answer.failure);

@@ -1,14 +1,16 @@
-// PluginMounts are the mounts that volume plugins hold for the containers of one agent.
+// PluginMounts manages the mounts that volume plugins provide for the containers of one agent.
 //
 //     Activate --> Get --> Create, if it is missing --> record --> Mount ... Unmount --> no record
 //
-// 1. Each use of a volume has a Mount and an Unmount with an ID of its own, as with Docker.
-// 2. A volume has one call at a time. No thread and no other volume waits for it.
-// 3. After a failure or a crash, the plugin may not have counted a use. Its Unmount then waits
-// until
-//    no container has the volume: a plugin that ignores IDs would take it away from that one.
+// 1. As in Docker, each use of a volume has one Mount and one Unmount call with its own ID.
+// 2. Only one call per volume is in progress at a time. A call blocks no thread and no other
+//    volume.
+// 3. After a failure or a crash, it is unknown whether the plugin has counted a use. The Unmount
+//    for that use then waits until no container uses the volume, because a plugin that ignores
+//    IDs would unmount the volume for that container too.
 //
-// It lives in a shared_ptr, in the reactor's thread. Callbacks come later, and not after its end.
+// The object must be owned by a shared_ptr and used only in the reactor's thread. Callbacks are
+// called asynchronously, and never after the object has been destroyed.
 #pragma once
 
 #include <chrono>
@@ -29,17 +31,20 @@ namespace meseta {
 
 class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
  public:
-  // `work`: the agent's folder. `observer` is told the steps `mount` and `unmount`.
+  // `work` is the agent's work folder. `observer` receives a report for each `mount` and `unmount`
+  // step.
   PluginMounts(Reactor& reactor, std::string work, NamedVolumeOptions options,
                ContainerObserver observer);
 
-  // Takes over the mounts of earlier processes.
+  // Takes over the mounts that earlier agent processes have recorded.
   void recover();
-  // For an agent that stops: tries once to unmount what no container uses. Blocks up to 10 s.
+  // Makes one attempt to unmount the volumes that no container uses. An agent calls it when it
+  // stops. It blocks for up to 10 s.
   static void unmount_unused(const std::string& work, const NamedVolumeOptions& options,
                              const ContainerObserver& observer = {});
 
-  // `done` gets a folder for each volume. release() must follow, also after a failure.
+  // The folders at which a container's volumes are mounted, one per volume. mount() passes them to
+  // `done`. After mount(), release() must be called, even if the mount failed.
   using Folders = std::vector<std::string>;
   void mount(const TaskId& task, const std::string& container,
              const std::vector<NamedVolumes::OfPlugin>& volumes,
@@ -47,7 +52,8 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
   [[nodiscard]] bool has(const std::string& container) const {
     return containers_.contains(container);
   }
-  // Cancels mount(). Calls `done` when each mounted volume has had one attempt to unmount it.
+  // Unmounts the container's volumes, and cancels a pending mount(). Calls `done` after one attempt
+  // has been made to unmount each mounted volume.
   void release(const std::string& container, std::function<void()> done);
 
  private:
@@ -56,7 +62,7 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
   struct Use {
     MountRecord record;
     State state = State::Wanted;
-    std::string options;  // JSON.
+    std::string options;  // The driver options as a JSON object.
     std::string folder;
     VolumePlugin plugin;
     std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();
@@ -73,7 +79,8 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
     std::function<void(const Result<Folders>&)> mounted;
     std::function<void()> released;
   };
-  using Key = std::pair<std::string, std::string>;  // Driver and name.
+  // A volume is identified by its driver and its name.
+  using Key = std::pair<std::string, std::string>;
   using Next = void (PluginMounts::*)(const UseRef&, const Answer&);
 
   [[nodiscard]] static Key key_of(const Use& use) { return {use.record.driver, use.record.name}; }
@@ -81,7 +88,8 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
   void add(const UseRef& use);
   void watch(const UseRef& use);
   void advance(const Key& key);
-  // `fields`: follow the volume's name.
+  // Calls `method` of the plugin, and passes the answer to `next`. `fields` is JSON text that is
+  // added to the request after the volume's name.
   void call(const UseRef& use, const char* method, const std::string& fields, Next next);
   void activated(const UseRef& use, const Answer& answer);
   void looked_up(const UseRef& use, const Answer& answer);

@@ -18,7 +18,8 @@ namespace meseta {
 namespace {
 
 constexpr off_t kPluginFileBytesMax = 64 << 10;
-constexpr std::size_t kPluginWordsMax = 1'000;  // Bytes of an error that a status shows.
+// The most bytes of a plugin's error message that a task's status shows.
+constexpr std::size_t kPluginWordsMax = 1'000;
 constexpr const char* kPluginMediaType = "application/vnd.docker.plugins.v1.2+json";
 
 Result<VolumePlugin> plugin_at(std::string url, const JsonValue& tls) {
@@ -67,7 +68,8 @@ VolumePlugin::Answer plugin_answer(const ErrorOr<HttpResponse>& response) {
     return {.failure = "no answer within --docker-volume-plugin-timeout"};
   if (!response) {
     const std::string& why = response.error().message;
-    // What follows a semicolon is advice for calls of daemons.
+    // Drop the text after a semicolon. It is advice about calls between Meseta's daemons, which
+    // does not apply to plugins.
     return {.failure = why.substr(0, why.find(';'))};
   }
   auto body = parse_json(response->body);

@@ -1,4 +1,4 @@
-// VolumePlugin is a server that speaks Docker's protocol for volume plugins.
+// VolumePlugin is a client for a server that implements Docker's protocol for volume plugins.
 #pragma once
 
 #include <functional>
@@ -18,21 +18,26 @@ struct VolumePlugin {
   std::shared_ptr<const Tls> tls;
   Duration timeout;
 
-  // By a file DRIVER.sock, .spec or .json. Refused: there is none, or the first is invalid.
+  // Finds the plugin for `driver` through a file DRIVER.sock, DRIVER.spec or DRIVER.json in the
+  // plugin folders. Fails if there is no such file, or if the first file found is invalid.
   [[nodiscard]] static Result<VolumePlugin> find(const std::string& driver,
                                                  const NamedVolumeOptions& options);
 
   struct Answer {
-    std::string failure;   // Empty: done.
-    bool refused = false;  // By the plugin. After any other failure the effect is unknown.
+    std::string failure;  // The error message, or empty if the call succeeded.
+    // True if the plugin itself refused the call. After any other failure, it is unknown whether
+    // the call took effect.
+    bool refused = false;
     JsonValue body;
   };
-  // `method`: such as `VolumeDriver.Mount`. Calls `done` once, later.
+  // Calls `method`, such as `VolumeDriver.Mount`, with the request body `json`. Calls `done` once,
+  // asynchronously.
   void call(Reactor& reactor, const std::string& method, const std::string& json,
             std::function<void(const Answer&)> done) const;
 };
 
-// Docker ignores the case of names. A missing field is null.
+// Returns the field `name` of `object`, or a JSON null if it is missing. As in Docker, the case of
+// the name is ignored.
 [[nodiscard]] const JsonValue& plugin_field(const JsonValue& object, const char* name);
 
 }  // namespace meseta
