@@ -1,13 +1,13 @@
-// The fullness of an agent is how much data and load it has, compared with the other agents that
-// could take a new volume. The emptiest agent gets the volume.
+// The fullness of an agent measures how much data and load the agent has, compared with the other
+// agents that could take a new volume. The agent with the lowest fullness gets the volume.
 //
-// It is the sum of two shares. One is the disk that is taken on the agent, as a share of the most
-// that any of the agents would have with the new volume. This share does not depend on the size of
-// the disk, so the machine with the largest disk does not get every database. The other is the
-// share of the agent's processors or memory that is taken, whichever is higher.
+// Fullness is the sum of two fractions. The first is the disk in use on the agent, divided by the
+// most that any of the agents would use after adding the new volume. It does not depend on the size
+// of the disk, so the machine with the largest disk does not get every database. The second is the
+// fraction of the agent's CPUs or memory that is in use, whichever is higher.
 //
-// All that is not offered counts as taken. So the volumes and tasks of all namespaces and of other
-// frameworks count, although a scheduler is not told of them.
+// Everything that is not offered counts as in use. So the volumes and tasks of other namespaces and
+// frameworks count too, although the scheduler does not know them.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,9 @@ namespace meseta::services {
 
 // The unreserved resources of an agent.
 struct AgentCapacity {
-  Quantities total;  // Empty: it is unknown, and counts as the most that any of the agents offers.
+  // The agent's total resources. If empty, the total is unknown and is assumed to be the most that
+  // any of the agents offers.
+  Quantities total;
   Quantities offered;
 };
 

@@ -1,8 +1,9 @@
-// AgentRoster is what the scheduler of services knows of the agents: which there are, and which
-// its instances must leave.
+// AgentRoster is what the scheduler of services knows about the agents: which agents exist, and
+// which agents its instances must leave.
 //
-// A master tells its namespaces all agents. Any other scheduler knows those that were offered or
-// had an instance within kMemory, so it does not know an agent that is full.
+// A scheduler that runs in the master is given the list of all agents. Any other scheduler knows
+// only the agents that were offered or had one of its instances within the last kMemory, so it does
+// not know an agent that is full.
 #pragma once
 
 #include <map>
@@ -17,7 +18,8 @@ namespace meseta::services {
 class AgentRoster {
  public:
   static constexpr Duration kMemory = minutes(1);
-  static constexpr Duration kMaintenanceLead = hours(1);  // Instances leave so long before it.
+  // How long before an agent's maintenance the instances begin to leave that agent.
+  static constexpr Duration kMaintenanceLead = hours(1);
 
   explicit AgentRoster(std::shared_ptr<TextMatchers> matchers) : filter_(std::move(matchers)) {}
 
@@ -25,34 +27,38 @@ class AgentRoster {
   [[nodiscard]] bool told() const { return told_; }
   void note_offers(std::span<const Offer> offers, Time now);
   void note_failed(AgentId agent);
-  // Forgets what a subscription has said.
+  // Forgets the inverse offers of the previous subscription, and the agents that were known only
+  // from its offers.
   void reset();
-  // Begins or ends the search for agents in offers.
+  // Starts or stops collecting agents from the offers that arrive.
   void watch(bool watching, Time now);
-  // From then on it has seen the agents that are offered.
+  // Returns the time from which the roster can be assumed to have seen all agents that are being
+  // offered.
   [[nodiscard]] Time complete_at() const;
 
-  // The agents that should have an instance of a service with `instances: all`, sorted.
+  // Returns the sorted agents that should each run an instance of a service with `instances: all`.
   [[nodiscard]] std::vector<AgentId> matching(const Service& service, Time now);
   // Returns false only if the agent is known not to meet the constraints.
   [[nodiscard]] bool may_match(AgentId agent, const std::vector<Constraint>& constraints);
   [[nodiscard]] std::string hostname(AgentId agent) const;
   [[nodiscard]] bool has_gpus(AgentId agent) const;
-  // Why it is not offered, such as `is away`. Empty if there is no known reason.
+  // Returns the reason why the agent is not being offered, such as `is away`. Returns an empty
+  // string if no reason is known.
   [[nodiscard]] std::string absence(AgentId agent) const;
 
   void note_leaving(std::span<const InverseOffer> offers);
   void note_staying(std::span<const OfferId> offers);
   // Returns the latest request to drain the agent, or null.
   [[nodiscard]] const InverseOffer* drain_of(AgentId agent) const;
-  // Returns when the agent becomes unavailable by the wall clock, or kTimeMax.
+  // Returns the wall-clock time at which the agent is planned to become unavailable, or kTimeMax.
   [[nodiscard]] Time maintenance_of(AgentId agent) const;
   // Accepts the inverse offers of agents that have no instance left.
   void release(const State& state, Calls& calls);
 
  private:
   struct Entry {
-    Ref<AgentInfo> info;  // Null if it is known only by an instance.
+    // The agent's description. Null if the agent is known only because an instance runs on it.
+    Ref<AgentInfo> info;
     bool offered = true;
     Time seen;
   };

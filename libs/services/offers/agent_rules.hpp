@@ -1,5 +1,5 @@
-// AgentRules is the placement rules of a scenario, as far as they concern services. Real agents
-// have none.
+// AgentRules is the interface through which services obey the placement rules of a simulated
+// scenario. A real cluster has no such rules.
 #pragma once
 
 #include <functional>
@@ -21,20 +21,25 @@ class AgentRules {
   AgentRules& operator=(const AgentRules&) = delete;
   virtual ~AgentRules() = default;
 
-  // With its labels as attributes. The master does not know these.
+  // Returns the agent with its labels from the scenario added as attributes. The master does not
+  // know these labels.
   [[nodiscard]] virtual Ref<AgentInfo> labelled(const AgentInfo& agent) const = 0;
-  // Whether it takes no instance, whatever else runs.
+  // Returns true if the rules forbid all instances on this agent, regardless of which other tasks
+  // are running.
   [[nodiscard]] virtual bool closed(const AgentInfo& agent) const = 0;
-  // The rule that forbids one more instance there, or nothing.
+  // Returns the rule that forbids one more instance of the service on this agent, or an empty
+  // string if no rule does.
   [[nodiscard]] virtual std::string violation(const Service& service,
                                               const AgentInfo& agent) const = 0;
-  // For a demand: the labelled agents without a violation that `suits` accepts. No value: there is
-  // none.
+  // Returns constraints for a demand that select the agents on which the service violates no rule
+  // and which `suits` accepts. `suits` gets each agent with its labels. Returns nothing if there is
+  // no such agent.
   [[nodiscard]] virtual std::optional<std::vector<ConstraintGroup>> groups(
       const Service& service, const std::function<bool(const AgentInfo&)>& suits,
       Time now) const = 0;
 
-  // Counts one more instance, until the next recount().
+  // Counts one more instance of the service on this agent. It counts until the next call of
+  // recount().
   virtual void add(const Service& service, const AgentInfo& agent) = 0;
   virtual void recount(const Service& service) = 0;
 };

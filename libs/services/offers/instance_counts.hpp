@@ -1,4 +1,5 @@
-// InstanceCounts is the number of instances of one service in each place and on each host.
+// InstanceCounts holds the number of one service's instances on each host and in each place, such
+// as a zone.
 #pragma once
 
 #include <map>
@@ -17,7 +18,8 @@ struct InstanceCounts {
     std::map<std::string, std::uint32_t> numbers;
     Lookup<std::string, std::uint32_t, NameHash> known;  // A hash index of `numbers`.
     placement::SpreadCounts staying;
-    placement::SpreadCounts all;  // With those that are being replaced.
+    // The number of all instances, including the instances that are being replaced.
+    placement::SpreadCounts all;
 
     std::uint32_t number(const std::string& name) {
       const auto [number, is_new] = known.insert(name, static_cast<std::uint32_t>(known.size()));
@@ -56,7 +58,8 @@ struct InstanceCounts {
     return !places.all.allows(spread_of(task), {.place = place});
   }
 
-  // Whether an instance after so many more would only replace one that still serves.
+  // Returns true if, after `more` further launches, the next instance would only replace an
+  // instance that is still serving.
   [[nodiscard]] bool only_moves(const Service& service, std::size_t more) const {
     return !service.terms.job && serving + more >= service.terms.instances + service.canaries();
   }

@@ -1,4 +1,5 @@
-// The shape of an instance is what it needs of an agent, as a part of a demand.
+// The shape of an instance describes, as part of a demand, the resources that the instance needs on
+// an agent.
 #pragma once
 
 #include <string>
@@ -9,12 +10,14 @@
 
 namespace meseta::services {
 
-// A shape has the name of its service. That of a slot goes on with this mark, and the slot.
+// A shape is named after its service. For an instance with a slot, the name continues with this
+// character and the slot, as in `db@0`.
 inline constexpr char kSeatMark = '@';
 
 [[nodiscard]] DemandShape shape_of(const std::string& name, const TaskSpec& task,
                                    const std::vector<Port>& ports);
-// `wanted`, with the numbers of `before` where it leaves them open.
+// Returns `wanted`, where each port that allows any host port gets the host port at the same
+// position in `before`, unless that port is already taken in `wanted`.
 [[nodiscard]] std::vector<Port> same_ports(std::vector<Port> wanted,
                                            const std::vector<Port>& before);
 

@@ -1,5 +1,5 @@
-// NameHash lets a Lookup have the names of hosts and places as keys, without copying them into
-// Texts.
+// NameHash is a hash function that lets a Lookup use the names of hosts and places as keys, without
+// copying them into Text objects.
 #pragma once
 
 #include <cstddef>

@@ -1,9 +1,9 @@
-// OfferRanking finds the best offer for each next instance of a service, in logarithmic time.
+// OfferRanking finds the best offer for each successive instance of a service, in logarithmic time.
 //
-// An instance makes the rank of its agent worse, and that of all agents in its place. The order
-// within the place stays the same for all other agents. So each place has its own queue of offers,
-// and another queue has the places, by their best offers. Ranks only get worse, so an entry is
-// brought up to date only when it is first.
+// Placing an instance worsens the rank of its agent, and the ranks of all other agents in the same
+// place. The order of those other agents among themselves does not change. So each place has its
+// own queue of offers, and a further queue orders the places by their best offers. Ranks only get
+// worse, so an entry needs to be updated only when it reaches the front of its queue.
 #pragma once
 
 #include <compare>
@@ -19,7 +19,8 @@ namespace meseta::services {
 
 class OfferRanking {
  public:
-  // The lowest is the best. offer_pool.hpp explains the order.
+  // The rank of an offer. Ranks are compared field by field, and the lowest rank is the best.
+  // offer_pool.hpp explains the order.
   struct Rank {
     std::uint32_t failures = 0;
     bool failing = false;
@@ -27,22 +28,30 @@ class OfferRanking {
     bool not_kept = false;
     std::uint32_t in_place = 0;
     bool untried = false;
-    std::uint32_t unmet = 0;        // See Fitness in abilities/needs.hpp.
-    std::uint32_t on_host = 0;      // Instances of the service that stay on the agent.
-    std::uint32_t all_on_host = 0;  // The same, plus the instances that are being replaced.
-    std::uint32_t fullness = 0;     // See agent_fullness.hpp. 0 unless a volume is placed.
+    // The task's non-essential needs that the agent does not meet. See Fitness in
+    // abilities/needs.hpp.
+    std::uint32_t unmet = 0;
+    // The number of the service's instances that will stay on the agent.
+    std::uint32_t on_host = 0;
+    // The number of the service's instances on the agent, including the instances that are being
+    // replaced.
+    std::uint32_t all_on_host = 0;
+    // How full the agent is, see agent_fullness.hpp. It is 0 unless a volume is being placed.
+    std::uint32_t fullness = 0;
     std::size_t candidate = 0;
 
     auto operator<=>(const Rank&) const = default;
   };
   using RankOf = std::function<Rank(std::size_t candidate)>;
 
-  // `places` has the number of each candidate's place.
+  // `places` has one element for each candidate offer, which is the number of the place that the
+  // offer's agent is in.
   OfferRanking(const std::vector<std::uint32_t>& places, RankOf rank_of);
 
   [[nodiscard]] std::optional<std::size_t> best();
-  void drop_best();   // Directly after best().
-  void rank_again();  // After ranks have become better.
+  // Removes the candidate that best() has just returned. Call it directly after best().
+  void drop_best();
+  void rank_again();  // Recomputes all ranks. It must be called after any rank has become better.
 
  private:
   template <class Entry>
@@ -52,7 +61,7 @@ class OfferRanking {
   void queue(std::vector<std::vector<Rank>> by_place);
 
   RankOf rank_of_;
-  std::vector<Queue<Rank>> offers_;  // By place.
+  std::vector<Queue<Rank>> offers_;  // One queue of offers for each place.
   Queue<std::pair<Rank, std::size_t>> places_;
 };
 

@@ -16,7 +16,8 @@ namespace meseta::services {
 
 namespace {
 
-// Victims are chosen by then, and the master finds their room again for the wider shape.
+// How long a demand is restricted to the places with the fewest instances. By then the master has
+// chosen its victims, and it assigns their resources to the unrestricted shape as well.
 constexpr Duration kEmptiestPlacesFor = seconds(2);
 constexpr Duration kSamePortsFor = seconds(30);
 
@@ -43,7 +44,7 @@ ConstraintGroup only_host(const std::string& hostname) {
   return {{for_master({"hostname", Constraint::Kind::Equals, false, hostname})}};
 }
 
-// What OfferPool::place() asks of an agent.
+// Returns the constraints that an agent must meet for OfferPool::place() to choose it.
 std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& task,
                                       const InstanceCounts& counts) {
   std::vector<Constraint> all = task.constraints;
@@ -118,7 +119,8 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
                                                          std::vector<Constraint> constraints,
                                                          const std::set<AgentId>& unable,
                                                          Time now) {
-  // A master can exclude only a few names. Beyond that, the groups list the allowed agents.
+  // A demand can exclude only a limited number of hostnames. With more unable agents, the demand
+  // lists the allowed agents instead.
   const bool names_unable = rules_ != nullptr || unable.size() <= kHostsMax;
   for (auto id = unable.begin(); names_unable && id != unable.end(); ++id)
     constraints.push_back(other_than("hostname", agents_.at(*id)->hostname.str()));
@@ -135,7 +137,9 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
     return Groups{std::move(group)};
   }
   std::set<std::string> matching;
-  std::set<std::string> others;  // Agents can share a hostname.
+  // The hostnames of the agents that do not match. Several agents can share a hostname, so a
+  // hostname is used only if all of its agents match.
+  std::set<std::string> others;
   for (const auto& [id, agent] : agents_) {
     (!unable.contains(id) && meets(constraints, *agent) ? matching : others)
         .insert(agent->hostname.str());
@@ -144,7 +148,8 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
   for (const std::string& host : matching) {
     if (!others.contains(host)) groups.push_back(only_host(host));
   }
-  if (groups.size() > kHostsMax) {  // They take turns.
+  // There are too many hosts for one demand, so rotate through them over time.
+  if (groups.size() > kHostsMax) {
     const auto turn = static_cast<std::size_t>(now.ns / OfferRequests::kLookPauseMax.ns);
     const auto first = static_cast<std::ptrdiff_t>(turn * kHostsMax % groups.size());
     std::rotate(groups.begin(), groups.begin() + first, groups.end());
@@ -161,7 +166,9 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   const Service& service = *need.service;
   const bool compares = !task.spread.empty() || !task.data.empty();
   if (compares || task.container.all_gpus) need.unseen += count;
-  if (task.container.all_gpus) {  // No shape can ask for another amount on each agent.
+  // The number of GPUs differs between agents, which a shape cannot express. So use the offers of
+  // all agents instead.
+  if (task.container.all_gpus) {
     need.reviews = true;
     return;
   }
@@ -178,12 +185,15 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   auto groups = groups_for(need, conditions, unable, now);
   if (!groups) return;
   shape.constraints = *std::move(groups);
-  // Each instance changes which places are open.
+  // With `spread`, ask for one instance at a time, because each launch changes which places may
+  // take another instance.
   const std::uint32_t most = task.spread.empty() ? OfferRequests::kCopiesMax : 1;
   need.rooms.push_back({.role = task.role, .copies = {make_ref(shape), std::min(count, most)}});
   if (task.spread.empty()) return;
 
-  std::uint32_t fewest = told_ ? UINT32_MAX : 0;  // A full agent may never have been offered.
+  // Without the list of all agents, assume that an empty place exists, because a full agent may
+  // never have been offered.
+  std::uint32_t fewest = told_ ? UINT32_MAX : 0;
   for (const auto& [id, agent] : agents_) {
     if (!told_ || unable.contains(id) || !meets(conditions, *agent)) continue;
     const std::string place = property_of(*agent, task.spread).value_or("");
@@ -205,7 +215,8 @@ void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& 
   const auto agent = agents_.find(volume.agent);
   const bool known = agent != agents_.end();
   if (known && !takes(need, task, agent->first, *agent->second)) return;
-  // Only all offers show that it was changed from outside.
+  // Look at the offers of all agents regularly, because only they show whether someone else has
+  // changed the volume.
   need.reviews = need.reviews || known || !told_;
   const auto with_ports = [&](const std::vector<Port>& ports) {
     DemandShape shape =
@@ -239,7 +250,8 @@ void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
     std::map<Text, std::size_t> hosts;
     for (const auto& [id, agent] : agents_) ++hosts[agent->hostname];
     for (const InstanceSlot& slot : empty) {
-      if (!slot.agent.valid()) continue;  // See add_free().
+      // add_free() makes the demand for the slots that have no agent yet.
+      if (!slot.agent.valid()) continue;
       const auto agent = agents_.find(slot.agent);
       const TaskSpec& task = slot.version->task;
       if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||

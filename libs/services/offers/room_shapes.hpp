@@ -1,8 +1,10 @@
-// RoomShapes is how a service that waits describes its instances to a master that preempts.
+// RoomShapes builds the demands with which a waiting service describes its missing instances to a
+// master that preempts.
 //
-// The master ends tasks wherever a shape can be offered, so a shape admits only agents that the
-// service would take. The constraints of a shape hold for each attribute that is no text, and know
-// no `domain`. Where that matters, the shape names the hosts that are known to match.
+// The master kills tasks on any agent that matches a demanded shape, so a shape must match only
+// agents that the service would really use. The master's constraints are weaker than a service's:
+// an attribute that is not a text always passes them, and they cannot test `domain`. Where that
+// matters, the shape lists the hostnames that are known to match.
 #pragma once
 
 #include <map>
@@ -20,21 +22,24 @@ class RoomShapes {
  public:
   using Need = OfferRequests::Need;
 
-  static constexpr std::size_t kHostsMax = 200;  // In the shapes of one service.
+  // The maximum number of hostnames in the shapes of one service.
+  static constexpr std::size_t kHostsMax = 200;
 
-  // The host must outlive this.
+  // `host` must outlive this object.
   RoomShapes(const Host& host, std::shared_ptr<TextMatchers> matchers)
       : host_(host), owner_(host.owner()), filter_(std::move(matchers)) {}
 
   void obey(const AgentRules& rules) { rules_ = &rules; }
-  // Without tell() it knows the agents that were offered.
+  // Sets the list of all agents. If this function is never called, the object knows only the agents
+  // that were offered.
   void tell(std::span<const KnownAgent> agents);
   void note_offers(std::span<const Offer> offers);
   void note_failed(AgentId agent);
 
-  // For instances, or new volumes, that can choose their agent.
+  // Adds to `need` a demand for `count` instances or new volumes that can go on any suitable agent.
   void add_free(Need& need, const TaskSpec& task, std::uint32_t count, Time now);
-  // For the empty slots that have an agent, and for the volumes that are being deleted.
+  // Adds to `need` a demand for each empty slot that is tied to an agent. For a volume that is
+  // being created or deleted, it requests the offers of all agents instead.
   void add_slots(Need& need, std::span<const InstanceSlot> empty);
 
  private:
@@ -44,7 +49,8 @@ class RoomShapes {
   [[nodiscard]] bool takes(const Need& need, const TaskSpec& task, AgentId id,
                            const AgentInfo& agent);
   [[nodiscard]] bool master_can_test(const Constraint& constraint) const;
-  // No value: no agent is known to match.
+  // Converts `constraints` to constraints that the master can test, and excludes the agents in
+  // `unable`. Returns nothing if no agent is known to match.
   [[nodiscard]] std::optional<Groups> groups_for(Need& need, std::vector<Constraint> constraints,
                                                  const std::set<AgentId>& unable, Time now);
   void add_volume(Need& need, const TaskSpec& task, const DataVolume& volume);
@@ -52,7 +58,8 @@ class RoomShapes {
   const Host& host_;
   Owner owner_;
   AgentFilter filter_;
-  std::map<AgentId, Ref<AgentInfo>> agents_;  // Those that can be offered.
+  // The agents that can be offered, which excludes drained and deactivated agents.
+  std::map<AgentId, Ref<AgentInfo>> agents_;
   bool told_ = false;
   const AgentRules* rules_ = nullptr;
 };

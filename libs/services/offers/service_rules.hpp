@@ -1,4 +1,4 @@
-// rules_of() is the `constraints` and the `spread` of a service or a job as placement rules.
+// rules_of() converts the `constraints` and the `spread` of a service or a job to placement rules.
 #pragma once
 
 #include <string>
@@ -8,12 +8,14 @@
 
 namespace meseta::services {
 
-// Without its selector. An even spread is only preferred, so it is no rule.
+// Returns the task's `spread` as a rule that does not select any tasks yet. Only `spread_max` is
+// enforced, because an even spread is merely a preference.
 [[nodiscard]] inline placement::SpreadRule spread_of(const TaskSpec& task) {
   return {.per = task.spread, .skew_max = 0, .tasks_max = task.spread_max};
 }
 
-// Its instances have the label `service` with its name.
+// Returns the placement rules for the service `name`. In these rules, its instances have the label
+// `service` with the value `name`.
 [[nodiscard]] inline placement::Rules rules_of(const std::string& name, const TaskSpec& task) {
   placement::Rules made{
       .name = name, .labels = {{"service", name}}, .constraints = task.constraints};
