@@ -1,4 +1,5 @@
-// An Assignment is what the scheduler intends for one instance, before it asks the budget.
+// An Assignment is what the scheduler intends to do with one instance, before it checks the
+// DisruptionBudget.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +12,36 @@ namespace meseta::services {
 
 enum class Intent : std::uint8_t {
   Keep,
-  Replace,    // Another instance is to have its slot. It stops when the budget allows that.
-  Retire,     // Its version is right, but it is not wanted. It stops when the budget allows that.
-  Leave,      // Its slot has gone with a drained agent. It stops when `at_least` allows that.
-  Remove,     // It has no slot, and stops whatever the budget says.
-  Interrupt,  // It is a run whose drain is overdue. It is killed, but its result still counts.
-  Cancel,     // It is a run of a removed job. It is killed at once, even if its agent is away.
+  // Another instance will take over the slot. The instance stops when the disruption budget allows
+  // that.
+  Replace,
+  // The instance runs the right version, but is not needed. It stops when the disruption budget
+  // allows that.
+  Retire,
+  // The instance has lost its slot because its agent is being drained. It stops when `at_least`
+  // allows that.
+  Leave,
+  Remove,  // The instance has no slot. It stops regardless of the disruption budget.
+  // The instance belongs to a job, and the deadline for draining its agent has passed. It is
+  // killed, but its result still counts.
+  Interrupt,
+  // The instance belongs to a removed job. It is killed at once, even if its agent is unreachable.
+  Cancel,
 };
 
 struct Assignment {
   Instance* instance = nullptr;
   Intent intent = Intent::Keep;
-  // The version whose images its agent must have before it stops. Null: it waits for no image.
+  // The version whose images the agent must have pulled before this instance stops. Null if the
+  // instance need not wait for a pull.
   const Version* successor = nullptr;
-  bool shows_block = false;  // True if users are told when `at_least` keeps it running.
+  // True if users are told when `at_least` keeps this instance from stopping.
+  bool shows_block = false;
 };
 
 struct Assignments {
-  std::vector<Assignment> list;  // The instances get the budget in this order.
+  // One assignment for each instance, in the order in which the instances may use up the budget.
+  std::vector<Assignment> list;
   DisruptionBudget budget;
 };
 

@@ -10,7 +10,8 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kOfferWait = seconds(5);  // From the end of a backoff to the next launch.
+// The time that is allowed between the end of a backoff and the next launch.
+constexpr Duration kOfferWait = seconds(5);
 
 }  // namespace
 
@@ -19,8 +20,8 @@ DisruptionBudget::DisruptionBudget(const Service& service, bool has_slots)
       has_slots_(has_slots),
       reliable_(std::ranges::count_if(service.instances, &Instance::reliable)) {}
 
-// A new replica starts before an old one stops, so `at_once` allows no gap unless the order is
-// stop_first.
+// A new replica starts before an old replica stops. So `at_once` allows slots to be down only with
+// `order: stop_first`.
 DisruptionBudget DisruptionBudget::of_replicas(const Service& service) {
   const UpdateTerms& update = service.terms.update;
   DisruptionBudget budget(service, false);
@@ -37,7 +38,8 @@ DisruptionBudget DisruptionBudget::of_slots(const Service& service, std::int64_t
   return budget;
 }
 
-// With `instances: all` a drain lowers the number of instances, so that number is no bound there.
+// `at_least` is normally capped at the number of instances. With `instances: all` it is not,
+// because a drain lowers that number.
 bool DisruptionBudget::violates_at_least(const Instance& instance) const {
   if (!instance.healthy || instance.departure.forced) return false;
   const Terms& terms = service_.terms;
@@ -62,7 +64,8 @@ void DisruptionBudget::spend_surplus(const Instance& instance) {
   CHECK(reliable_ >= 0);
 }
 
-// If the agent of a slot cannot pull, its instance serves on, and the other slots have their turns.
+// If the agent of a slot cannot pull the image, its instance keeps serving and reserves no budget,
+// so that the other slots can be updated.
 void DisruptionBudget::reserve(const Instance& instance) {
   if (!has_slots_) return spend(instance);
   if (!fails_launches(service_, instance.agent)) down_ = down_without(instance) + 1;

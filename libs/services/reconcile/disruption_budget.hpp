@@ -1,12 +1,12 @@
 // A DisruptionBudget says whether an instance of a service may stop now.
 //
-// Updates, scaling, drains and moves of data share one budget, which the reconciler computes for
-// each walk through the instances. It has three rules:
+// Updates, scaling, drains and moves of data share one budget, which the reconciler computes anew
+// for each pass over the instances. It has three rules:
 //
 //  1. A healthy instance stops only if `at_least` other instances are reliable.
-//  2. A healthy instance stops only while fewer slots than the update's terms allow are down. A
-//     slot is down if it has no reliable instance. This rule ends when a drain is overdue.
-//  3. Instances that have served are stopped for their health one at a time.
+//  2. A healthy instance stops only while fewer slots are down than the `update` settings allow. A
+//     slot is down if it has no reliable instance. This rule does not apply to an overdue drain.
+//  3. Instances that were once proven healthy are stopped for failed health checks one at a time.
 #pragma once
 
 #include <cstdint>
@@ -19,19 +19,23 @@ class DisruptionBudget {
  public:
   // Returns the budget of a service whose instances can run on any agent.
   [[nodiscard]] static DisruptionBudget of_replicas(const Service& service);
-  // Returns the budget of a service with slots, of which `down` have no reliable instance.
+  // Returns the budget of a service whose instances belong to slots. `down` is the number of slots
+  // that have no reliable instance.
   [[nodiscard]] static DisruptionBudget of_slots(const Service& service, std::int64_t down);
 
-  // Returns true if rule 1 forbids the stop of this instance.
+  // Returns true if stopping this instance would leave fewer than `at_least` reliable instances.
   [[nodiscard]] bool violates_at_least(const Instance& instance) const;
-  // Returns true if rule 2 allows no further slot to go down, whatever this instance's health is.
+  // Returns true if so many other slots are already down that the `update` settings allow no
+  // further stop. The health of this instance is not considered.
   [[nodiscard]] bool is_used_up_for(const Instance& instance) const;
 
-  // Counts the stop of an instance that has filled a slot.
+  // Charges the budget for stopping an instance that fills a slot, so that one more slot counts as
+  // down.
   void spend(const Instance& instance);
-  // Counts the stop of an instance that has no slot.
+  // Charges the budget for stopping a surplus instance, which has no slot.
   void spend_surplus(const Instance& instance);
-  // Keeps the budget for an instance that stops as soon as its agent has the next images.
+  // Reserves budget for an instance that will stop as soon as its agent has pulled the images of
+  // the next version.
   void reserve(const Instance& instance);
 
  private:
@@ -42,15 +46,19 @@ class DisruptionBudget {
   const Service& service_;
   bool has_slots_;
   std::int64_t reliable_;
-  std::int64_t down_ = 0;  // It is negative while a service has more replicas than it wants.
+  // The number of slots that have no reliable instance. It is negative while a service has more
+  // reliable replicas than it needs.
+  std::int64_t down_ = 0;
   std::int64_t down_max_ = 0;
 };
 
-// Returns true if rule 3 allows a stop now, and counts that stop. Checks often fail together,
-// because of something that all instances need. So each such stop waits until the instance before
-// it is replaced, but at most for `update.timeout`.
+// Returns true if an unhealthy instance of the service may be stopped now, and records that stop.
+// Health checks often fail together, because of something that all instances depend on. So each
+// such stop waits until the previously stopped instance has been replaced, but for at most
+// `update.timeout`.
 [[nodiscard]] bool take_health_turn(Service& service, Time now);
-// Returns when the answer of take_health_turn() can change without an event.
+// Returns the next time at which the result of take_health_turn() can change merely because time
+// has passed.
 [[nodiscard]] Time next_health_turn(const Service& service, Time now);
 
 }  // namespace meseta::services

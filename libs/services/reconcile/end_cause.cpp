@@ -20,22 +20,25 @@ bool has_words(std::string_view text, std::string_view words) {
   return text.find(words) != std::string_view::npos;
 }
 
-// Classifies the texts of Meseta's agents that send no cause. Released agents keep these words.
+// Derives the cause from the message of a Meseta agent that sends no explicit cause. The wording is
+// stable, because these agents have already been released.
 std::optional<CauseKind> kind_in_released_text(const Instance& ended, const StatusUpdate& status,
                                                std::string_view text) {
   if (has_words(status.message.view(), "cannot run Docker containers")) return CauseKind::NoDocker;
-  // See api/group_labels.hpp.
+  // An agent that does not support sidecars and steps fails a group with this message. See
+  // api/group_labels.hpp.
   if (ended.end && has_words(text, "some files could not be fetched")) return CauseKind::NoGroups;
   if (status.reason != StatusReason::ContainerLaunchFailed) return std::nullopt;
   if (ended.image_user && status.message.view().ends_with("the agent does not run as root"))
     return CauseKind::NoRoot;
-  // The rest of this text is a user's URI, which can have any word.
+  // Test for this message before the next test, because it continues with a user's URI, which can
+  // contain any word.
   if (has_words(text, "cannot fetch ")) return CauseKind::NoFiles;
   if (text.starts_with("image ")) return CauseKind::NoImage;
   return std::nullopt;
 }
 
-// Classifies the texts of Mesos and of container engines.
+// Derives the cause from a message that Mesos or a container engine has written.
 CauseKind kind_in_foreign_text(const StatusUpdate& status, std::string_view text) {
   constexpr std::array kWordsOfPulls{"pull", "manifest", "registry", "/v2/", "@sha256:"};
   if (has_words(status.message.view(), "None of the enabled containerizers"))
@@ -47,11 +50,13 @@ CauseKind kind_in_foreign_text(const StatusUpdate& status, std::string_view text
   return std::ranges::any_of(kWordsOfPulls, is_in_text) ? CauseKind::NoImage : CauseKind::Other;
 }
 
-// Container engines give the status 128 + 9 to a container that SIGKILL has ended.
+// Container engines report the exit status 137 (128 + 9) for a container that was killed by
+// SIGKILL.
 bool is_exit_by_sigkill(std::string_view text) { return text.ends_with("exited with status 137"); }
 
-// Agents name the limit in the words of Mesos. The text about a sidecar or a step begins with the
-// name of its task.
+// Reads the memory limit, and the name of the sidecar or step, from `cause.text`. Agents state the
+// limit in the same words as Mesos. A message about a sidecar or a step begins with the name of its
+// task.
 void read_memory_limit(const Instance& ended, EndCause& cause) {
   constexpr std::string_view kLimit = "Requested: ";
   const std::string& text = cause.text;
@@ -93,7 +98,8 @@ bool is_failure(const StatusUpdate& status) {
 
 std::string reason_in(const StatusUpdate& status) {
   if (failed_its_check(status)) {
-    constexpr std::string_view kFailed = "the health check failed";  // Not all agents say how.
+    // This text is the fallback, because not all agents report how the check failed.
+    constexpr std::string_view kFailed = "the health check failed";
     const std::string_view text = status.message.view();
     const std::size_t at = text.find(kFailed);
     return std::string(at == std::string_view::npos ? kFailed : text.substr(at, kReasonSizeMax));

@@ -12,14 +12,16 @@ namespace {
 constexpr std::uint32_t kNoSlot = UINT32_MAX;
 constexpr std::size_t kAbsentAgentsMax = 1'000;
 
-// The list is ordered by this key.
+// Returns the key by which Service::finished is ordered.
 auto finish_key(const FinishedInstance& one) { return std::pair(one.version, one.index); }
 
 auto first_finish_from(const Service& service, std::uint32_t version, std::uint32_t index) {
   return std::ranges::lower_bound(service.finished, std::pair(version, index), {}, finish_key);
 }
 
-// An agent can be away for a while, and a new leader learns of the agents one by one.
+// Sets the slot of each finished instance to the position of its agent in `agents`. A record whose
+// agent is missing is kept, because an agent can be unreachable for a while, and a new leader
+// learns about the agents one by one.
 void find_slots_of_agents(Service& service, std::span<const AgentId> agents) {
   std::size_t absent = 0;
   for (FinishedInstance& one : service.finished) {

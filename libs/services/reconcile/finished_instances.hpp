@@ -1,11 +1,12 @@
-// The finished instances of a service are those that have exited with 0 by themselves, under
-// `restart: on_failure`. Each keeps its slot, so that no other instance is launched for it.
+// A finished instance is an instance of a service with `restart: on_failure` that has exited by
+// itself with status 0. It keeps its slot, so that no replacement is launched.
 //
-//  1. An instance has finished for its version only. A new version runs in all slots, and a failed
-//     update does not run the stable version again.
-//  2. A slot runs again when a user asks for its version again, or when it is removed and added.
-//  3. A finished instance counts as a good one for updates, and for `depends_on` unless that waits
-//     for a health check.
+//  1. An instance counts as finished only for its own version. A new version runs in all slots, and
+//     a failed update does not run the stable version again.
+//  2. A slot runs again when a user deploys its version again, or when the slot is removed and
+//     added again.
+//  3. A finished instance counts as a successful instance for updates. It also satisfies
+//     `depends_on`, unless the dependent service waits for a health check.
 #pragma once
 
 #include <cstdint>
@@ -15,18 +16,22 @@
 
 namespace meseta::services {
 
-// Returns true if the end finishes the instance, which it then records.
+// If the update shows that the instance has exited successfully and must not be replaced, records
+// the instance as finished and returns true.
 [[nodiscard]] bool note_finish(Service& service, const Instance& ended, const StatusUpdate& status);
 
-// Forgets the finished instances whose slots are gone. With `instances: all`, it finds the slot of
-// each among `agents`, which are sorted.
+// Forgets the finished instances whose slots or versions are gone. For a service with `instances:
+// all`, it also recomputes the slot of each finished instance from `agents`, which must be sorted.
 void review_finished(Service& service, std::span<const AgentId> agents);
 
-// Returns how many slots have finished with the version that is launched.
+// Returns the number of slots whose instance has finished with the version that is currently being
+// launched.
 [[nodiscard]] std::uint32_t finished_count(const Service& service);
-// Returns true if the service has a health check that a finished instance can no longer pass.
+// Returns true if the service has a health check and a finished instance, which can never pass that
+// check again.
 [[nodiscard]] bool has_finished_unhealthy(const Service& service);
-// Returns true if the slot with this number has finished with that version.
+// Returns true if the instance of this slot has finished with the version that is currently being
+// launched.
 [[nodiscard]] bool has_finished(const Service& service, std::size_t slot);
 
 }  // namespace meseta::services

@@ -17,14 +17,17 @@ namespace {
 bool has_failed_its_checks(const Service& service, const Instance& instance) {
   if (instance.failed_checks == 0) return false;
   const Version* const version = service.version(instance.version);
-  // The scheduler does not know the checks of an unknown version, so it never kills for them.
+  // If the version is unknown, its limit on failed checks is unknown too, so the scheduler never
+  // kills the instance for failed checks.
   return version != nullptr && version->task.health.kind != CheckKind::None &&
          instance.failed_checks >= version->task.health.failures_max;
 }
 
 void give_up_on(Service& service, Instance& instance, Time now) {
   if (has_failed_its_checks(service, instance)) {
-    instance.unhealthy = true;  // Only its end says how the check has failed.
+    // The failure is recorded when the instance has ended, because only that update says how the
+    // check failed.
+    instance.unhealthy = true;
     return instance.stop();
   }
   std::string why = "not healthy within " + print_duration(service.terms.update.timeout.ns);

@@ -1,11 +1,14 @@
-// The health watch marks instances that stay healthy as proven, and stops unhealthy instances.
+// watch_health() marks an instance as proven once it has stayed healthy for `update.healthy_for`,
+// and stops unhealthy instances.
 #pragma once
 
 #include "services/state.hpp"
 
 namespace meseta::services {
 
-// Returns when it must be called again, unless something changes before.
+// Marks the service's instances that have stayed healthy as proven, and stops its unhealthy
+// instances. Returns the time at which the function must be called again, unless something changes
+// earlier.
 [[nodiscard]] Time watch_health(Service& service, Time now);
 
 }  // namespace meseta::services

@@ -17,7 +17,8 @@ bool follows_image(const Service& service, const Instance& instance) {
   return version != nullptr && version->task.health.follows_image();
 }
 
-// Earlier releases joined the words of a check with blanks, and quoted them for the shell.
+// Returns true if `line` is the command `words` in the form that earlier releases stored: joined
+// with spaces, and quoted for the shell.
 bool has_same_words(std::string line, const std::vector<std::string>& words) {
   std::string joined;
   for (const std::string& word : words) joined += (joined.empty() ? "" : " ") + word;
@@ -43,7 +44,8 @@ Time watch_image_check(Service& service, const Instance& instance, Time now) {
       std::max(update.timeout, health.grace + health.interval * (health.failures_max + 1));
   const Time due = instance.unchanged.value_or(now) + patience;
   if (instance.failed_checks == 0 && now < due) return due;
-  // No instance is replaced, so there would be no second failure.
+  // Make this failure reach `failures_max`. The instance is not replaced, so no further failure
+  // would ever follow.
   service.failures = std::max(service.failures + 1, update.failures_max) - 1;
   note_failure(service, instance.version,
                instance.failed_checks == 0 ? "not healthy within " + print_duration(patience.ns)
@@ -65,7 +67,8 @@ Time watch_start(Service& service, Time now) {
   Progress& progress = service.progress;
   progress.running_since = runs ? std::min(progress.running_since, now) : kTimeMax;
   const Time due = runs ? progress.running_since + service.terms.update.healthy_for : kTimeMax;
-  // A service that has had its turn may wait for this one.
+  // Request another step at once, because a service that was already handled in this step may be
+  // waiting for this service.
   if (!std::exchange(progress.has_started, now >= due) && progress.has_started) return now;
   return progress.has_started ? kTimeMax : due;
 }

@@ -37,8 +37,9 @@ bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cau
     if (lacks_image) service.pull_warning = old_image + why;
     return true;
   }
-  // This agent has no image, so the warning about an old image is false for it. The warning stays
-  // if an instance runs on another agent, because that agent may have an old image.
+  // This agent turns out to have no image at all, so remove the warning that it uses an old image.
+  // The warning stays if an instance runs on another agent, because that agent may have an old
+  // image.
   const auto runs_elsewhere = [&](const Instance& one) {
     return one.live() && one.agent != ended.agent;
   };

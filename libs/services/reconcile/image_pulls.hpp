@@ -1,10 +1,11 @@
-// Image pulls are how agents get the image that a version has chosen, and what follows if they
-// cannot.
+// These functions decide how an agent gets the image of a version, and what it falls back to if the
+// pull fails:
 //
 //     Digest --> Tag --> the agent's own image
 //
-// Only a short name gives up its digest, and only while no instance has run with it: the agents
-// then take the name from another place than the command has asked. Each step leaves a warning.
+// A version falls back from its digest to its tag only if the image name includes no registry, and
+// no instance has run with the digest yet. In that case the agents may resolve the name in a
+// different registry than the command did. Each fallback produces a warning.
 #pragma once
 
 #include <string>
@@ -14,12 +15,13 @@
 
 namespace meseta::services {
 
-// Before its launch.
+// Decides, before the instance is launched, which digest it runs and whether its agent must pull
+// the image.
 void choose_pull(const Service& service, const Version& version, Instance& instance);
-// The program of the instance has started.
+// Records that the instance's program has started, which shows that its agent has the image.
 void note_pulled(Service& service, const Instance& instance);
-// Its container could not be made. True: the next launch is another way, and this one is no
-// failure.
+// Handles an instance whose container could not be created. Returns true if the next launch will
+// get the image in another way, in which case this launch does not count as a failure.
 [[nodiscard]] bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause);
 
 }  // namespace meseta::services

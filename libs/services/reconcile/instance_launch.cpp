@@ -21,11 +21,14 @@ Ref<Supervision> supervision_of(const TaskSpec& task, const Instance& instance) 
                     .interval = health.interval,
                     .timeout = health.timeout};
     terms.health_grace = health.grace;
-    if (health.follows_image()) {  // The launcher keeps the times of the image by itself.
+    // The launcher applies the interval and the timeout of the image's HEALTHCHECK itself.
+    if (health.follows_image()) {
       terms.health = {.kind = health.kind, .delay = {}, .interval = kFirstCheck, .timeout = {}};
       terms.health_grace = {};
     }
-    terms.failures_max = INT32_MAX;  // The scheduler counts them, and kills one at a time.
+    // The agent must never kill the task for failed checks. The scheduler counts the failures, and
+    // kills one instance at a time.
+    terms.failures_max = INT32_MAX;
   }
   if (instance.port_closed) terms.status = kPortCheck;
   return terms == Supervision() ? nullptr : make_ref(terms);

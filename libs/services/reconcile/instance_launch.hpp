@@ -1,4 +1,4 @@
-// The launch of an instance is the operation that starts its task, or its group of tasks.
+// These functions build the operation that launches the task or the task group of an instance.
 #pragma once
 
 #include <vector>
@@ -8,18 +8,22 @@
 
 namespace meseta::services {
 
-// The program of a service that consists of its sidecars.
+// The main command of a service that consists only of sidecars. It does nothing but keep the
+// instance alive.
 inline constexpr const char* kIdleCommand = "exec sleep 2147483647";
 
-// The scalars that one instance needs, with its steps and sidecars but without its volume.
+// Returns the scalar resources that one instance needs, including its steps and sidecars but not
+// its volume.
 [[nodiscard]] Resources resources_of(const TaskSpec& task);
-// Returns the GPUs that an instance with `all_gpus` takes on this agent beyond resources_of().
+// Returns the GPUs that an instance with `all_gpus` takes on this agent in addition to
+// resources_of(task).
 [[nodiscard]] Resources further_gpus(const TaskSpec& task, const AgentInfo& agent);
-// Its steps, then its sidecars.
+// Returns the task's steps, followed by its sidecars.
 [[nodiscard]] std::vector<const Companion*> companions_of(const TaskSpec& task);
 
-// `resources`: all of the instance. The executor of a group gets the ports and the volume, so that
-// each of its tasks can use them.
+// Returns the operation that launches the instance. `resources` are the resources of the whole
+// instance. In a task group, the executor gets the ports and the volume, so that every task of the
+// group can use them.
 [[nodiscard]] Operation launch_of(const TaskSpec& task, const Instance& instance,
                                   const Resources& resources, Payloads payloads);
 

@@ -12,7 +12,8 @@ namespace meseta::services {
 
 namespace {
 
-// At least the number of slots if it has none.
+// Returns the position of the instance's slot. If the instance has no slot, the result is at least
+// the number of slots.
 std::size_t slot_of(const Service& service, std::span<const AgentId> agents, const Instance& one) {
   if (!service.terms.everywhere) return one.index;
   const auto found = std::lower_bound(agents.begin(), agents.end(), one.agent);
@@ -26,8 +27,9 @@ bool suits(const Service& service, const InstanceSlot& slot, const Instance& ins
   return is_acceptable(service, instance);
 }
 
-// An agent that returns can bring a second instance for a slot. The slot then belongs to the one
-// that serves, and the other one stays only while the first is not confirmed.
+// Decides what happens to an instance that has no slot. An agent that reregisters can bring back a
+// second instance for a slot. The slot then belongs to the serving instance, `rival`, and the other
+// instance stays only while `rival` is not confirmed.
 Assignment assign_surplus(const Service& service, Instance& instance, const Instance* rival,
                           const std::set<AgentId>& in_use) {
   const bool leaves = service.terms.everywhere && instance.departure.reason == StopReason::Drain;

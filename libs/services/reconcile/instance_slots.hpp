@@ -1,13 +1,14 @@
-// An InstanceSlot is the place of one instance of a service with `data`, with bindings or with
-// `instances: all`: a volume, or an agent. So the rollout of such a service has other rules:
+// An InstanceSlot is the volume or the agent that one instance belongs to. A service has slots if
+// it has `data`, bindings or `instances: all`. The rollout of such a service follows its own rules:
 //
-//  1. An instance is launched only when the one before it in its slot has ended.
-//  2. A healthy instance is stopped for a new one only while fewer than `at_once` or `unavailable`
-//     other slots lack a healthy one, and `at_least` have one. The last slot is the first, and the
-//     last ones are the canary.
-//  3. With `instances: all` an update passes an agent that has no room or fails its launches. A
-//     version that fits nowhere must not stop the service everywhere. So of the agents whose
-//     instance it has stopped it passes only two, or one in ten.
+//  1. An instance is launched only after the previous instance in its slot has ended.
+//  2. A healthy instance is stopped for replacement only while fewer than `at_once` or
+//     `unavailable` other slots lack a healthy instance, and `at_least` other slots have one. Slots
+//     are updated from the last to the first, and the last slots run the canary.
+//  3. With `instances: all`, an update skips ("passes") an agent that lacks free capacity or whose
+//     launches fail. A version that fits nowhere must not stop the service everywhere. So among the
+//     agents whose instance it has stopped, an update skips at most two, or one in ten if that is
+//     more.
 #pragma once
 
 #include <cstdint>
@@ -21,27 +22,36 @@
 namespace meseta::services {
 
 struct InstanceSlot {
-  std::uint32_t index = 0;           // Of a volume or a binding.
-  AgentId agent;                     // Without a volume. Invalid: it has no binding yet.
-  const Version* version = nullptr;  // Of its next instance. Null: there may be none.
+  std::uint32_t index = 0;  // The index of the slot's volume or binding.
+  // The agent of a slot that has no volume. The id is invalid if the slot has no binding yet.
+  AgentId agent;
+  // The version that the slot's next instance runs. Null if no instance may be launched.
+  const Version* version = nullptr;
 };
 
-// `agents`: sorted, for `instances: all`.
+// Returns all slots of the service. For a service with `instances: all`, `agents` is the sorted
+// list of matching agents.
 [[nodiscard]] std::vector<InstanceSlot> slots_of(const Service& service,
                                                  std::span<const AgentId> agents);
-// Those that need an instance, and have none that is known to run.
+// Returns the slots that need an instance, and have no instance that is known to be running.
 [[nodiscard]] std::vector<InstanceSlot> empty_slots(const Service& service,
                                                     std::span<const AgentId> agents);
-// An instance stays on an agent of `in_use` although that agent is drained.
+// Decides for each instance of a service with slots whether it is kept, replaced or removed. An
+// instance stays on an agent in `in_use` even while that agent is being drained.
 [[nodiscard]] Assignments assign_slots(Service& service, std::span<const AgentId> agents,
                                        const std::set<AgentId>& in_use);
 
-// These four are for rule 3. The first decides which agents are passed, and returns when the next
-// one will be.
+// For a service with `instances: all`, decides which agents an update skips because they lack free
+// capacity or their launches fail. Returns the time at which the next agent may be skipped.
 [[nodiscard]] Time review_vacancies(Service& service, std::span<const AgentId> agents, Time now);
+// Returns true if review_vacancies() has decided that an update skips this agent.
 [[nodiscard]] bool is_passed(const Service& service, AgentId agent);
+// Returns true if an update has skipped some agents but not all, and is complete on all other
+// agents.
 [[nodiscard]] bool is_complete_but_for_passed(const Service& service,
                                               std::span<const AgentId> agents);
+// Returns true if the service's launches fail on this agent, and the version is not known to be the
+// cause.
 [[nodiscard]] bool fails_launches(const Service& service, AgentId agent);
 
 }  // namespace meseta::services

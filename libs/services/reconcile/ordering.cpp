@@ -68,7 +68,8 @@ std::set<AgentId> agents_with_users(const State& state, const Service& service) 
   return agents;
 }
 
-// A service without instances passes the wait on, as those that need it may still have some.
+// The search continues through services without instances, because the services that need them may
+// still have instances.
 std::map<std::string, std::string> needed_by_stopping(const State& state) {
   std::map<std::string, std::string> needed;
   for (const Service& first : state.services) {
@@ -76,7 +77,8 @@ std::map<std::string, std::string> needed_by_stopping(const State& state) {
         std::none_of(first.instances.begin(), first.instances.end(), is_on_an_agent) ||
         needed.contains(first.name))
       continue;
-    // Removed services can form a cycle, in which the first one waits for none.
+    // Removed services can form a cycle. The service `first` then waits for no other service, which
+    // breaks the cycle.
     for (std::vector<const Service*> open{&first}; !open.empty();) {
       const Service& user = *open.back();
       open.pop_back();

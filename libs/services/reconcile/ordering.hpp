@@ -1,12 +1,15 @@
-// Ordering is the rule that what an instance needs starts before it, and stops after it.
+// These functions make sure that the services which an instance needs start before that instance,
+// and stop after it.
 //
-//  1. An instance starts on an agent after those of `instances: all` that it depends on or uses.
-//  2. In a drain, one of `instances: all` stops after all others on its agent. One that is bound to
-//     the agent stops after those there that need it, as their successors could not start without
-//     it.
-//  3. A service that is taken down stops after those that depend on it or use it, and go with it.
+//  1. On each agent, an instance starts after the instances of the services with `instances: all`
+//     that it depends on or uses.
+//  2. In a drain, an instance of a service with `instances: all` stops after all other instances on
+//     its agent. An instance that is tied to the agent stops after the instances on that agent that
+//     need it, because their replacements could not start without it.
+//  3. When several services are taken down together, each stops after the services that depend on
+//     it or use it.
 //
-// api/service_group.cpp has the order within an instance.
+// api/service_group.cpp defines the order of the tasks within one instance.
 #pragma once
 
 #include <map>
@@ -17,14 +20,18 @@
 
 namespace meseta::services {
 
-// A service that has failed is none, or it would keep its users from all agents.
+// Returns what an agent must have before an instance of `service` can start on it: the services
+// with `instances: all` that it needs, and the volumes that it shares. A needed service that has
+// failed is left out, because it would keep its users off all agents.
 [[nodiscard]] std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state,
                                                                     const Service& service);
 
-// For rule 2: the agents on which an instance of the service waits for another.
+// Returns the agents on which the service's instance must keep running during a drain, because
+// other instances there must stop first.
 [[nodiscard]] std::set<AgentId> agents_with_users(const State& state, const Service& service);
 
-// For rule 3: for each service that must wait, one that it waits for.
+// Returns a map from each removed service that may not stop yet to one removed service that needs
+// it and must stop first.
 [[nodiscard]] std::map<std::string, std::string> needed_by_stopping(const State& state);
 
 }  // namespace meseta::services

@@ -16,7 +16,8 @@ std::set<std::string> images_of(const TaskSpec& task) {
   return images;
 }
 
-// `present` can be null.
+// Returns the images of `next` that an agent which runs the version `present` may still have to
+// pull. `present` can be null.
 std::vector<std::string> new_images(const Version* present, const Version& next) {
   std::set<std::string> images = images_of(next.task);
   if (present != nullptr) {
@@ -59,7 +60,8 @@ void forget_prefetches(Service& service) {
     const Prefetch& prefetch = one.second;
     if (prefetch.task) return false;
     if (service.version(prefetch.version) == nullptr || service.removed) return true;
-    // Only the stable version is launched after a failure, and agents have its images.
+    // After a failed update only the stable version is launched, so a prefetch for the target
+    // version is not needed. Before that, only the target version needs a prefetch.
     return prefetch.version == service.target.number ? fails || !waiting.contains(one.first)
                                                      : !fails;
   });
@@ -75,7 +77,8 @@ TaskSpec prefetch_task(const TaskSpec& whole, const std::string& image) {
           .priority = whole.priority};
 }
 
-// An image need not have a shell.
+// A task that failed only because its command could not run still proves the pull, because an image
+// need not have a shell.
 bool has_pulled(TaskState state, const EndCause& cause) {
   if (state == TaskState::Finished) return true;
   return state == TaskState::Failed && (!cause.at_launch || cause.kind == EndCause::Kind::NoShell);

@@ -1,9 +1,11 @@
-// A prefetch is a small task that brings an image to an agent before an instance stops for it.
+// A prefetch is a small task that pulls a new image to an agent before the old instance on that
+// agent is stopped.
 //
 //     old runs --> `web.8.pull` runs `true` in the new image --> old stops --> new starts
 //
-// So the service is not down during the pull, nor at all if there is no such image. An agent that
-// has no room for the task within kPrefetchRoomWait goes without it.
+// So the service is not down during the pull, and does not go down at all if the new image does not
+// exist. If the agent has no free capacity for the task within kPrefetchRoomWait, the prefetch is
+// skipped.
 #pragma once
 
 #include "services/reconcile/end_cause.hpp"
@@ -13,17 +15,20 @@ namespace meseta::services {
 
 inline constexpr Duration kPrefetchRoomWait = seconds(10);
 
-// Whether the instance must wait before it stops for one of `next`. It begins the prefetch.
+// Returns true if the instance must keep running until its agent has pulled the images of the
+// version `next`. It starts that prefetch if necessary.
 [[nodiscard]] bool awaits_images(Service& service, const Instance& instance, const Version& next,
                                  Time now);
 
-// Forgets those that no instance waits for, unless their task may run.
+// Forgets the service's prefetches that no instance is waiting for, unless their task may still be
+// running.
 void forget_prefetches(Service& service);
 
-// The task that pulls one of the version's images.
+// Returns a small task that makes an agent pull `image`, which is one of the images of the task
+// `whole`.
 [[nodiscard]] TaskSpec prefetch_task(const TaskSpec& whole, const std::string& image);
 
-// Whether this end of such a task shows that the agent has the image.
+// Returns true if a prefetch task that ended in this way shows that the agent has the image.
 [[nodiscard]] bool has_pulled(TaskState state, const EndCause& cause);
 
 }  // namespace meseta::services

@@ -18,8 +18,9 @@ namespace meseta::services {
 
 namespace {
 
-// A healthy instance drains before it stops.
-// The drain begins in a later step, when the listings without the instance are in use.
+// Stops an instance, and returns when the function must be called again. A healthy instance is
+// first taken out of the listings, and then runs for `update.drain`. That time starts in a later
+// step, once the listings without the instance are in use.
 Time dismiss(Instance& instance, const Terms& terms, Publication publication, Time now) {
   CHECK(instance.live());
   if (!instance.healthy) {
@@ -80,12 +81,15 @@ Time carry_out_all(Service& service, Assignments all, const Surroundings& around
   return next;
 }
 
-// A lost instance that is remembered can be used again when its agent reregisters. The others are
-// killed then.
+// Limits the number of lost instances that the service remembers. A remembered instance can be used
+// again when its agent reregisters. A forgotten instance is killed when its agent reregisters.
 void forget_lost(Service& service) {
-  if (service.has_bindings() && !service.removed) return;  // Each may still write to its folder.
+  // Keep all lost instances of a service with bindings, because each may still write to its folder.
+  if (service.has_bindings() && !service.removed) return;
   const auto is_lost = [](const Instance& one) { return one.is_lost(); };
-  constexpr std::ptrdiff_t kAgentsMax = 1'000;  // There `instances` falls with each that is lost.
+  // The limit for a service with `instances: all`, where `instances` cannot be the limit because it
+  // falls with each lost agent.
+  constexpr std::ptrdiff_t kAgentsMax = 1'000;
   const bool follows_agents = service.terms.everywhere && !service.removed;
   auto surplus = std::count_if(service.instances.begin(), service.instances.end(), is_lost) -
                  (follows_agents ? kAgentsMax : std::ptrdiff_t{service.terms.instances});
@@ -93,21 +97,22 @@ void forget_lost(Service& service) {
                 [&](const Instance& one) { return is_lost(one) && surplus-- > 0; });
 }
 
-// The target becomes the stable version.
+// Completes an update, so that the target version becomes the stable version.
 void finish_update(Service& service) {
   if (launched_version(service) != &service.target || service.canaries() > 0) return;
   CHECK(!service.adopted && service.stage != Service::Stage::Waiting);
   service.stage = Service::Stage::Done;
   service.instances_before.reset();
-  // No version is proven by a `down`, or because its agents are away.
+  // An update that is complete only because the service was taken down, or because its agents are
+  // unreachable, does not prove that the version works.
   const bool lacks_agents = service.terms.everywhere && service.terms.instances == 0 &&
                             service.stable &&
                             service.stable->task.constraints == service.target.task.constraints;
   if (lacks_agents || (service.removed && service.has_data())) return;
   if (!service.removed) note_outcome(service, PastVersion::Outcome::Good);
   if (service.undone == 0) service.failure.clear();
-  // A restart with the same image must not take the place of the version that a rollback returns
-  // to.
+  // A restart with the same task and image must not overwrite `previous`, which is the version that
+  // a rollback returns to.
   const bool is_restart = service.stable && service.stable->task == service.target.task &&
                           service.stable->image.digest == service.target.image.digest;
   if (service.stable && !is_restart) service.previous = std::move(service.stable);
@@ -122,13 +127,15 @@ void finish_if_complete(Service& service) {
   finish_update(service);
 }
 
+// For a service with `instances: all`, sets the number of instances to the number of agents.
 // Returns true if the service had no agents before this step, and has some now.
 bool count_agents(Service& service, std::span<const AgentId> agents) {
   if (!service.terms.everywhere) return false;
   const bool gets_agents = service.terms.instances == 0 && !agents.empty();
   if (gets_agents && service.stage == Service::Stage::Done && service.stable &&
       service.stable->number != service.target.number) {
-    service.stage = Service::Stage::Rolling;  // The update has ended only for lack of agents.
+    // The update had ended only because there were no agents, so resume it.
+    service.stage = Service::Stage::Rolling;
   }
   service.terms.instances = static_cast<std::uint32_t>(agents.size());
   return gets_agents;
@@ -140,7 +147,8 @@ Time reconcile(Service& service, const Surroundings& around) {
   // A job has no update, and its stage follows from the results of its runs.
   if (service.terms.job) return carry_out_all(service, assign_runs(service), around);
   const Time now = around.now;
-  const bool has_slots = service.has_slots();  // A failed check can roll the target back.
+  // Read this once, because a failed health check below can roll the target version back.
+  const bool has_slots = service.has_slots();
   const bool gets_agents = count_agents(service, around.agents);
   forget_lost(service);
   review_finished(service, around.agents);
@@ -155,7 +163,8 @@ Time reconcile(Service& service, const Surroundings& around) {
   if (service.stage == Service::Stage::Rolling &&
       is_complete_but_for_passed(service, around.agents))
     finish_update(service);
-  // With a canary, the constraints of the stable version choose the agents.
+  // With a canary, the stable version's constraints choose the agents, so request another step to
+  // compute the agents again.
   return gets_agents && service.canaries() > 0 ? now : next;
 }
 

@@ -20,7 +20,7 @@ namespace {
 
 constexpr const char* kNotMadeUp = "it may have run after the backup, and is not repeated";
 
-// Such as `web.3 and 2 more`.
+// Returns the first task and the number of other tasks, such as `web.3 and 2 more`.
 std::string first_of(const std::vector<Text>& tasks) {
   return tasks.front().str() +
          (tasks.size() == 1 ? "" : " and " + std::to_string(tasks.size() - 1) + " more");
@@ -34,7 +34,8 @@ std::vector<Text> unknown_instances_of(const State& state, const Service& servic
   return all;
 }
 
-// A job that waits for another job cannot have run before that one.
+// Returns true if the job may have run since the backup. A job that is waiting for another job
+// cannot have run before that other job.
 bool may_have_run(const State& state, const Service& job) {
   if (job.removed) return false;
   if (job.stage == Service::Stage::Waiting) {
@@ -47,7 +48,8 @@ bool may_have_run(const State& state, const Service& job) {
           !std::all_of(job.instances.begin(), job.instances.end(), runs));
 }
 
-// False if the mark is not that of a volume of a service.
+// Records the volume with this mark as the volume of the adopted instance. Returns false if the
+// mark does not belong to a service's volume.
 bool adopt_volume(Service& service, const std::string& mark, Instance& instance) {
   const std::string id = mark.substr(0, mark.find('/'));
   const std::size_t dot = id.rfind('.');
@@ -55,7 +57,7 @@ bool adopt_volume(Service& service, const std::string& mark, Instance& instance)
   const auto read = std::from_chars(id.data() + dot + 1, id.data() + id.size(), instance.index);
   if (read.ec != std::errc() || instance.index >= kInstancesMax) return false;
   DataVolume* volume = volume_of(service, instance.index);
-  // Data that have moved since the backup leave an old copy.
+  // If the data have been moved since the backup, the stored volume becomes an old copy.
   if (volume != nullptr && volume->mark != mark && id.find(kCopyMark) != std::string::npos)
     replace_volume(service, instance.index, mark);
   if (volume == nullptr) {
@@ -79,7 +81,8 @@ bool adopt_volume(Service& service, const std::string& mark, Instance& instance)
   return true;
 }
 
-// Numbers that are above those of the backup belong to versions that it lacks.
+// Turns a running task that the backup does not know into an instance of the service. A version
+// number above the backup's numbers belongs to a version that the backup lacks.
 void adopt(State& state, Service& service, const ChangeFacts::RunningTask& running) {
   const Text name(running.name);
   const Stray stray = state.strays.at(name);
@@ -111,7 +114,8 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
   if (ports != nullptr && ports->size() == instance.ports.size()) {
     for (std::size_t i = 0; i < instance.ports.size(); ++i)
       instance.ports[i].inner = (*ports)[i].inner;
-    // Nothing tells what its templates have, so they are filled again. See also adopt_peers().
+    // The contents of the instance's templates are unknown, so they are filled again. adopt_peers()
+    // handles instances with `uses`.
     instance.filled = version->task.uses.empty() ? 1 : 0;
   } else if (version != nullptr) {
     return;
@@ -127,7 +131,8 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
   service.instances.push_back(std::move(instance));
 }
 
-// The address among those of `used` that the variables name.
+// Returns the instance of `used` whose address is in the environment variables of `running`, or
+// nothing.
 std::optional<Peer> named_peer(const Service& used, const ChangeFacts::RunningTask& running) {
   const auto says = [&](const char* suffix, const std::string& value) {
     const auto found = running.variables.find(as_variable(used.name) + suffix);
@@ -142,7 +147,8 @@ std::optional<Peer> named_peer(const Service& used, const ChangeFacts::RunningTa
   return std::nullopt;
 }
 
-// An adopted instance needs no restart if the services that it uses are where it has found them.
+// Records which instances of other services an adopted instance uses. It needs no restart if these
+// instances are still at the addresses that it was given.
 void adopt_peers(State& state, const ChangeFacts::RunningTask& running) {
   const Text name(running.name);
   Service& service = *state.find(service_of(name));
@@ -158,10 +164,12 @@ void adopt_peers(State& state, const ChangeFacts::RunningTask& running) {
   instance->filled = 1;
 }
 
-// Instances whose agents are away may run.
+// Returns true if the instance may be running. This includes an instance whose agent is
+// unreachable.
 bool may_run(const Instance& one) { return !one.ended && !one.replaced && !one.is_stopping(); }
 
-// A folder on which nothing runs any more is older than one on which something does.
+// Rebuilds the bindings from the running instances. A stored binding to a machine without an
+// instance is dropped, because its folder is older than a folder that is in use.
 void bind_running(Service& service) {
   std::erase_if(service.instances, [](const Instance& one) { return one.ended; });
   std::set<std::string> hosts;
@@ -175,7 +183,8 @@ std::string follow_running(Service& service) {
   if (service.has_bindings() && std::ranges::any_of(service.instances, may_run))
     bind_running(service);
   const bool is_numbered = service.has_data() || service.has_bindings();
-  std::map<std::uint32_t, std::uint32_t> counts;  // By version.
+  // The number of instances that may be running, for each version.
+  std::map<std::uint32_t, std::uint32_t> counts;
   std::uint32_t count = 0;
   for (const Instance& one : service.instances) {
     if (!may_run(one)) continue;
@@ -183,7 +192,8 @@ std::string follow_running(Service& service) {
     count = is_numbered ? std::max(count, one.index + 1) : count + 1;
   }
   const auto is_known = [&](const auto& one) { return service.version(one.first) != nullptr; };
-  // An update or a canary has instances beyond the wanted number.
+  // During an update or a canary there are more instances than desired, so the count must not
+  // become the desired number.
   if (counts.size() > 1 && std::ranges::all_of(counts, is_known)) return "goes on with its update";
   service.removed = service.removed && count == 0;
   if (!service.terms.everywhere) {
@@ -201,7 +211,8 @@ std::string follow_running(Service& service) {
     service.promoted = latest;
     return "returns to version " + std::to_string(latest) + ", which runs";
   }
-  // The stable version must not stand in, as it may not understand what a later one has written.
+  // Clear the stable version, so that it is not launched as a replacement. It may not understand
+  // the data that a later version has written.
   if (service.stable) service.previous = *std::exchange(service.stable, std::nullopt);
   service.adopted = true;
   service.stage = Service::Stage::Done;

@@ -13,8 +13,9 @@ namespace {
 
 constexpr const char* kHubRegistry = "registry-1.docker.io";
 
-// An ImageSource is a registry, with the account if that is Docker Hub. Most images there are
-// public, and a login that they do not need could only make their pulls fail.
+// An ImageSource is a registry and, for Docker Hub, the account that an image belongs to. Accounts
+// are distinguished because most images on Docker Hub are public, and an unnecessary login could
+// only make their pulls fail.
 using ImageSource = std::pair<std::string, std::string>;
 
 ImageSource source_of_image(std::string image) {
@@ -29,7 +30,8 @@ ImageSource source_of_image(std::string image) {
   return {kHubRegistry, first_part()};
 }
 
-// Docker's official images have no account, and are left out.
+// Returns the sources of all images of the task. Docker's official images belong to no account, and
+// are left out.
 std::set<ImageSource> image_sources_of(const TaskSpec& task) {
   std::set<ImageSource> sources{source_of_image(task.image)};
   for (const Companion* const one : companions_of(task))
@@ -49,7 +51,8 @@ void add_stored_logins(const Service& service, std::map<ImageSource, RegistryLog
 }  // namespace
 
 void inherit_logins(const State& state, Stack& stack) {
-  // The logins of the file's own services come first, because the flags have kept them current.
+  // Prefer the logins of the services in this file, because the flags of `meseta up` have kept
+  // these logins up to date.
   std::map<ImageSource, RegistryLogin> stored;
   for (const ServiceSpec& spec : stack.services) {
     if (const Service* const known = state.find(spec.name)) add_stored_logins(*known, stored);
@@ -100,7 +103,8 @@ Result<std::string> update_logins(Service& service, const std::vector<RegistryLo
   return registries.empty() ? "" : "stores the login for " + registries;
 }
 
-// Many registries deny access also to an image that they do not have.
+// The advice is worded with "if", because many registries also deny access to an image that does
+// not exist.
 void advise_on_login(const Service& service, bool in_namespace, EndCause& cause) {
   if (cause.kind != EndCause::Kind::NoLogin) return;
   cause.text += service.logins.empty()

@@ -14,9 +14,10 @@ namespace meseta::services {
 
 namespace {
 
-// Returns the instances again, with the one to keep longest first.
+// Returns the instances sorted so that the instance which should be kept longest comes first.
 std::vector<Instance*> by_worth(const Service& service, const std::vector<Instance*>& live) {
-  // A key has the flaws of an instance, its numbers in its place and on its host, and its position.
+  // A sort key has four parts: a score of the instance's flaws, its position among the instances in
+  // its place, its position among the instances on its host, and its index in `live`.
   std::vector<std::array<std::uint32_t, 4>> keys;
   keys.reserve(live.size());
   for (const Instance* const one : live) {
@@ -31,7 +32,8 @@ std::vector<Instance*> by_worth(const Service& service, const std::vector<Instan
            std::pair(std::uint64_t{b[0]} << 32U | b[1], std::uint64_t{b[2]} << 32U | b[3]);
   };
   std::sort(keys.begin(), keys.end(), is_before);
-  // Among equals, the nth instance of each place comes before the next one of any place.
+  // Among instances with equal flaws, the nth instance of every place comes before the (n+1)th
+  // instance of any place. This keeps the remaining instances spread out.
   Lookup<std::string_view, std::uint32_t, NameHash> in_place;
   Lookup<std::string_view, std::uint32_t, NameHash> on_host;
   for (auto& [flaws, nth_in_place, nth_on_host, position] : keys) {
@@ -46,14 +48,15 @@ std::vector<Instance*> by_worth(const Service& service, const std::vector<Instan
   return ordered;
 }
 
-// Returns true if the instance does not wait for a replacement. In a drain it waits while there is
-// hope for one.
+// Returns true if the instance must stop without waiting for a replacement. In a drain, it waits as
+// long as a replacement can still be expected to start.
 bool must_go(const Service& service, const Departure& departure) {
   if (departure.reason != StopReason::Drain) return departure.is_urgent();
   return !service.obstacle.empty() || service.stops_first() || departure.overdue;
 }
 
-// For each of `live`: whether it stays, even if `unavailable` would let it go.
+// Returns one flag for each item of `live`, which is true if the instance is kept even if
+// `unavailable` would allow stopping it.
 std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live,
                                bool may_move) {
   std::array<std::int64_t, 2> left{service.terms.instances - finished_count(service),
@@ -63,7 +66,8 @@ std::vector<bool> wanted_among(const Service& service, const std::vector<Instanc
   for (const Instance* const one : live) {
     wanted.push_back(is_acceptable(service, *one) && !must_go(service, one->departure) &&
                      left[is_canary(service, *one) ? 1 : 0]-- > 0);
-    // A new master tells of a drain only when the agent is back. Until then a replacement stays.
+    // A new leader reports a drain only after the agent has reregistered. So while an instance is
+    // unconfirmed, an extra instance that may be its replacement is kept too.
     if (wanted.back() && !one->confirmed && spare > 0) {
       --spare;
       ++left[is_canary(service, *one) ? 1 : 0];
@@ -109,8 +113,8 @@ std::int64_t missing_of(const Service& service, bool canary) {
          std::count_if(service.instances.begin(), service.instances.end(), stays);
 }
 
-// If both versions lack instances they take turns, so that one without room does not stop the
-// other.
+// If both versions lack instances, they alternate every kTurn, so that a version that fits on no
+// agent does not block the other version.
 Time choose_version(Service& service, Time now) {
   constexpr Duration kTurn = seconds(2);
   const bool lacks_stable = service.canaries() > 0 && missing_of(service, false) > 0;

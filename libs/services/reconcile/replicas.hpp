@@ -1,5 +1,5 @@
-// Replicas are the instances of a service that can run on any agent. Their slots have no identity,
-// so the most valuable instances fill them.
+// Replicas are the instances of a service that can run on any agent. They are interchangeable, so
+// if there are too many, the scheduler keeps the best instances and stops the rest.
 #pragma once
 
 #include <cstdint>
@@ -8,12 +8,15 @@
 
 namespace meseta::services {
 
-// `may_move` is true if instances leave agents on inverse offers.
+// Decides for each instance of the service whether it is kept, replaced or stopped. `may_move` is
+// true if instances leave an agent when an inverse offer asks for that.
 [[nodiscard]] Assignments assign_replicas(Service& service, bool may_move);
 
-// Returns how many instances the canary lacks, or how many the rest of the service lacks.
+// Returns the number of missing canary instances if `canary` is true, and the number of other
+// missing instances otherwise.
 [[nodiscard]] std::int64_t missing_of(const Service& service, bool canary);
-// Chooses whether the canary or the stable version is launched next. Returns when the choice ends.
+// While the service has a canary, chooses whether the canary or the stable version is launched
+// next. Returns the time at which the choice must be made again.
 [[nodiscard]] Time choose_version(Service& service, Time now);
 
 }  // namespace meseta::services

@@ -1,5 +1,5 @@
-// The slots of a job are the indexes of its present run. job_runs.hpp says which of them are filled
-// next. An instance keeps its slot until it ends, so no update replaces it.
+// The slots of a job are the indexes of its current run. job_runs.hpp says which indexes are
+// launched next. An instance keeps its slot until it ends, so an update never replaces it.
 #pragma once
 
 #include "services/reconcile/assignment.hpp"

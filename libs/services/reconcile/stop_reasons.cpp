@@ -6,8 +6,9 @@ namespace meseta::services {
 
 namespace {
 
-// An instance that stops first never leaves for maintenance, because it would be down for nothing
-// if no other agent has room.
+// Returns the wall-clock time at which the instance should leave its agent for maintenance, or
+// kTimeMax. An instance with `order: stop_first` never leaves, because it would be down needlessly
+// if no other agent has free capacity.
 Time maintenance_move(const Service& service, const Instance& instance, const AgentRoster& agents) {
   const Time start = service.stops_first() ? kTimeMax : agents.maintenance_of(instance.agent);
   return start == kTimeMax ? kTimeMax : start - AgentRoster::kMaintenanceLead;
@@ -17,7 +18,8 @@ Time drain_deadline(const InverseOffer& drain, const StopFacts& facts) {
   return facts.ends_drains && !drain.forced() ? drain.unavailability.start : kTimeMax;
 }
 
-// The copy of a job's data waits until the run has ended.
+// Returns true if the instance must stop because its volume is being copied. A job's instance is
+// never stopped for that, because the copy waits until the run has ended.
 bool is_stopped_for_copy(const Service& service, const Instance& instance) {
   return !service.terms.job && std::ranges::any_of(service.transfers, [&](const DataTransfer& one) {
     return one.index == instance.index && one.phase == DataTransfer::Phase::Copying &&
@@ -28,7 +30,8 @@ bool is_stopped_for_copy(const Service& service, const Instance& instance) {
 // Returns the first reason that applies to the instance.
 Departure departure_of(const Service& service, const Instance& instance, const StopFacts& facts) {
   if (const InverseOffer* const drain = facts.agents.drain_of(instance.agent)) {
-    // An operator forces a drain only after `at_least` has blocked it, so it is overdue at once.
+    // If the service has `at_least` and its instance cannot be replaced elsewhere, a forced drain
+    // is overdue at once. An operator forces a drain only after `at_least` has blocked it.
     const bool has_waited = drain->forced() && service.terms.at_least > 0 &&
                             (service.has_slots() || !service.obstacle.empty());
     return {.reason = StopReason::Drain,

@@ -1,7 +1,7 @@
-// The stop reasons say why an instance must go although its version is right.
+// The stop reasons say why an instance must stop although it runs the right version.
 //
 // To add a reason, add it to StopReason in instance.hpp, and return it from departure_of() in
-// stop_reasons.cpp. The reconciler then replaces such an instance within the budget.
+// stop_reasons.cpp. The reconciler then replaces such an instance within the disruption budget.
 #pragma once
 
 #include <set>
@@ -14,12 +14,16 @@ namespace meseta::services {
 struct StopFacts {
   const AgentRoster& agents;
   Time wall;
-  bool ends_drains =
-      false;  // True if the master leaves it to the scheduler to end a drain in time.
-  std::set<Text> stale = {};  // The instances that only a restart can give the present addresses.
+  // True if the scheduler, and not the master, must kill the instances when the deadline of a drain
+  // passes.
+  bool ends_drains = false;
+  // The instances that have outdated addresses of other services, and can get the current addresses
+  // only by a restart.
+  std::set<Text> stale = {};
 };
 
-// Sets the departure of each instance. Returns when one of them changes, by the wall clock.
+// Sets Instance::departure for each instance of the service. Returns the next wall-clock time at
+// which one of these values will change.
 [[nodiscard]] Time mark_departures(Service& service, const StopFacts& facts);
 
 }  // namespace meseta::services

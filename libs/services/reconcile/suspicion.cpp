@@ -14,11 +14,15 @@ namespace {
 
 using Blame = Suspect::Blame;
 
-// One or two broken agents are usual, and each further try delays the news of a broken version.
+// The number of agents on which a launch must fail before the version is blamed. One or two broken
+// agents are common, and each further attempt delays the report of a broken version.
 constexpr std::size_t kAgentsTriedMax = 3;
-constexpr std::size_t kSuspectsMax = 1'000;  // Of one service.
+// The maximum number of suspects that one service remembers.
+constexpr std::size_t kSuspectsMax = 1'000;
 constexpr std::uint32_t kDoublingsMax = 10;
-constexpr Duration kVolumePause = seconds(5);  // For the offers of other agents to come.
+// How long an agent that failed to create a volume is not tried again, so that the offers of other
+// agents can arrive.
+constexpr Duration kVolumePause = seconds(5);
 
 bool holds_for(const Suspect& suspect, std::uint32_t version) {
   return suspect.avoided && (suspect.blame == Blame::Agent || suspect.version == version);
@@ -41,13 +45,15 @@ bool is_starting(const Service& service, std::uint32_t version) {
   });
 }
 
-// Returns whether the instance was launched there although the agent had failed.
+// Records a failure on the instance's agent. Returns true if the instance was launched there
+// although the agent was already known to have failed.
 bool add_suspect(Service& service, const Instance& failed, Blame blame, std::string why, Time now) {
   auto& agents = service.suspects.agents;
   if (agents.size() == kSuspectsMax && !agents.contains(failed.agent)) agents.erase(agents.begin());
   Suspect& suspect = agents[failed.agent];
   const bool is_later = launch_number_of(failed.task) > suspect.last_launch;
-  // A launch that hangs can outlast the suspicion.
+  // Also check the list of failed launches, because a launch that hangs can last longer than the
+  // suspicion.
   const auto& failures = service.suspects.failures;
   const bool is_repeated = std::any_of(failures.begin(), failures.end(), [&](const auto& one) {
     return one.instance.agent == failed.agent;
@@ -113,15 +119,16 @@ void assign_blame(Service& service, Time now) {
   drop_failures(suspects);
 }
 
-// Whether the failures, of which this is the latest, say nothing about the next launch.
+// Returns true if the recorded launch failures, of which `latest` is the most recent, say nothing
+// about the next launch.
 bool are_outdated(const Service& service, const Instance& latest) {
   const bool is_launched = service.terms.job || is_acceptable(service, {.version = latest.version});
   return !is_launched ||
          (!service.suspects.agents.contains(latest.agent) && !is_starting(service, latest.version));
 }
 
-// With `instances: all`: whether fewer agents have failed than would show that the version is
-// wrong.
+// Returns true for a service with `instances: all` if launches have failed on too few agents so far
+// to blame the version.
 bool has_agents_to_try(const Service& service, const Instance& failed) {
   if (!service.terms.everywhere || service.suspects.failing_version == failed.version) return false;
   std::size_t tried = 1;
@@ -133,7 +140,8 @@ bool has_agents_to_try(const Service& service, const Instance& failed) {
          (own == nullptr || own->failures < kAgentsTriedMax);
 }
 
-// An instance that has never started where it is bound has nothing there.
+// Drops the binding of the failed instance if no program has ever started under it, because the
+// folder then holds no data. Returns true if it dropped the binding.
 bool release_unused_binding(Service& service, const Instance& failed) {
   return std::erase_if(service.bindings, [&](const Binding& one) {
            return one.index == failed.index && !one.used;
@@ -145,7 +153,7 @@ bool has_abandoned_volume(Service& service, const Instance& failed) {
   return volume != nullptr && volume->abandoned;
 }
 
-// Whether an instance can run only there.
+// Returns true if one of the service's instances can run only on the suspect's machine.
 bool belongs_to(const Service& service, const Suspect& suspect) {
   const auto is_there = [&](const auto& one) { return one.hostname == suspect.hostname; };
   return service.terms.everywhere ||
@@ -160,7 +168,8 @@ void note_start(Service& service, const Instance& instance) {
   const auto own = suspects.agents.find(instance.agent);
   if (own != suspects.agents.end() && own->second.blame != Blame::Version) {
     suspects.agents.erase(own);
-    service.asked = false;  // Its offers were declined while this instance was starting.
+    // Revive offers, because this agent's offers were declined while the instance was starting.
+    service.asked = false;
   }
   settle_blame(service, instance.version, Blame::Agent);
   if (suspects.failing_version == instance.version) suspects.failing_version = 0;
@@ -182,7 +191,8 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
     add_suspect(service, instance, Blame::Version, "", now);
     return count_failure(service, instance, std::move(why), now);
   }
-  // A canary and the stable version take turns. If both fail, only the backoff slows them down.
+  // The canary and the stable version are launched alternately. If both fail, neither collects
+  // enough failures, so only this backoff slows the launches down.
   if (!suspects.failures.empty() &&
       suspects.failures.front().instance.version != instance.version) {
     drop_failures(suspects);
@@ -234,10 +244,11 @@ void note_failed_volume(Service& service, const DataVolume& volume, Time now) {
               "a volume could not be made" + (volume.refusal.empty() ? "" : ": " + volume.refusal),
               now);
   service.suspects.agents[volume.agent].retry = now + kVolumePause;
-  service.asked = false;  // The offers of other agents were declined.
+  service.asked = false;  // Revive offers, because the offers of the other agents were declined.
 }
 
-// The service's own backoff is the bound, because a new version ends that one.
+// An agent's backoff never lasts longer than the service's backoff, because a new version resets
+// only the service's backoff.
 Time backoff_end(const Service& service, AgentId agent) {
   if (!service.terms.everywhere) return service.backoff.until();
   const auto own = service.progress.backoffs.find(agent);
@@ -251,7 +262,8 @@ Time retry_time(const Service& service, AgentId agent) {
                   suspect == nullptr ? Time{INT64_MIN} : suspect->retry);
 }
 
-// The agent of an instance that was healthy for long is no worse than another.
+// The agent becomes a suspect only if the instance had not been proven healthy. An agent on which
+// the instance was healthy for a long time is no worse than any other.
 void note_failed_program(Service& service, const Instance& instance, Time now) {
   slow_down_agent(service, instance, now);
   if (!instance.proven && !service.has_slots())
@@ -265,7 +277,8 @@ Time review_failures(Service& service, Time now) {
     drop_failures(suspects);
   }
 
-  // An agent is remembered after its suspicion, so that a new failure is avoided for longer.
+  // An agent is remembered for a while after its suspicion has ended, so that it is avoided for
+  // longer after a new failure.
   std::erase_if(suspects.agents,
                 [&](const auto& one) { return now >= one.second.until + kSuspicionMax; });
   Time next = kTimeMax;
@@ -305,7 +318,8 @@ std::set<AgentId> failing_agents(const State& state) {
   return agents;
 }
 
-// The `doctor` of 0.3.0 looks for the first words.
+// Do not change the first words of the message, because `meseta doctor` of release 0.3.0 searches
+// for them.
 std::string suspicion_text(const Service& service) {
   const Suspect* latest = nullptr;
   std::size_t count = 0;
