@@ -8,7 +8,7 @@ constexpr std::size_t kWarningSizeMax = 1'000;
 
 }  // namespace
 
-// The first byte stands for the cause.
+// The first byte encodes the cause, and the remaining bytes are the warning.
 Text encode_remarks(std::string_view warning, std::string_view cause) {
   char mark = cause == kImageCause ? 'i' : cause == kFilesCause ? 'f' : '-';
   if (cause == kLoginCause) mark = 'l';

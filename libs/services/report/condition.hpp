@@ -1,9 +1,10 @@
-// A ConditionKind says what is wrong with a service, or what the service waits for. Programs decide
-// by the kind of a condition, and only show its sentences.
+// A ConditionKind says what is wrong with a service, or what the service is waiting for. Programs
+// make decisions only from the kind of a condition. Its text is only shown to users.
 //
 // To add a kind, add an enumerator here and a row in condition.cpp. Then call note_wait() if the
-// service cannot become complete meanwhile, or derive the condition in service_conditions.cpp.
-// Every command, the metrics and the web page show it without a further change.
+// service cannot become complete while the condition holds, or derive the condition in
+// service_conditions.cpp. All commands, the metrics and the web page show the new kind without
+// further changes.
 #pragma once
 
 #include <cstdint>
@@ -56,8 +57,8 @@ enum class ConditionKind : std::uint8_t {
   Notice,
 };
 
-// An error needs a person. A wait usually ends by itself. With a warning the service runs, but not
-// quite as it was asked to.
+// The severities of conditions. An error needs a person to act. A wait usually ends by itself. A
+// warning means that the service runs, but not exactly as requested.
 inline constexpr std::string_view kErrorSeverity = "error";
 inline constexpr std::string_view kWaitSeverity = "wait";
 inline constexpr std::string_view kWarningSeverity = "warning";
@@ -66,14 +67,17 @@ struct ConditionTraits {
   ConditionKind kind;
   std::string_view word;  // The name of the kind in JSON and in metrics.
   std::string_view severity;
-  bool in_detail = true;  // False if commands print the condition on a line of its own.
+  // True if the condition is included in ServiceStatus::detail. False if commands print it on a
+  // separate line.
+  bool in_detail = true;
 };
 
-// The rows are in the order of ConditionKind.
+// Returns the traits of all kinds of conditions, in the order of the enum ConditionKind.
 [[nodiscard]] std::span<const ConditionTraits> condition_traits();
 [[nodiscard]] const ConditionTraits& traits_of(ConditionKind kind);
 
-// Records why the service cannot become complete in this step. It keeps the first wait of a kind.
+// Records why the service cannot become complete in this step. If a wait of the same kind has
+// already been recorded, the call has no effect.
 void note_wait(Service& service, Condition wait);
 [[nodiscard]] bool has_condition(const std::vector<Condition>& conditions, ConditionKind kind);
 
@@ -81,10 +85,11 @@ void note_wait(Service& service, Condition wait);
 // Returns the first condition of this kind, or null.
 [[nodiscard]] const ConditionStatus* find_condition(const ServiceStatus& service,
                                                     ConditionKind kind);
-// Returns what is wrong, followed by the remedy if there is one.
+// Returns the text that says what is wrong, followed by the remedy if there is one.
 [[nodiscard]] std::string to_string(const ConditionStatus& condition);
 
-// A condition keeps its `since` if `before` has the same kind and subject. A new one gets `wall`.
+// Sets `since` in each of `conditions`. A condition with the same kind and subject as a condition
+// in `before` keeps that earlier time. A new condition gets the time `wall`.
 void date_conditions(const std::vector<ConditionStatus>& before, Time wall,
                      std::vector<ConditionStatus>& conditions);
 

@@ -1,6 +1,6 @@
-// PlacementTerms are all that decides on which agents the instances of a service can run, apart
-// from their resources. A master shows them to its readers, so they have no command, no variable,
-// no file and no path.
+// PlacementTerms are the settings of a service, other than its resources, that decide on which
+// agents its instances can run. A master shows them to clients with read access, so they contain no
+// commands, variables, files or paths.
 #pragma once
 
 #include <cstdint>
@@ -17,26 +17,38 @@ struct Service;
 
 struct PlacementTerms {
   placement::Selector constraints = {};
-  std::string spread = {};       // The property of agents by which it is spread. Empty: none.
-  std::uint32_t spread_max = 0;  // The most instances in one place. 0: no limit.
-  bool everywhere = false;       // True for `instances: all`.
-  bool stops_first = false;      // True if an instance stops before its replacement starts.
-  bool bound = false;            // True if data or a folder keep each instance on its agent.
-  bool mixed_versions = false;   // True if an instance runs another version than the terms have.
+  // The agent property, such as a zone, over whose values the instances are spread. Empty if the
+  // service has no `spread`.
+  std::string spread = {};
+  // The maximum number of instances for each value of the `spread` property. 0 means no limit.
+  std::uint32_t spread_max = 0;
+  // True if the service has `instances: all`, and so runs one instance on each matching agent.
+  bool everywhere = false;
+  bool stops_first = false;  // True if an instance stops before its replacement starts.
+  bool bound = false;        // True if a volume or a host folder ties each instance to its agent.
+  // True if some instance runs a different version than the version that these terms describe.
+  bool mixed_versions = false;
   std::vector<std::uint32_t> fixed_ports = {};
-  std::vector<Ability> needs = {};                 // What an agent that has Docker must not lack.
-  std::vector<Ability> needs_without_docker = {};  // What any other agent must not lack.
-  std::string user = {};  // An agent that runs as this user does not need Ability::OtherUsers.
-  // The keys of the service that need something of an agent which no agent reports.
+  // The abilities that the service needs on an agent that has Docker.
+  std::vector<Ability> needs = {};
+  // The abilities that the service needs on an agent without Docker.
+  std::vector<Ability> needs_without_docker = {};
+  // The user that the tasks run as. An agent that runs as this user does not need
+  // Ability::OtherUsers.
+  std::string user = {};
+  // The keys of the service whose requirements cannot be checked, because agents do not report the
+  // necessary facts.
   std::vector<std::string> unchecked = {};
 
   friend bool operator==(const PlacementTerms&, const PlacementTerms&) = default;
 };
 
-// Returns the terms of the service's latest version, or nothing if the state lacks that version.
+// Returns the placement settings of the service's target version, or nothing if the service runs a
+// version that the state lacks after a restore.
 [[nodiscard]] std::optional<PlacementTerms> placement_terms_of(const Service& service);
 
-// Returns the first ability for whose lack the agent gets no instance, or nothing.
+// Returns the first ability that the service needs and the agent lacks, or nothing if the agent
+// lacks no needed ability.
 [[nodiscard]] std::optional<Ability> missing_ability(const PlacementTerms& terms,
                                                      const Abilities& agent);
 

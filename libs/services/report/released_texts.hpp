@@ -1,8 +1,9 @@
-// The released texts are the sentences in which 0.3.0 and earlier releases say what is a field now.
-// A program reads them only from a scheduler or a journal that lacks the field.
+// These functions parse messages of release 0.3.0 and earlier, which state only in words what later
+// releases send in separate fields. A program uses them only if a scheduler's answer or a journal
+// lacks the field.
 //
-// No other code decides by the words of a message. tools/tidy checks that, and lists the
-// exceptions.
+// No other code may make decisions from the wording of a message. tools/tidy checks that, and lists
+// the exceptions.
 #pragma once
 
 #include <cstdint>
@@ -15,21 +16,24 @@
 
 namespace meseta::services {
 
-// Returns the conditions that commands decide by, from the `detail` of an earlier scheduler.
+// Parses the `detail` text from a scheduler of an earlier release, and returns the conditions in it
+// that commands act on.
 [[nodiscard]] std::vector<ConditionStatus> conditions_in_detail(const std::string& detail);
 
-// Returns the effects of a change from the lines of an earlier scheduler's answer. A number that
-// the lines do not name is 0.
+// Parses the answer that a scheduler of an earlier release gives to a change, and returns the
+// effect on each service. A number that the answer does not mention is 0.
 [[nodiscard]] std::vector<ChangeEffect> effects_in_answer(const std::string& lines);
 
-// Returns one such line without its list of the keys that have changed.
+// Returns one line of a scheduler's answer to a change, without the list of changed keys at its
+// end.
 [[nodiscard]] std::string without_changed_keys(const std::string& line);
 
-// Returns the limit in MB if the cause in a journal is a kill for memory, or 0 if it names no
-// limit.
+// If a cause from a journal says that the task was killed for using too much memory, returns the
+// limit in MB, or 0 if the cause names no limit. Returns nothing for any other cause.
 [[nodiscard]] std::optional<std::uint32_t> memory_kill_in(std::string_view cause);
 
-// Returns true if the sentence of an earlier master's page /why says that it knows no such task.
+// Returns true if a sentence from the /why page of an earlier release's master says that the master
+// does not know the task.
 [[nodiscard]] bool says_task_is_unknown(std::string_view sentence);
 
 }  // namespace meseta::services

@@ -18,7 +18,8 @@ namespace {
 
 using Conditions = std::vector<Condition>;
 
-// Released commands read the name after these words, so the condition must come first.
+// Adds a condition if the service is waiting for a dependency. It must be the first condition,
+// because commands of earlier releases expect `detail` to begin with `depends on NAME`.
 void add_dependency(const State& state, const Service& service, Conditions& all) {
   if (service.stage != Service::Stage::Waiting) return;
   const Service* const awaited = state.awaited_by(service);
@@ -86,7 +87,8 @@ std::string remedy_for_room(const Service& service) {
   return replaces ? "update.unavailable lets old instances stop first" : "";
 }
 
-// A quota makes the offers smaller, so they do not show what the agents have.
+// Adds a condition if the offers could not be used. It is left out if a quota is the cause, because
+// a quota makes offers smaller than what the agents really have free.
 void add_lack_of_room(const Service& service, Conditions& all) {
   const bool is_explained =
       has_condition(all, ConditionKind::Quota) || (has_condition(all, ConditionKind::NoAbleAgent) &&
@@ -108,7 +110,8 @@ std::string and_more_instances(std::ptrdiff_t count) {
          (count == 2 ? " more instance)" : " more instances)");
 }
 
-// An agent counts no failure until the first check has passed or `grace` is over.
+// Adds a condition about failing health checks. An agent counts no failures until the first check
+// has passed or `grace` has ended, so a failure before then is reported as pending.
 void add_checks(const Service& service, Conditions& all) {
   for (const Instance& one : service.instances) {
     if (std::string advice = port_advice(service, one); !advice.empty())
@@ -125,12 +128,13 @@ void add_checks(const Service& service, Conditions& all) {
   const auto is_undecided = [&](const Instance& one) {
     return one.is_running() && !one.healthy && is_checked_by_image(service, one);
   };
-  // An agent needs a moment to report that an image has no check.
+  // Wait for `has_started` before reporting this, because an agent needs a moment to report that an
+  // image has no HEALTHCHECK.
   if (worst == nullptr && service.progress.has_started &&
       std::ranges::any_of(service.instances, is_undecided))
     all.push_back({ConditionKind::CheckPending, "waits until the HEALTHCHECK of its image passes"});
   if (worst == nullptr) return;
-  // A failed update has the same words.
+  // Add nothing if the condition for the failed update already has the same text.
   if (has_condition(all, ConditionKind::Failure) && worst->check_failure == service.failure &&
       is_checked_by_image(service, *worst))
     return;
@@ -158,7 +162,8 @@ void add_volume_troubles(const Service& service, Conditions& all) {
                  .subject = copy->id});
 }
 
-// A missed run counts only until the next run begins.
+// Adds a condition if the job has missed a scheduled run. The condition lasts only until the next
+// run begins.
 void add_missed_run(const Service& job, Conditions& all) {
   const std::vector<JobRun>& runs = job.job.runs;
   const auto last =
@@ -188,7 +193,7 @@ void add_ignored_fields(const Service& service, Conditions& all) {
                      and_more_instances(std::ranges::count_if(service.instances, is_warned))});
 }
 
-// These conditions say why the service does not have the instances that it should have.
+// Adds the conditions that say why the service does not have the instances that it should have.
 void add_obstacles(const State& state, const Service& service, Conditions& all) {
   add_dependency(state, service, all);
   add_failed_update(service, all);
@@ -205,7 +210,8 @@ void add_obstacles(const State& state, const Service& service, Conditions& all) 
       (service.terms.job || !is_complete(service)))
     all.push_back({ConditionKind::Failure, "latest failure: " + service.failure});
   add_checks(service, all);
-  // Before any instance has run, it is not known that an agent has an image at all.
+  // Show the warning about an old image only after an instance has run. Before that, it is unknown
+  // whether the agent has any image at all.
   const bool has_run = service.stage == Service::Stage::Done ||
                        std::ranges::any_of(service.instances, &Instance::has_run);
   if (has_run && !service.pull_warning.empty())

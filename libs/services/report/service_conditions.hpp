@@ -1,5 +1,5 @@
-// The conditions of a service are all that is wrong with it, and all that it waits for. This is the
-// one list that commands, the metrics and the web page show.
+// The conditions of a service are everything that is wrong with the service, and everything that it
+// is waiting for. Commands, the metrics and the web page all show this same list.
 #pragma once
 
 #include <vector>
@@ -8,12 +8,14 @@
 
 namespace meseta::services {
 
-// No condition hides another one, unless it explains the other: a quota explains a lack of room.
+// Returns all conditions of the service. A condition is left out only if another condition explains
+// it. For example, an exceeded quota explains a lack of free capacity.
 [[nodiscard]] std::vector<Condition> conditions_of(const State& state, const Service& service);
 
-// Returns the end of the chain of services that the service waits for, or null.
+// Follows the chain of dependencies that the service is waiting for, and returns the service at its
+// end. Returns null if the service is not waiting for another service.
 [[nodiscard]] const Service* blocker_of(const State& state, const Service& service);
-// Returns true if the job is not null, and its first run is still to come.
+// Returns true if `job` is not null and is waiting for its first scheduled run.
 [[nodiscard]] bool awaits_first_run(const Service* job);
 
 }  // namespace meseta::services
