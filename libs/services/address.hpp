@@ -17,7 +17,9 @@ struct Address {
   std::string hostname;
   std::string address;
   std::vector<Port> ports;
-  bool unconfirmed = false;  // It is listed only because no instance is healthy. Not stored.
+  // True if the instance is listed only because its service has no healthy instance. This field is
+  // not stored.
+  bool unconfirmed = false;
 
   friend bool operator==(const Address&, const Address&) = default;
   template <class Self, class V>
@@ -26,12 +28,15 @@ struct Address {
   }
 };
 
-// `MAIN_DB` for `main-db`, as in the variable MAIN_DB_HOST.
+// Converts a service name to the form that it has in environment variables. For example, `main-db`
+// becomes `MAIN_DB`, as in MAIN_DB_HOST.
 [[nodiscard]] std::string as_variable(std::string name);
 
-using Addresses = std::map<std::string, std::vector<Address>>;  // By service.
+// Maps the name of each service to the addresses of its instances.
+using Addresses = std::map<std::string, std::vector<Address>>;
 
-// The instance of another service that an instance uses.
+// A Peer is the one instance of another service whose address an instance was given through the key
+// `uses`.
 struct Peer {
   std::string service;
   Address at;

@@ -1,7 +1,7 @@
-// AgentFilter is the test whether an agent meets the constraints of a task.
+// AgentFilter tests whether an agent meets the constraints of a task.
 //
-// Offer constraints are not used for this: they are one set for a whole role, and they hold for
-// each attribute that is not a text.
+// The scheduler does not use the master's offer constraints for this, for two reasons: a role has
+// only one set of offer constraints, and an attribute that is not a text always passes them.
 #pragma once
 
 #include <string_view>
@@ -16,7 +16,7 @@ using AgentFilter = placement::Matcher;
 using placement::property_of;
 using placement::to_string;
 
-// `rack`, `!rack`, `rack == a`, `rack =~ a[0-9]` and so on.
+// Parses a constraint such as `rack`, `!rack`, `rack == a` or `rack =~ a[0-9]`.
 [[nodiscard]] Result<Constraint> parse_constraint(std::string_view text, TextMatchers& matchers);
 
 }  // namespace meseta::services

@@ -1,5 +1,6 @@
-// A Binding is the agent of an instance whose service has `order: stop_first` and a writable folder
-// of the agent. The folder has the instance's data, so its successors run there too.
+// A Binding ties an instance to one agent. A service has bindings if it has `order: stop_first` and
+// mounts a writable folder of the agent. That folder holds the instance's data, so every
+// replacement of the instance must run on the same agent.
 #pragma once
 
 #include <string>
@@ -12,11 +13,16 @@ namespace meseta::services {
 
 struct Binding {
   std::uint32_t index = 0;
-  AgentId agent;  // The latest one of this hostname. The folder outlasts the id of an agent.
+  // The latest id of the agent at `hostname`. The id can change while the folder remains on the
+  // machine.
+  AgentId agent;
   std::string hostname;
   std::string place;
-  std::vector<Port> ports;  // Of its latest instance. The next one takes them if they are free.
-  bool used = false;        // A program may have started there. Until then it can move.
+  // The ports of the latest instance. The next instance takes the same ports if they are free.
+  std::vector<Port> ports;
+  // True if a program may have started on the agent. Until then, the binding can move to another
+  // agent.
+  bool used = false;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -71,7 +71,8 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   hand_over_data(*plan, state);
   const std::string warnings = network_warnings(stack, state);
   std::string stopped;
-  std::map<std::string, std::uint32_t> scales;  // What `meseta scale` has set for an earlier name.
+  // The instance counts that `meseta scale` set for renamed services, keyed by the new name.
+  std::map<std::string, std::uint32_t> scales;
   for (const auto& [earlier, later] : plan->successors) {
     Service& service = *state.find(earlier);
     plan->notes[later].insert(0, "; has the data of " + earlier);
@@ -140,7 +141,8 @@ Result<std::string> return_to(Service& service, const Version& earlier) {
   changes += count_text(instances, service.terms.instances);
   service.aim_at(earlier);
   service.promoted = service.target.number;
-  service.stage = Service::Stage::Rolling;  // A repair does not wait for other services.
+  // A rollback repairs the service, so it does not wait for the service's dependencies.
+  service.stage = Service::Stage::Rolling;
   return "rolls back to " + version_text(service.target) + changes;
 }
 
@@ -175,7 +177,8 @@ Result<std::string> roll_back(Service& service, std::uint32_t number) {
   return return_to(service, *earlier);
 }
 
-// False if there is no unknown instance of this name.
+// Marks the unknown instance with this name for killing. Returns false if there is no such
+// instance.
 bool stop_stray(State& state, const std::string& name) {
   bool found = false;
   for (auto& [task, stray] : state.strays) {
@@ -241,7 +244,8 @@ std::ptrdiff_t active_transfers_of(const Service* service) {
                                [](const DataTransfer& one) { return one.failure.empty(); });
 }
 
-// A change that names no service is about all of them.
+// Returns the effect of the change on each service that it names. A change that names no service
+// applies to all services.
 std::vector<ChangeEffect> effects_of(const Change& change, const State& before,
                                      const State& after) {
   std::set<std::string_view> named;

@@ -1,5 +1,5 @@
-// A Change is what a user asks of the scheduler of services: `meseta up`, `scale`, `restart`
-// and so on. It changes what is wanted, and launches and kills nothing itself.
+// A Change is a user's request to the scheduler of services, such as `meseta up`, `scale` or
+// `restart`. It only modifies the desired state, and does not launch or kill any task itself.
 #pragma once
 
 #include <cstdint>
@@ -24,24 +24,39 @@ struct Change {
     Down,
     Promote,
     DeleteData,
-    ForgetData,     // Gives a volume up whose agent is away, so that the instance gets a new one.
-    ResumeRunning,  // These two end the hold after a restore, see recovery.hpp.
+    // Drops the record of a volume whose agent is unavailable, so that the instance gets a new
+    // volume.
+    ForgetData,
+    // ResumeRunning and ResumeStored resume a namespace that was put on hold by a restore from a
+    // backup. See reconcile/recovery.hpp.
+    ResumeRunning,
     ResumeStored,
-    MoveData,  // These three begin a DataTransfer.
+    MoveData,  // MoveData, ImportData and ExportData each begin a DataTransfer.
     ImportData,
     ExportData,
   };
 
   struct Subject {
     std::string name;
-    std::uint32_t instances = 0;         // Of Scale.
-    std::optional<Behavior> simulated;   // Of Restart: what the new version does.
-    std::uint32_t version = 0;           // Of Rollback. 0: the last good one.
-    std::optional<std::uint32_t> index;  // Of a volume. Nothing: all, or the only one.
-    std::string to = {};                 // Of a move or an import: a hostname. Empty: any.
-    std::string key = {};                // Of an import or an export: see DataTransfer.
-    bool live = false;                   // Of an export: the instance runs on.
-    bool old = false;                    // Of DeleteData and ForgetData: only old copies.
+    std::uint32_t instances = 0;  // For Scale: the new number of instances.
+    // For Restart in a simulation: how the tasks of the new version behave.
+    std::optional<Behavior> simulated;
+    // For Rollback: the version to return to, or 0 for the last good version.
+    std::uint32_t version = 0;
+    // The index of the volume that the change applies to. Without a value, a deletion applies to
+    // all volumes, and a transfer to the service's only volume.
+    std::optional<std::uint32_t> index;
+    // For a move or an import: the hostname of the agent that gets the new volume. Empty if the
+    // user has named no agent.
+    std::string to = {};
+    // For an import or an export: a hash of the secret with which the client sends or downloads the
+    // archive.
+    std::string key = {};
+    // For an export: true if the instance keeps running while its data are read.
+    bool live = false;
+    // For DeleteData and ForgetData: true if the change applies only to old copies, and not to the
+    // volumes that instances use.
+    bool old = false;
     ArchiveRequest archive = {};
 
     friend bool operator==(const Subject&, const Subject&) = default;
@@ -55,9 +70,12 @@ struct Change {
   };
 
   Kind kind = Kind::Up;
-  Stack stack;                    // Of Up. Services that it does not name stay as they are.
-  std::vector<Subject> subjects;  // Of the others. Down without any removes all.
-  Duration at;                    // In a simulation: when it is made, from the start.
+  // For Up: the content of the services file. Services that the file does not name stay unchanged.
+  Stack stack;
+  // For all kinds except Up: the services to change. A Down without subjects removes all services.
+  std::vector<Subject> subjects;
+  // In a simulation: the time at which the change is made, counted from the start of the run.
+  Duration at;
 
   friend bool operator==(const Change&, const Change&) = default;
   [[nodiscard]] bool transfers() const { return kind >= Kind::MoveData; }
@@ -71,7 +89,8 @@ struct Change {
   }
 };
 
-// Makes the whole change, or none of it. Returns what will happen, as lines for the user.
+// Applies the change to `state` completely, or returns an error and leaves `state` unchanged. On
+// success, returns lines of text that tell the user what will happen.
 [[nodiscard]] Result<std::string> make_change(const Change& change, State& state);
 
 }  // namespace meseta::services

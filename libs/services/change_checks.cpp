@@ -14,7 +14,8 @@ namespace meseta::services {
 
 namespace {
 
-// A service that is not up yet can be used, so that the order of files does not matter.
+// Checks the services that `service` names in `uses`. A service that is not deployed yet is allowed
+// there, so that files can be deployed in any order.
 Result<void> check_uses(const State& before, const State& state, const Service& service) {
   for (const std::string& name : service.target.task.uses) {
     const Service* const other = state.find(name);
@@ -27,8 +28,9 @@ Result<void> check_uses(const State& before, const State& state, const Service& 
   return {};
 }
 
-// Without instances the update would count as complete. With data the canary would change its
-// volume, and leave what it has written to the old version.
+// Refuses two kinds of scaling while a canary runs. Scaling to 0 is refused because the update
+// would then count as complete. A service with data cannot scale at all, because the canary would
+// move to another volume and leave what it has written to the old version.
 Result<void> check_canary_stays(const Service* before, const Service& service) {
   if (before == nullptr || before->canaries() == 0 || service.terms.update.canary == 0 ||
       before->target.number != service.target.number)

@@ -1,4 +1,5 @@
-// The checks of a change are the rules that the state must meet as a whole before and after it.
+// These checks are the rules that the state of all services must meet before and after a user's
+// change.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -7,9 +8,11 @@
 
 namespace meseta::services {
 
-// Refuses all changes of a held state, except for stopping its unknown instances.
+// Returns an error if the state is on hold after a restore. The only change that is allowed during
+// the hold is one that stops unknown instances.
 [[nodiscard]] Result<void> check_not_held(const Change& change, const State& state);
-// Refuses `state` if its services do not fit together, or exceed a limit.
+// Returns an error if the services in `state` conflict with each other or exceed a limit. `before`
+// is the state before the change.
 [[nodiscard]] Result<void> check_whole(const State& before, const State& state);
 
 }  // namespace meseta::services

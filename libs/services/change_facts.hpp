@@ -1,5 +1,6 @@
-// ChangeFacts are what a command has found out about a Change on a real machine. They are no part
-// of the Change, because scenarios and their histories have neither paths nor registries.
+// ChangeFacts hold what a command has found out about a Change on a real machine, such as the path
+// of the file and the digests of the images. They are kept separate from the Change because
+// scenarios and their history files have neither file paths nor image registries.
 #pragma once
 
 #include <map>
@@ -24,7 +25,7 @@ struct ChangeFacts {
     }
   };
 
-  // A task of the namespace, as the master knows it.
+  // A running task of the namespace, as the master reports it.
   struct RunningTask {
     std::string name;
     std::uint32_t version = 0;
@@ -32,17 +33,24 @@ struct ChangeFacts {
     std::vector<Port> ports;
     bool docker = false;
     bool checked = false;
-    std::string volume_mark;  // Empty: it has no volume.
-    // The variables that may tell the addresses of the services that it uses, such as DB_HOST.
+    // The DataVolume::mark of the task's volume. Empty if the task has no volume.
+    std::string volume_mark;
+    // The environment variables of the task that may hold the addresses of the services that it
+    // uses, such as DB_HOST.
     std::map<std::string, std::string> variables;
     Ip private_address = 0;
   };
 
-  std::string file;  // The absolute path of the services file. Empty: it has none, as a pipe.
+  // The absolute path of the services file. Empty if the file has no path, for example because it
+  // was read from a pipe.
+  std::string file;
   std::vector<Image> images;
-  std::string author;                // The principal, or else the user.
-  Time at;                           // By the wall clock.
-  std::vector<RunningTask> running;  // For a resumption. Not encoded.
+  // Who made the change: the principal, or the user name if there is no principal.
+  std::string author;
+  Time at;  // The wall-clock time of the change.
+  // The tasks that are running, for a change that resumes a restored namespace. This field is not
+  // encoded.
+  std::vector<RunningTask> running;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

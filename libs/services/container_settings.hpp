@@ -1,4 +1,4 @@
-// ContainerSettings are what a service with an image says about its container.
+// ContainerSettings are the settings for the container of a service that runs an image.
 #pragma once
 
 #include <cstdint>
@@ -10,12 +10,16 @@
 namespace meseta::services {
 
 struct ContainerSettings {
-  // A file or a folder that travels with the service.
+  // A file or a folder whose content is stored with the service and mounted into its container.
   struct Mount {
-    std::string source;  // Until it is read.
+    // The path from which the content is to be read. It is set only until the content has been
+    // read.
+    std::string source;
     std::string target;
     bool secret = false;
-    std::vector<NamedText> files;  // By their paths below the target. A single file has no name.
+    // The content of the mount. Each file is named by its path below `target`. If the mount is a
+    // single file, that file has an empty name.
+    std::vector<NamedText> files;
 
     friend bool operator==(const Mount&, const Mount&) = default;
     template <class Self, class V>
@@ -25,7 +29,7 @@ struct ContainerSettings {
   };
   struct Tmpfs {
     std::string path;
-    std::uint32_t megabytes = 0;  // 0: half of the machine's memory.
+    std::uint32_t megabytes = 0;  // The size of the tmpfs. 0 means half of the machine's memory.
 
     friend bool operator==(const Tmpfs&, const Tmpfs&) = default;
     template <class Self, class V>
@@ -34,9 +38,9 @@ struct ContainerSettings {
     }
   };
   struct Rlimit {
-    std::string name;  // Such as `NOFILE`.
+    std::string name;  // The name of the limit, such as `NOFILE`.
     std::uint64_t soft = 0;
-    std::uint64_t hard = 0;  // UINT64_MAX: none.
+    std::uint64_t hard = 0;  // The hard limit. UINT64_MAX means no limit.
 
     friend bool operator==(const Rlimit&, const Rlimit&) = default;
     template <class Self, class V>
@@ -44,7 +48,7 @@ struct ContainerSettings {
       visit_all(v, self.name, self.soft, self.hard);
     }
   };
-  // A folder in the first volume of another service.
+  // A mounted folder that lies in the first volume (index 0) of another service, the `owner`.
   struct SharedFolder {
     std::string owner;
     Volume folder;
@@ -56,7 +60,6 @@ struct ContainerSettings {
     }
   };
 
-  // A name with its value.
   struct Pair {
     std::string name;
     std::string value;
@@ -72,32 +75,48 @@ struct ContainerSettings {
   std::vector<std::string> entrypoint;
   std::string folder;
   std::string user;
-  std::uint32_t megabytes_max = 0;  // 0: what it requests. UINT32_MAX: no limit.
+  // The memory limit. 0 means that the limit equals the requested memory, and UINT32_MAX means no
+  // limit.
+  std::uint32_t megabytes_max = 0;
   std::uint32_t shared_megabytes = 0;
   std::vector<Tmpfs> tmpfs;
   std::vector<Rlimit> rlimits;
   bool read_only = false;
-  std::vector<std::string> capabilities;  // Such as `NET_ADMIN`.
+  std::vector<std::string> capabilities;  // The Linux capabilities to add, such as `NET_ADMIN`.
   std::vector<Volume> devices;
-  std::vector<Volume> data_folders;  // `host` is the name of the folder in the volume.
-  std::string data_of;               // The service that has this volume. Empty: its own `data`.
-  // The folders that are in other volumes than `data_folders`. No file names these, but they follow
-  // when a Compose service mounts data that were deployed apart.
+  // The folders of a persistent volume that the container mounts. In each item, `host` is the name
+  // of the folder within the volume.
+  std::vector<Volume> data_folders;
+  // The service whose volume holds `data_folders`. Empty if the folders are in this service's own
+  // volume.
+  std::string data_of;
+  // The mounted folders that lie in a different volume than `data_folders`. No key of a file sets
+  // this field. It is filled when a Compose service mounts data that were deployed in separate
+  // volumes.
   std::vector<SharedFolder> other_data = {};
-  std::vector<std::string> dropped_capabilities = {};  // Sorted names such as `CHOWN`, or `ALL`.
+  // The Linux capabilities to drop, sorted. Each is a name such as `CHOWN`, or `ALL`.
+  std::vector<std::string> dropped_capabilities = {};
   bool no_new_privileges = false;
-  std::uint32_t processes_max = 0;     // 0: no limit.
-  std::uint32_t millicpus_max = 0;     // 0: no limit.
-  std::string hostname = {};           // Empty: the name of the service, with a number.
-  std::vector<Pair> extra_hosts = {};  // Host names, each with an address or `host-gateway`.
-  std::vector<std::string> dns = {};   // The addresses of name servers. Empty: those of the agent.
+  std::uint32_t processes_max = 0;  // The maximum number of processes. 0 means no limit.
+  std::uint32_t millicpus_max = 0;  // The CPU limit in thousandths of a CPU. 0 means no limit.
+  // The container's host name. If empty, the host name is the name of the service followed by a
+  // number.
+  std::string hostname = {};
+  // Extra entries for /etc/hosts. Each maps a host name to an address or to `host-gateway`.
+  std::vector<Pair> extra_hosts = {};
+  // The addresses of the name servers. If empty, the container uses the agent's name servers.
+  std::vector<std::string> dns = {};
   std::vector<std::string> dns_search = {};
   std::vector<std::string> dns_options = {};
-  std::vector<Pair> sysctls = {};   // Ordered by name.
-  bool init = false;                // True if the program must not be the first process.
-  std::string stop_signal = {};     // A name such as `QUIT`. Empty: the signal of the image.
-  std::vector<Pair> subpaths = {};  // Paths of data folders, each with the part that is mounted.
-  bool all_gpus = false;            // True if an instance takes all GPUs of its agent.
+  std::vector<Pair> sysctls = {};  // The kernel settings of the container, ordered by name.
+  // True if the container gets an init process, so that the program is not process 1.
+  bool init = false;
+  // The signal that stops the program, such as `QUIT`. If empty, the image decides.
+  std::string stop_signal = {};
+  // The mounts that show only a part of a data folder. Each item pairs the mount path in the
+  // container with the subpath that is mounted there.
+  std::vector<Pair> subpaths = {};
+  bool all_gpus = false;  // True if an instance takes all GPUs of its agent.
 
   [[nodiscard]] bool empty() const { return *this == ContainerSettings(); }
 

@@ -1,12 +1,13 @@
-// A DataTransfer is a copy of the files of one volume that is under way.
+// A DataTransfer is an ongoing move, import or export of the files of one volume.
 //
-//     Preparing --both agents answer, and the new volume is made--> Copying --> (over)
+//     Preparing --both agents answer, and the new volume is made--> Copying --> (ended)
 //                                                                      |
-//                                        it fails, or an export ends   +--> Releasing --> (over)
+//                                        it fails, or an export ends   +--> Releasing --> (ended)
 //
-// From Copying on the volume has no instance, unless the export is live. A move and an import fill
-// a new volume, which takes the place of the old one only when it is complete. data_mover.hpp has
-// the steps, and volume_guard.hpp what makes them safe.
+// From the phase Copying on, no instance runs on the volume, unless the transfer is a live export.
+// A move or an import fills a new volume, which replaces the old volume only when the copy is
+// complete. data/data_mover.hpp describes the steps, and data/volume_guard.hpp explains what makes
+// them safe.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +17,14 @@
 
 namespace meseta::services {
 
-// The folder of a volume that an import replaces, and where the archive has the files for it.
+// Says which folder of a volume an import replaces, and where the files for that folder are in the
+// archive.
 struct ImportedPart {
-  // The name of the folder. The other folders keep their data. Empty: the whole volume is replaced.
+  // The name of the folder to replace. The volume's other folders keep their data. If empty, the
+  // import replaces the whole volume.
   std::string folder;
-  // The path of a folder in the archive. Entries outside of it are skipped. Empty: all are taken.
+  // The folder in the archive that has the files to import. Entries outside of this folder are
+  // skipped. If empty, all entries are imported.
   std::string from;
 
   [[nodiscard]] bool empty() const { return folder.empty() && from.empty(); }
@@ -32,12 +36,14 @@ struct ImportedPart {
   }
 };
 
-// What a client says about the archive of an import or an export.
+// The options that a client gives for the archive of an import or an export.
 struct ArchiveRequest {
-  // The space that the files of an import need. 0: the present size of the volume is enough.
+  // The disk space that the imported files need. 0 means that the current size of the volume is
+  // enough.
   std::uint32_t megabytes = 0;
   ImportedPart part = {};
-  // The id of the old copy that an export reads. Empty: it reads the volume of the instance.
+  // The id of the old copy that an export reads. If empty, the export reads the instance's current
+  // volume.
   std::string old_copy = {};
 
   friend bool operator==(const ArchiveRequest&, const ArchiveRequest&) = default;
@@ -54,10 +60,16 @@ struct DataTransfer {
   std::uint32_t index = 0;
   Kind kind = Kind::Move;
   Phase phase = Phase::Preparing;
-  std::string to;    // The hostname that the new volume must have. Empty: any.
-  std::string key;   // A hash of the secret with which the client gets or sends the archive.
-  std::string copy;  // The mark of the new volume, in Service::copies. Empty: it has no place yet.
-  std::string failure;  // Why it is Releasing. Empty: an export is complete.
+  // The hostname of the agent on which the new volume must be created. Empty if the user has named
+  // no agent.
+  std::string to;
+  std::string key;  // A hash of the secret with which the client downloads or sends the archive.
+  // The DataVolume::mark of the new volume, whose record is in Service::copies. Empty until an
+  // agent has been chosen for the new volume.
+  std::string copy;
+  // The reason why the transfer has failed. If it is empty in the phase Releasing, an export has
+  // completed successfully.
+  std::string failure;
   ArchiveRequest archive = {};
 
   [[nodiscard]] bool fills_copy() const { return kind == Kind::Move || kind == Kind::Import; }

@@ -11,7 +11,8 @@ namespace meseta::services {
 
 namespace {
 
-// The empty name is the root, from which a walk begins.
+// A directed graph whose vertices are names. The vertex with the empty name is the root, where
+// walk() begins.
 class NameGraph {
  public:
   NameGraph() { vertex(""); }

@@ -1,11 +1,13 @@
-// The dependency graph is the order among all services and jobs of a state, from whichever files.
+// The dependency graph orders all services and jobs of a state, even if they come from different
+// files.
 //
 //                      +--> left ---+
 //     fetch (@daily) --+            +--> join        left, right and join follow fetch
 //                      +--> right --+
 //
-// A job without a schedule *follows* a job in its `depends_on` that has one, or follows one. When a
-// run of that job is due, all that follow it wait again. So each runs once, after all before it.
+// A job without a schedule *follows* a job in its `depends_on` if that job has a schedule or is
+// itself a follower. When a run of the scheduled job is due, all of its followers return to the
+// stage Waiting. So each follower runs once, after all the jobs that it depends on.
 #pragma once
 
 #include <set>
@@ -17,14 +19,16 @@
 
 namespace meseta::services {
 
-// Refuses a cycle of `depends_on` and of State::used_by(), in target and stable versions.
+// Returns an error if the dependencies form a cycle. The dependencies are `depends_on`, and the
+// services that State::used_by() returns for the target and stable versions.
 [[nodiscard]] Result<void> check_no_cycle(const State& state);
 
-// The names of the jobs that follow another once the stack is up.
+// Returns the names of the jobs that will follow a scheduled job once `stack` has been deployed.
 [[nodiscard]] std::set<std::string> followers_with(const State& state, const Stack& stack);
-// The jobs that follow this one, directly or not.
+// Returns the jobs that run after each run of `job` because they depend on it, directly or
+// indirectly.
 [[nodiscard]] std::vector<Service*> followers_of(State& state, const Service& job);
-// The first of them that runs or is about to, or null.
+// Returns the first of `followers` that is running or is about to run, or null.
 [[nodiscard]] const Service* busy_among(const State& state, const std::vector<Service*>& followers);
 
 }  // namespace meseta::services

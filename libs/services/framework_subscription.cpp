@@ -18,7 +18,8 @@ FrameworkInfo FrameworkSubscription::real_info(const std::string& name, const st
           .capabilities = {.reservation_refinement = true, .region_aware = true}};
 }
 
-// Without accepted roles the framework is a leftover, in which none of these services has run.
+// A stored framework without accepted roles is a leftover in which none of these services has run.
+// So its removal does not take the services down.
 FrameworkSubscription::FrameworkSubscription(Options options, std::string id,
                                              std::vector<Text> accepted_roles)
     : options_(std::move(options)),
@@ -62,7 +63,7 @@ FrameworkSubscription::Refused FrameworkSubscription::note_refusal(const Error& 
   const std::vector<Text> asked = std::exchange(info_, nullptr)->roles;
   if (error.kind == ErrorKind::NotFound) return Refused::Removed;
   refusal_ = error.message;
-  // Of a subscription, a master authorizes only the roles.
+  // The roles are the only part of a subscription that the master authorizes.
   const bool about_roles = error.kind == ErrorKind::Denied || error.kind == ErrorKind::Invalid;
   if (about_roles && !accepted_roles_.empty() && accepted_roles_ != asked) {
     refused_roles_ = asked;

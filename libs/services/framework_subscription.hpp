@@ -1,15 +1,16 @@
 // FrameworkSubscription decides when the framework of services subscribes, with which roles, and
-// what follows when the master refuses it. Its owner does the subscribing, and stores id() and
-// accepted_roles().
+// what happens when the master refuses the subscription. The object's owner makes the actual
+// subscription, and stores id() and accepted_roles().
 //
 //     none --next()--> asked --note_subscribed()--> accepted --next()--> asked, with more roles
 //      ^                 |                             |
 //      +-----------------+-----------------------------+  note_refusal(), note_stopped(), forget()
 //
-//   1. A subscription is replaced only if the services need a role or GPUs that it does not have.
-//   2. It is not replaced before the framework has an id, as that would make a second framework.
-//   3. If new roles are refused, it returns to the accepted ones until the next change. So the
-//      other services are still watched.
+//   1. A subscription is replaced only if the services need a role or GPUs that it does not cover.
+//   2. A subscription is not replaced before the framework has an id, because that would create a
+//      second framework.
+//   3. If the master refuses new roles, the framework subscribes with the previously accepted roles
+//      until the user's next change. This way the other services are still supervised.
 #pragma once
 
 #include <cstdint>
@@ -26,52 +27,69 @@ namespace meseta::services {
 class FrameworkSubscription {
  public:
   struct Options {
-    FrameworkInfo info;    // Its roles and its capability for GPUs are replaced.
-    Duration retry_pause;  // After a refusal that other roles cannot avoid.
-    // A removal of the framework ends the services also if it happened before this object was made.
-    // Otherwise they start again in a new framework.
+    // The template for each subscription. next() overwrites its roles and its GPU capability.
+    FrameworkInfo info;
+    // How long to wait before subscribing again, after a refusal that a return to the accepted
+    // roles cannot avoid.
+    Duration retry_pause;
+    // If true, a removal of the framework takes the services down even if the removal happened
+    // before this object was created. If false, the services start again in a new framework in that
+    // case.
     bool earlier_removal_holds = false;
   };
 
   enum class Refused : std::uint8_t {
-    Retry,     // next() says when, and how.
-    Replaced,  // The same, but another scheduler has the framework, and a retry takes it back.
-    Removed,   // The framework and its tasks are gone. after_removal() must follow.
+    Retry,  // The owner should subscribe again when next() returns true.
+    // Another scheduler has taken over the framework. As with Retry, next() says when to subscribe
+    // again, and doing so takes the framework back.
+    Replaced,
+    Removed,  // The framework and its tasks have been removed. The owner must call after_removal().
   };
 
-  // What the frameworks of services have in common on a real cluster.
+  // Returns a FrameworkInfo with the settings that all frameworks of services have on a real
+  // cluster.
   [[nodiscard]] static FrameworkInfo real_info(const std::string& name, const std::string& user,
                                                const std::string& principal,
                                                Duration failover_timeout);
 
   FrameworkSubscription() = default;
-  // `id` and `accepted_roles` are the stored ones.
+  // `id` and `accepted_roles` are the values of id() and accepted_roles() that the owner stored
+  // earlier.
   explicit FrameworkSubscription(Options options, std::string id = {},
                                  std::vector<Text> accepted_roles = {});
 
-  // Whether the owner must subscribe now, with info() and id(), in place of any subscription.
+  // Returns true if the owner must subscribe now, using info() and id(). The new subscription
+  // replaces any existing subscription.
   [[nodiscard]] bool next(const State& state, Time now);
-  // The master has assigned this id. The subscription may have ended since.
+  // Records the framework id that the master has assigned. It may be called after the subscription
+  // has ended.
   void note_id(std::string id) { id_ = std::move(id); }
   void note_subscribed(std::string id);
-  // The subscription has ended.
+  // Records that the master has refused or ended the subscription with `error`. Returns what the
+  // owner must do next.
   [[nodiscard]] Refused note_refusal(const Error& error, Time now);
-  // A user has changed the services, and may have removed the cause of a refusal.
+  // Records that a user has changed the services. The change may have removed the cause of a
+  // refusal, so next() tries again without delay.
   void note_change();
-  // The owner has ended the subscription. The framework stays.
+  // Records that the owner has ended the subscription. The framework continues to exist.
   void note_stopped() { info_ = nullptr; }
-  // The framework does not exist any more. The next subscription makes a new one.
+  // Forgets a framework that has ceased to exist. The next subscription creates a new framework.
   void forget();
-  // As forget(), for a framework that others have removed. That is `down` for the services that
-  // have run in it, and their data stay. Returns the state to go on with.
+  // Forgets a framework that someone else has removed, and returns the state to continue with. The
+  // removal acts like `meseta down` for the services that have run in the framework, so their data
+  // are kept.
   [[nodiscard]] State after_removal(State state);
 
-  [[nodiscard]] const Ref<FrameworkInfo>& info() const { return info_; }  // Null: no subscription.
-  [[nodiscard]] const std::string& id() const { return id_; }             // Empty: no framework.
-  // Those of the latest subscription that was accepted.
+  // Returns the FrameworkInfo of the current subscription, or null if there is no subscription.
+  [[nodiscard]] const Ref<FrameworkInfo>& info() const { return info_; }
+  // Returns the framework id, or an empty string if no framework exists.
+  [[nodiscard]] const std::string& id() const { return id_; }
+  // Returns the roles of the latest subscription that the master accepted.
   [[nodiscard]] const std::vector<Text>& accepted_roles() const { return accepted_roles_; }
-  [[nodiscard]] const std::string& refusal() const { return refusal_; }  // The latest one.
-  // For users, while invariant 3 applies. Otherwise it is empty.
+  // Returns the error message of the master's latest refusal.
+  [[nodiscard]] const std::string& refusal() const { return refusal_; }
+  // Returns a message for users while the framework runs with its earlier roles because the master
+  // has refused new roles. Otherwise returns an empty string.
   [[nodiscard]] std::string roles_problem() const;
 
  private:

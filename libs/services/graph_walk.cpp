@@ -8,7 +8,8 @@ namespace meseta::services {
 
 namespace {
 
-// Vertices and edges are in vectors, so the order of a search depends on no address.
+// This graph type keeps vertices and edges in vectors, so the search order does not depend on
+// memory addresses.
 using NumberGraph = boost::compressed_sparse_row_graph<>;
 
 struct GraphWalker : boost::default_dfs_visitor {

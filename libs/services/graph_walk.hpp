@@ -1,5 +1,6 @@
-// GraphWalk is a depth-first search of a directed graph. Boost.Graph compiles slowly, so the
-// dependencies of services and those of simulated jobs share this one use of it.
+// GraphWalk is the result of a depth-first search of a directed graph. Boost.Graph is slow to
+// compile, so it is used only here, both for the dependencies of services and for the dependencies
+// of simulated jobs.
 #pragma once
 
 #include <cstddef>
@@ -9,15 +10,21 @@
 
 namespace meseta::services {
 
-using GraphEdge = std::pair<std::size_t, std::size_t>;  // From, to.
+// An edge from the first vertex to the second vertex.
+using GraphEdge = std::pair<std::size_t, std::size_t>;
 
 struct GraphWalk {
-  std::vector<std::size_t> reached;   // Without the root, like `finished`.
-  std::vector<std::size_t> finished;  // Without a cycle, each is after all that it leads to.
-  std::vector<std::size_t> cycle;     // The first one. It ends with the vertex that it begins with.
+  // The vertices in the order in which the search discovered them, without the root.
+  std::vector<std::size_t> reached;
+  // The vertices in the order in which the search finished them, without the root. If the graph has
+  // no cycle, each vertex comes after all vertices that it leads to.
+  std::vector<std::size_t> finished;
+  // The first cycle that the search found, or empty. The list begins and ends with the same vertex.
+  std::vector<std::size_t> cycle;
 };
 
-// Follows the edges of a vertex in their order. Takes linear time, and no stack.
+// Searches the graph depth-first from `root`, following the edges of each vertex in the order
+// given. It takes linear time and does not use recursion.
 [[nodiscard]] GraphWalk walk_graph(std::size_t vertices, std::span<const GraphEdge> edges,
                                    std::size_t root);
 

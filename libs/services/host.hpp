@@ -1,4 +1,5 @@
-// A Host is what surrounds the policy of services: a master, `meseta up`, or the simulator.
+// A Host is the environment in which ServicesPolicy runs: a master, the `meseta up` process, or the
+// simulator.
 #pragma once
 
 #include <cstdint>
@@ -21,29 +22,35 @@ struct QuotaLimit;
 struct Owner {
   std::string name = kFrameworkName;
   std::string principal;
-  // It is a namespace: its instances leave agents in time, and unknown ones are not killed.
+  // True if the framework is a namespace that the master runs. Its instances then leave an agent
+  // before a drain or maintenance, and its unknown instances are not killed.
   bool in_cluster = false;
-  std::string user = {};  // The user of tasks that name none. Empty: it is unknown.
+  // The user that a task runs as if it names no user. Empty if that user is unknown.
+  std::string user = {};
 };
 
-// All that the tasks and the templates of an instance are made of.
+// All the information from which the tasks and the templates of one instance are built.
 struct InstanceFacts {
   const Service& service;
   const TaskSpec& task;
   const Instance& instance;
-  const Addresses& addresses;  // At least of the services that its templates name.
+  // The addresses of other services. They include at least the services that the instance's
+  // templates name.
+  const Addresses& addresses;
 };
 
 struct Payloads {
   Text task;
-  Text executor;                 // Of a group.
-  std::vector<Text> companions;  // Its steps, then its sidecars.
+  Text executor;  // The payload of the executor, if the instance is a task group.
+  // The payloads of the instance's steps, followed by the payloads of its sidecars.
+  std::vector<Text> companions;
 };
 
-// The timeouts of the master for its agents.
+// The timeouts that the master applies to its agents.
 struct AgentTimeouts {
-  Duration silence = seconds(75);  // Then it calls an agent unreachable.
-  Duration absence = minutes(10);  // So long it expects one to reregister.
+  // How long an agent may be silent before the master marks it unreachable.
+  Duration silence = seconds(75);
+  Duration absence = minutes(10);  // How long the master waits for an agent to reregister.
 };
 
 class Host {
@@ -53,46 +60,57 @@ class Host {
   Host& operator=(const Host&) = delete;
   virtual ~Host() = default;
 
-  // What the launcher needs to run the instance.
+  // Returns the payload of the instance's task, which tells the launcher how to run it.
   [[nodiscard]] virtual Text payload(const Service& service, const TaskSpec& task,
                                      const Instance& instance) = 0;
-  // Makes the changes that are due, and returns when the next one is.
+  // Applies the planned changes that are due to the state, and returns the time of the next planned
+  // change.
   [[nodiscard]] virtual Time make_changes(State& /*state*/, Time /*now*/) { return kTimeMax; }
-  // The time that schedules follow. If it jumps, woken() must be called.
+  // Returns the wall-clock time, which the schedules of jobs follow. If this clock jumps, the host
+  // must call ServicesPolicy::woken().
   [[nodiscard]] virtual Time wall_time(Time now) const { return now; }
-  // When it changes, woken() must be called.
+  // Returns whether the listing files are up to date. When the result changes, the host must call
+  // ServicesPolicy::woken().
   [[nodiscard]] virtual Publication publication() const { return Publication::Current; }
-  // Whether a demand can end other tasks. It can change with each subscription.
+  // Returns true if the master may preempt other tasks to meet a demand. The result can change with
+  // each subscription.
   [[nodiscard]] virtual bool master_preempts() const { return false; }
-  // It never changes.
+  // Returns the framework that runs the services. The result never changes.
   [[nodiscard]] virtual Owner owner() const { return {}; }
-  // As payload(), for hosts that know templates and groups.
+  // Returns the payloads for all tasks of an instance. A host that supports templates and task
+  // groups overrides this function. The default only calls payload().
   [[nodiscard]] virtual Payloads payloads(const InstanceFacts& facts) {
     return {.task = payload(facts.service, facts.task, facts.instance)};
   }
-  // Has the agent write the templates that have a signal, and send the signals. True if that is
-  // done. Otherwise refilled() of the policy can follow. Tickets grow; a repetition has the same.
+  // Asks the instance's agent to rewrite the templates that have a signal, and to send those
+  // signals. Returns true if the work is already done. Otherwise the host may report completion
+  // later through ServicesPolicy::refilled(). Each new request has a higher ticket, and a repeated
+  // request has the same ticket.
   [[nodiscard]] virtual bool refill(const InstanceFacts& /*facts*/, std::uint64_t /*ticket*/) {
     return false;
   }
   [[nodiscard]] virtual AgentTimeouts agent_timeouts() const { return {}; }
-  // The hostname of an agent that can be offered and has a volume with this id in this role. Empty:
-  // none is known.
+  // Returns the hostname of an agent that can be offered and that has a volume with this id in this
+  // role. Returns an empty string if no such agent is known.
   [[nodiscard]] virtual std::string host_of_volume(const std::string& /*id*/,
                                                    const std::string& /*role*/) const {
     return "";
   }
-  // That of all namespaces. Null: the policy is alone, and has its own.
+  // Returns the pool of private addresses that all namespaces share. Returns null if there is no
+  // shared pool, in which case the policy keeps its own.
   [[nodiscard]] virtual AddressPool* address_pool() { return nullptr; }
-  // Why the agent has no private network, such as `has no private network`. Empty: it has one.
+  // Returns the reason why the agent cannot run instances in the private network, such as `has no
+  // private network`. Returns an empty string if the agent can.
   [[nodiscard]] virtual std::string network_obstacle(AgentId /*agent*/) const { return ""; }
-  // Whether all connected agents route by this very entry. When that becomes true, woken() must be
-  // called.
+  // Returns true if all connected agents have applied exactly this entry to their routing. When
+  // that becomes true, the host must call ServicesPolicy::woken().
   [[nodiscard]] virtual bool is_routed(const NetworkEntry& /*entry*/) { return true; }
-  // Sends it to the agent, after the state is stored. It can be lost, as can the answer, which is
-  // for hear() of the policy.
+  // Sends the order to the agent, after the state has been stored. The host passes the agent's
+  // answer to ServicesPolicy::hear(). Both the order and the answer can be lost.
   virtual void send(AgentId /*agent*/, const DataOrder& /*order*/) {}
-  // As host_of_volume(), for the copies of the volume with this id that are not in `known`.
+  // Returns the hostname of an agent that can be offered and that has a copy of the volume with
+  // this id in this role. Copies in `known` are ignored. Returns an empty string if no such agent
+  // is known.
   [[nodiscard]] virtual std::string host_of_copy(const std::string& /*id*/,
                                                  const std::string& /*role*/,
                                                  const std::vector<DataVolume>& /*known*/) const {
@@ -100,14 +118,16 @@ class Host {
   }
   // Returns true if agents can be asked which paths they have. Simulated agents have no files.
   [[nodiscard]] virtual bool has_paths() const { return false; }
-  // Sends the question to the agent. It can be lost, and agents before 0.4.0 never answer.
+  // Sends the question to the agent. The question can be lost, and agents older than 0.4.0 never
+  // answer.
   virtual void ask(AgentId /*agent*/, const PathQuestion& /*question*/) {}
-  // The agents of the cluster that are not connected, but may reregister.
+  // Returns the agents of the cluster that are not connected, but may still reregister.
   [[nodiscard]] virtual std::vector<Ref<AgentInfo>> absent_agents() const { return {}; }
-  // Returns what the agents can do, or null if the master does not tell. When this or the next
-  // answer changes, the host must call review_cluster() of the policy.
+  // Returns what the agents can do, or null if the master does not report that. When the result of
+  // this function or of quota_limits() changes, the host must call
+  // ServicesPolicy::review_cluster().
   [[nodiscard]] virtual const ClusterAbilities* abilities() const { return nullptr; }
-  // Returns the limits of the master's quotas, or null if the master does not tell.
+  // Returns the limits of the master's quotas, or null if the master does not report them.
   [[nodiscard]] virtual const std::vector<QuotaLimit>* quota_limits() const { return nullptr; }
 };
 

@@ -1,4 +1,5 @@
-// An ImageChoice says which image the name in a version stands for, as a tag can move.
+// An ImageChoice says which image a version runs. The image name alone is not enough, because a tag
+// can be moved to another image.
 #pragma once
 
 #include <cstdint>
@@ -10,21 +11,30 @@ namespace meseta::services {
 
 struct ImageChoice {
   enum class Kind : std::uint8_t {
-    None,    // As Kept, but nobody has chosen: in simulations, and in state of format 1.
-    Kept,    // An agent pulls the name only if it has no such image.
-    Tag,     // Each agent pulls the name once for the version. If it cannot, it uses its own.
-    Digest,  // All agents run `digest`.
+    // No choice was made, which is the case in simulations and in a stored state of format 1.
+    // Agents pull as they do for Kept.
+    None,
+    Kept,  // An agent pulls the image only if it has no image of that name.
+    // Each agent pulls the image once for this version. If the pull fails, the agent uses the image
+    // that it already has.
+    Tag,
+    Digest,  // All agents run the image that `digest` identifies.
   };
 
   Kind kind = Kind::None;
   std::string digest;
-  bool tentative = false;  // The name has no registry, and no agent has run the digest yet.
-  bool inherited = false;  // The name is that of an earlier version of the kind None.
+  // True if the image name includes no registry, and no agent has run the digest yet. The scheduler
+  // falls back to the tag if an agent cannot pull such a digest.
+  bool tentative = false;
+  // True if the version has the same image name and user as an earlier version whose kind is None.
+  bool inherited = false;
 
-  // Its instances keep the user that they had in format 1, which owns the files in their volumes.
+  // Returns true if the instances keep running as the user that they had in a state of format 1,
+  // because that user owns the files in their volumes.
   [[nodiscard]] bool keeps_earlier_user() const { return kind == Kind::None || inherited; }
 
-  // The tag is known to lead to another image than `earlier` has, or may have.
+  // Returns true if this choice resolved the tag to a digest that `earlier` does not have. So the
+  // image differs from the image of `earlier`, or may differ.
   [[nodiscard]] bool supersedes(const ImageChoice& earlier) const {
     return kind == Kind::Digest && digest != earlier.digest;
   }

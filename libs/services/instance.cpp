@@ -18,7 +18,8 @@ void Instance::hear(const StatusUpdate& status, Time now) {
     unchanged = now;
     replaced = false;
   }
-  // A repeated STARTING can follow the RUNNING that has answered a reconciliation.
+  // Only RUNNING changes the phase here, because a repeated STARTING update can arrive after the
+  // RUNNING update that answered a reconciliation.
   if (phase == Phase::Stopping || status.state != TaskState::Running) return;
   phase = Phase::Running;
   started = true;
@@ -31,11 +32,13 @@ void Instance::hear(const StatusUpdate& status, Time now) {
     check_failure.clear();
   } else if (said && status.reason == StatusReason::TaskHealthCheckStatusUpdated) {
     if (!status.message.empty()) check_failure = reason_in(status);
-    // An agent repeats an update until it is acknowledged.
+    // An agent repeats an update until it is acknowledged, so each update id is counted only once.
     if (std::exchange(latest_check, status.uuid) != status.uuid) ++failed_checks;
     passes = healthy && failed_checks < 2;
   } else if (said) {
-    passes = healthy && failed_checks == 1;  // With 0, nothing says how many have failed.
+    // This update reports a failed check but is not a new check result. If no failure was counted,
+    // the number of failures is unknown, so the instance counts as unhealthy.
+    passes = healthy && failed_checks == 1;
     failed_checks = std::max(failed_checks, 1U);
   }
   const bool is_healthy = !checked || (passes && !port_closed);

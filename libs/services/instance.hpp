@@ -4,13 +4,13 @@
 //          \        |   ^
 //           +-----> Lost                     its agent is unreachable, and may reregister
 //
-// `phase` is the stored form of two things, which the scheduler keeps apart and reads through the
-// methods of Instance. The observed state is what agents have reported, and only hear() and the
-// note_ methods change it. The intent is what the scheduler has decided. No report takes back the
-// intent to stop an instance.
+// `phase` stores two things that the scheduler keeps apart, and reads through the methods of
+// Instance. The first is the observed state, which is what agents have reported. Only hear() and
+// the note_ methods change the observed state. The second is the intent, which is what the
+// scheduler has decided. No report from an agent cancels the intent to stop an instance.
 //
-// Only what visit_fields() names is stored: a restarted process begins with defaults for the rest.
-// So no stored time depends on the clock of another process.
+// Only the fields that visit_fields() lists are stored, and a restarted process begins with
+// defaults for the other fields. So no stored time depends on the clock of another process.
 #pragma once
 
 #include <cstdint>
@@ -25,23 +25,28 @@
 
 namespace meseta::services {
 
-// A StopReason says why an instance is replaced although its version is right. A later reason is
-// more urgent. reconcile/stop_reasons.hpp says how to add one.
+// A StopReason says why an instance is replaced although it runs the right version. The values are
+// ordered from the least to the most urgent. reconcile/stop_reasons.hpp explains how to add a
+// reason.
 enum class StopReason : std::uint8_t {
   None,
-  Maintenance,  // Its agent will be down soon. The instance waits for a replacement.
-  Stale,        // It has old addresses of other services.
+  // The agent will soon go down for maintenance. The instance runs until a replacement is ready.
+  Maintenance,
+  Stale,  // The instance has outdated addresses of other services.
   Drain,
-  Transfer,  // Its data are copied.
+  Transfer,  // The instance's volume is being copied.
 };
 
-// The scheduler computes why and how urgently an instance must stop again in each step.
+// A Departure says why and how urgently an instance must stop. The scheduler recomputes it in each
+// step.
 struct Departure {
   StopReason reason = StopReason::None;
-  bool forced = false;   // True if its agent is drained whatever `at_least` says.
-  bool overdue = false;  // True if the time of that drain is over.
+  // True if the agent is being drained by force, so that `at_least` does not keep the instance
+  // running.
+  bool forced = false;
+  bool overdue = false;  // True if the deadline for draining the instance's agent has passed.
 
-  // Returns true if the instance must stop even if no replacement can start before.
+  // Returns true if the instance must stop even if no replacement can start first.
   [[nodiscard]] bool is_urgent() const { return reason > StopReason::Maintenance; }
 };
 
@@ -52,93 +57,142 @@ struct Instance {
   std::uint32_t version = 0;
   AgentId agent;
   std::string hostname;
-  std::string address;  // In the private network; else that of its agent, or the hostname.
-  std::string place;    // The value of the property by which the service is spread.
+  // The instance's address in the private network. Outside that network, it is the IP address of
+  // the agent, or the hostname if the IP address is unknown.
+  std::string address;
+  // The agent's value for the property by which the service is spread, such as its zone.
+  std::string place;
   std::vector<Port> ports;
   bool docker = false;
-  bool checked = false;  // It has a health check.
+  bool checked = false;  // True if the instance has a health check.
   Phase phase = Phase::Launched;
-  bool healthy = false;  // It runs, and has passed one of its two latest checks if it has any.
-  bool proven = false;   // It has been healthy for `healthy_for`.
+  // True if the instance is running and, if it has a health check, has passed one of the last two
+  // checks.
+  bool healthy = false;
+  // True once the instance has been healthy for the time `update.healthy_for`.
+  bool proven = false;
 
-  bool confirmed = false;         // Its state was heard or decided during this subscription.
-  bool draining = false;          // It is in no listing, and will be killed.
-  Time kill_at = kTimeMax;        // When it has drained, or when its kill is repeated.
-  std::optional<Time> unchanged;  // Since when `healthy` has been as it is.
-  std::string digest;             // Of its image. Empty: the name decides.
-  bool pulls = false;             // Its agent asks the registry, even if it has the image.
-  bool image_user = false;        // It is launched as root, and so runs as the user of its image.
+  // True if the instance was launched, or its state was reported, during the current subscription.
+  bool confirmed = false;
+  // True if the instance has been taken out of all listings and will be killed.
+  bool draining = false;
+  // For a draining instance, the time at which it will be killed. For a stopping instance, the time
+  // at which the kill is repeated.
+  Time kill_at = kTimeMax;
+  std::optional<Time> unchanged;  // The time since which `healthy` has had its current value.
+  // The digest of the image that the instance runs. If empty, the image is chosen by name.
+  std::string digest;
+  // True if the agent must pull the image from the registry even if it already has the image.
+  bool pulls = false;
+  // True if the task is launched as root, so that its program runs as the user that the image
+  // names.
+  bool image_user = false;
 
-  std::uint32_t index = 0;          // Of its volume, or in the run of its job.
-  std::vector<Peer> peers;          // One for each of `uses`.
-  std::uint64_t filled = 0;         // A digest of the addresses in its templates without a signal.
-  std::uint64_t refilled = 0;       // The same for those with one.
-  std::vector<Text> members;        // Of a group: its tasks that have not ended.
-  std::optional<StatusUpdate> end;  // Of a group that ends unasked: why.
-  bool replaced = false;            // It is Lost, and its service has been complete without it.
+  // The index of the instance's volume or binding. For a job, the index of the instance within its
+  // run.
+  std::uint32_t index = 0;
+  std::vector<Peer> peers;  // The address that the instance was given for each service in `uses`.
+  // A hash of the addresses that were written into the instance's templates that have no signal.
+  std::uint64_t filled = 0;
+  // A hash of the addresses that were written into the instance's templates that have a signal.
+  std::uint64_t refilled = 0;
+  // If the instance is a task group: the tasks of the group that have not ended.
+  std::vector<Text> members;
+  // If the instance is a task group that is ending without the scheduler's request: the status
+  // update that shows the cause.
+  std::optional<StatusUpdate> end;
+  // True if the instance is lost, and its service has since become complete without it.
+  bool replaced = false;
   Departure departure = {};
-  Time stale_since = kTimeMax;      // Since when it has had addresses that are not current.
-  Time refill_at{INT64_MIN};        // When its agent is asked again to refill its templates.
-  std::uint64_t refill_ticket = 0;  // Of the latest such request,
-  std::uint64_t refill_digest = 0;  // and what it sets `refilled` to.
-  bool started = false;             // Its program was heard to run.
-  std::uint32_t failed_checks = 0;  // In a row.
-  Uuid latest_check;                // The update that has told of the latest of them.
-  bool port_closed = false;         // By a port check beside its health check.
-  bool unhealthy = false;           // It is stopped for its health, and that will be a failure.
-  bool unknown = false;  // No agent has confirmed it for a while. See policy_silence.cpp.
+  // The time since which the instance has had outdated addresses of other services, or kTimeMax.
+  Time stale_since = kTimeMax;
+  // The time at which the agent is asked again to refill the instance's templates.
+  Time refill_at{INT64_MIN};
+  // The ticket of the latest request to refill the instance's templates.
+  std::uint64_t refill_ticket = 0;
+  // The value that `refilled` gets when the latest refill request succeeds.
+  std::uint64_t refill_digest = 0;
+  bool started = false;  // True if the agent has reported that the instance's program is running.
+  std::uint32_t failed_checks = 0;  // The number of consecutive health checks that have failed.
+  // The id of the status update that reported the latest failed health check. It keeps a repeated
+  // update from being counted twice.
+  Uuid latest_check;
+  // True if the instance has a port check in addition to its health check, and that port check has
+  // not passed.
+  bool port_closed = false;
+  // True if the instance is being stopped because its health checks failed. Its end will count as a
+  // failure.
+  bool unhealthy = false;
+  // True if no agent has confirmed the instance for a while. See policy_silence.cpp.
+  bool unknown = false;
   Time lost_since = kTimeMax;
-  bool stop_blocked = false;     // True if it should stop, but that would violate `at_least`.
-  bool ended = false;            // Only while the state is held. See recovery.hpp.
-  bool first_on_volume = false;  // Its volume was unused, and no task of it was heard to run.
+  // True if the instance should stop, but that would violate `at_least`.
+  bool stop_blocked = false;
+  // True if the task has ended while the state is on hold after a restore. At other times, an ended
+  // instance is removed instead. See reconcile/recovery.hpp.
+  bool ended = false;
+  // True if the instance's volume was unused at the launch, and none of the instance's tasks is
+  // known to have run.
+  bool first_on_volume = false;
   Ip private_address = 0;
-  std::string folders_volume = {};  // For its launch: the id of the volume with its data folders.
-  // The id of the volume for each item of the task's `other_data`. Only the launch uses it.
+  // The id of the volume that holds the instance's data folders. Only the launch uses this field.
+  std::string folders_volume = {};
+  // The id of the volume for each item of the task's `other_data`. Only the launch uses this field.
   std::vector<std::string> other_volumes = {};
-  std::string check_failure = {};  // How its latest health check has failed. Empty: it has passed.
-  std::string warning = {};        // What its agent has said about fields that it ignores.
-  std::uint32_t unenforced = 0;    // The limits that it runs without. See abilities/needs.hpp.
-  bool interrupted = false;  // True for a run that is being killed, but whose result still counts.
-  // True if it was launched with `restart: on_failure`, on an agent that can tell an exit from a
-  // stop.
+  // A description of how the latest health check failed. Empty if the check passed.
+  std::string check_failure = {};
+  std::string warning = {};  // The agent's warning about fields of the task that the agent ignores.
+  // The limits that are not enforced for this instance, with one bit for each row of key_needs().
+  // See abilities/needs.hpp.
+  std::uint32_t unenforced = 0;
+  // True if this is an instance of a job that is being killed, but whose result still counts.
+  bool interrupted = false;
+  // True if the instance was launched with `restart: on_failure`, on an agent that can distinguish
+  // a program that exits by itself from a program that is stopped.
   bool may_finish = false;
-  // True if it only keeps the place of an instance that has ended. No state() of a policy has one.
+  // True if this element is only a placeholder for an instance that has ended.
+  // ServicesPolicy::state() never returns such placeholders.
   bool is_gap = false;
 
-  // These methods read the observed state. The first three are false once it is being stopped.
+  // The following methods read the observed state. is_starting(), is_running() and is_lost() all
+  // return false once the instance is being stopped.
   [[nodiscard]] bool is_starting() const { return phase == Phase::Launched; }
   [[nodiscard]] bool is_running() const { return phase == Phase::Running; }
   [[nodiscard]] bool is_lost() const { return phase == Phase::Lost; }
-  // Returns true if its agent is unreachable, whatever is intended for it.
+  // Returns true if the instance's agent is unreachable, even if the instance is being stopped.
   [[nodiscard]] bool is_away() const { return is_lost() || lost_since != kTimeMax; }
-  // Returns true if its program is known to have started, whatever is intended for it.
+  // Returns true if the instance's program is known to have started, even if the instance is being
+  // stopped.
   [[nodiscard]] bool has_run() const { return live() ? is_running() : healthy || started; }
 
-  // These methods read the intent.
+  // The following methods read what the scheduler intends for the instance.
   [[nodiscard]] bool is_stopping() const { return phase == Phase::Stopping; }
   [[nodiscard]] bool is_to_be_killed() const { return is_stopping() || (interrupted && live()); }
-  // Returns true if it only stands for a task that the state had given up, and that is killed.
+  // Returns true if this instance only stands for a task that reappeared after the scheduler had
+  // dropped it from the state. Such a task is killed.
   [[nodiscard]] bool given_up() const { return version == 0; }
 
-  // It counts as one of the wanted instances.
+  // Returns true if the instance counts toward the service's desired number of instances.
   [[nodiscard]] bool live() const { return is_starting() || is_running(); }
-  // Clients are sent to it.
+  // Returns true if the instance is in the listings, so that clients are sent to it.
   [[nodiscard]] bool listed() const { return is_running() && healthy && !draining; }
-  // Others may stop because of it.
+  // Returns true if the instance is confirmed to be healthy and stable, so that other instances may
+  // be stopped while it serves.
   [[nodiscard]] bool reliable() const {
     return is_running() && confirmed && healthy && proven && failed_checks == 0;
   }
 
-  // Takes an update that says that the task is on an agent, and has not ended.
+  // Applies a status update which says that the task is on an agent and has not ended.
   void hear(const StatusUpdate& status, Time now);
-  // Records that its agent is unreachable. It must not be stopping.
+  // Records that the instance's agent is unreachable. The instance must not be stopping.
   void note_lost();
-  // Records that its agent has reported again, without saying whether the task has started.
+  // Records that the instance's agent is reachable again, when the agent has not said whether the
+  // task has started.
   void note_reachable();
-  // Records that its program may have started, although no agent has said so.
+  // Records that the instance's program may have started, although no agent has reported that.
   void note_possible_start();
 
-  // The next step of the policy kills it.
+  // Marks the instance as stopping. The next step of the policy kills its tasks.
   void stop();
 
   template <class Self, class V>
@@ -152,16 +206,19 @@ struct Instance {
   }
 };
 
-// `web.17`. The number is never used twice.
+// Returns the name of an instance's task, such as `web.17`. A launch number is never used twice.
 [[nodiscard]] Text task_name(const std::string& service, std::uint64_t number);
-// `web` for `web.17`. Empty if the name has another form.
+// Returns the service that a task belongs to, such as `web` for `web.17`. Returns an empty string
+// if the name has no dot.
 [[nodiscard]] std::string service_of(const Text& task);
-// `web.17` for that task, and for its sidecar `web.17.logs`.
+// Returns the instance that a task belongs to. For example, it returns `web.17` both for `web.17`
+// and for the sidecar `web.17.logs`.
 [[nodiscard]] Text instance_of(const Text& task);
-// 17 for both. 0 if the name has another form.
+// Returns the launch number in a task name, such as 17 for `web.17` or `web.17.logs`. Returns 0 if
+// the name has another form.
 [[nodiscard]] std::uint64_t launch_number_of(const Text& task);
 
-// Whether a task in this state is on an agent that is known to be there.
+// Returns true if a task in this state has not ended and is on an agent that is reachable.
 [[nodiscard]] constexpr bool is_present(TaskState state) {
   return !is_terminal(state) && state != TaskState::Unreachable && state != TaskState::Unknown;
 }

@@ -10,7 +10,8 @@ namespace meseta::services {
 
 namespace {
 
-// After the clock is set back by less, no time is run twice. A larger step is a correction.
+// If the clock is set back by less than this, no scheduled time runs twice. A larger step counts as
+// a correction of the clock, and the schedule continues from the new time.
 constexpr Duration kClockStepMax = hours(3);
 
 bool has_open_run(const Service& job) {
@@ -19,8 +20,10 @@ bool has_open_run(const Service& job) {
 
 bool index_has_ended(std::uint32_t failures) { return failures >= JobRecord::kFailed; }
 
-// Instances of earlier versions are left from a run that was replaced. A state of an earlier format
-// has no record of its run, which a new version does not replace if the job has a schedule.
+// Returns the lowest version whose instances belong to the current run. Instances of older versions
+// are left over from a run that was replaced. A state in an older format has no record of its run.
+// If such a job has a schedule, a new version does not replace the run, so the version of the first
+// instance is returned.
 std::uint32_t first_version_of_run(const Service& job) {
   if (has_open_run(job)) return job.job.runs.back().version;
   const bool goes_on = job.job.runs.empty() && !job.terms.schedule.empty() &&
@@ -33,7 +36,8 @@ std::vector<JobRun>::iterator first_run(JobRecord& record) {
                               [](const JobRun& run) { return run.missed(); });
 }
 
-// Times in a row with the same reason share a record.
+// Records one scheduled time as missed. Consecutive missed times with the same reason share one
+// record.
 void record_missed(Service& job, Time time, const std::string& why) {
   std::vector<JobRun>& runs = job.job.runs;
   const auto end = first_run(job.job);
@@ -52,9 +56,12 @@ void record_missed(Service& job, Time time, const std::string& why) {
   if (is_full) runs.erase(runs.begin());
 }
 
-// Returns the latest time up to `wall`, which it does not record. There must be one.
+// Records the scheduled times up to `wall` as missed, except for the latest time, which is
+// returned. At least one scheduled time must be due.
 Time miss_all_but_latest(Service& job, Time wall, const std::string& why) {
-  constexpr int kTimesMax = 100'000;  // Ten weeks of minutes. A clock can jump by years.
+  // This bounds the loop, because a clock can jump by years. It covers about ten weeks of a job
+  // that runs every minute.
+  constexpr int kTimesMax = 100'000;
   const auto schedule = Schedule::parse(job.terms.schedule);
   const auto zone = TimeZone::parse(job.terms.zone_rule);
   Time latest = next_run(job);
@@ -177,7 +184,8 @@ void note_run_end(Service& job, const Instance& run, TaskState state, std::strin
       failures = JobRecord::kFailed;
       whole.failure = job.failure;
     }
-    // An index that is not repeated delays no other.
+    // An index that will not be retried starts no backoff, so that it does not delay the other
+    // indexes.
     if (failures != JobRecord::kFailed || all.size() == 1) job.backoff.fail(job.terms, now);
   }
   if (std::all_of(all.rbegin(), all.rend(), index_has_ended)) end_run(job, whole);

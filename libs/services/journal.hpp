@@ -1,7 +1,8 @@
-// A Journal is what has happened to a service lately: how its instances have ended, and its events.
+// A Journal is the recent history of a service: how its instances have ended, and its events.
 //
-// No decision depends on it. So hosts store it apart from the state, where earlier releases ignore
-// it, and one that cannot be read is begun again. All times are by the wall clock.
+// No decision of the scheduler depends on the journal. So hosts store it separately from the state,
+// in a place that earlier releases ignore, and replace an unreadable journal with an empty journal.
+// All times are wall-clock times.
 #pragma once
 
 #include <cstdint>
@@ -13,15 +14,17 @@
 
 namespace meseta::services {
 
-// An end that the scheduler has not asked for.
+// An InstanceEnd records that an instance has ended although the scheduler did not stop it.
 struct InstanceEnd {
   std::string task;
-  std::uint64_t first = 0;  // See RestartCount.
+  // The launch number of the first instance in this chain of restarts. It equals
+  // RestartCount::first.
+  std::uint64_t first = 0;
   Time at;
   std::string hostname;
-  std::string cause;      // Such as `killed for memory at 512 MB`.
-  bool failed = false;    // Only an instance of a job can end otherwise.
-  std::uint32_t run = 0;  // Of a job.
+  std::string cause;      // Why the instance ended, such as `killed for memory at 512 MB`.
+  bool failed = false;    // True if the instance failed, and false if it finished successfully.
+  std::uint32_t run = 0;  // For a job: the number of the run that the instance belonged to.
   std::uint32_t index = 0;
 
   template <class Self, class V>
@@ -31,10 +34,13 @@ struct InstanceEnd {
   }
 };
 
-// The instances that have replaced each other after such ends.
+// A RestartCount describes a chain of instances, each of which replaced an instance that had
+// failed.
 struct RestartCount {
-  std::uint64_t first = 0;   // The launch number of the first,
-  std::uint64_t latest = 0;  // and that of the present one. 0: it is not launched yet.
+  std::uint64_t first = 0;  // The launch number of the first instance in the chain.
+  // The launch number of the current instance in the chain, or 0 if that instance has not been
+  // launched yet.
+  std::uint64_t latest = 0;
   std::uint32_t index = 0;
   std::uint32_t restarts = 0;
 
@@ -44,7 +50,8 @@ struct RestartCount {
   }
 };
 
-// Launches of a job: `count` numbers in a row from `launch`, for the indexes from `index`.
+// A LaunchSpan records `count` consecutive launches of a job. Their launch numbers start at
+// `launch`, and their indexes start at `index`.
 struct LaunchSpan {
   std::uint32_t run = 0;
   std::uint32_t index = 0;
@@ -58,10 +65,12 @@ struct LaunchSpan {
 };
 
 struct ServiceEvent {
-  std::string kind;  // change, update, check, move, data, run or missed.
+  std::string kind;  // One of `change`, `update`, `check`, `move`, `data`, `run` and `missed`.
   std::string text;
   std::string author;
-  Time first;  // It has happened `times` times from `first` to `at`.
+  // The time of the first occurrence. The event has happened `times` times between `first` and
+  // `at`.
+  Time first;
   Time at;
   std::uint32_t times = 1;
 
@@ -78,22 +87,29 @@ struct Journal {
   static constexpr std::size_t kSpansMax = 1'000;
   static constexpr std::size_t kTextSizeMax = 400;
 
-  // The oldest first, in all four.
+  // Each of the following four lists has its oldest entry first.
   std::vector<InstanceEnd> ends;
   std::vector<ServiceEvent> events;
   std::vector<RestartCount> counts;
   std::vector<LaunchSpan> spans;
-  // Since the service has been known:
-  std::uint64_t restarts = 0;  // For a job: failed instances.
+  // The number of failed instances since the service or job was first deployed.
+  std::uint64_t restarts = 0;
+  // The number of instances that were killed at their memory limit since the service or job was
+  // first deployed.
   std::uint64_t memory_kills = 0;
-  Time succeeded;  // Of a job: the end of its latest successful run. 0: none.
+  // For a job: the time at which its latest successful run ended, or 0 if no run has succeeded.
+  Time succeeded;
 
-  std::string outcome;  // Of the latest update or run that has an event.
+  // A text that identifies the latest outcome of an update or a run. It keeps the same outcome from
+  // being recorded as an event twice.
+  std::string outcome;
 
-  // Null: that instance has replaced none that has ended unasked.
+  // Returns the restart count of the instance with this launch number, or null if that instance did
+  // not replace a failed instance.
   [[nodiscard]] const RestartCount* count_of(std::uint64_t launch) const;
-  // How the latest instance after `first` has ended, and how often others have within the hour
-  // before `now`. 0 stands for all instances. Empty: none has failed.
+  // Describes the latest failure in the chain of restarts that began with the launch number
+  // `first`, and how often the same failure occurred in the hour before `now`. If `first` is 0, all
+  // instances are considered. Returns an empty string if no instance has failed.
   [[nodiscard]] std::string last_end(std::uint64_t first, Time now) const;
 
   template <class Self, class V>

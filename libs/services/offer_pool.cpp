@@ -29,7 +29,8 @@ bool starts_on(const Service& service, AgentId agent) {
                      [&](const Instance& one) { return one.is_starting() && one.agent == agent; });
 }
 
-// Ports up to kSystemPortMax go only to a service that names them.
+// Describes an offer that lacks `resource`. Ports up to kSystemPortMax go only to a service that
+// names them, so if only such ports are offered, the remedy says how to name one.
 Misfit lack_of(const std::string& resource, const TaskSpec& task, const Resources& offered) {
   Misfit misfit{Misfit::Kind::Resources, "lacks " + resource};
   const Ranges ports = offered.ports();
@@ -43,8 +44,8 @@ Misfit lack_of(const std::string& resource, const TaskSpec& task, const Resource
   return misfit;
 }
 
-// Returns the amounts that an instance takes of this offer. `agents` has the total resources of the
-// agents that the master has named.
+// Returns the amounts that an instance takes from this offer. `agents` has the total resources of
+// the agents that the master has reported.
 template <class Agents>
 Quantities amounts_in(const Offer& offer, const TaskSpec& task, const Agents& agents) {
   const auto known = agents.find(offer.agent);
@@ -56,15 +57,20 @@ Quantities amounts_in(const Offer& offer, const TaskSpec& task, const Agents& ag
 
 struct OfferPool::Candidate {
   std::size_t offer;
-  bool leaves;  // Maintenance is planned.
+  bool leaves;  // True if maintenance is planned for the agent.
   std::string place;
   std::uint32_t in_place;
   std::uint32_t on_host;
-  std::uint32_t failures = 0;  // The service has failed there so often.
-  bool failing = false;        // A launch of any service has failed there.
-  bool limited = false;        // A launch of this service has: it gets one instance at a time.
-  bool untried = false;        // After a failed launch: the service has no instance there.
-  bool kept = false;           // It is the room of a predecessor.
+  std::uint32_t failures = 0;  // The number of times that the service has failed on this agent.
+  bool failing = false;        // True if a launch of any service has failed on this agent.
+  // True if a launch of this service has failed on this agent, so the agent gets only one instance
+  // at a time.
+  bool limited = false;
+  // True if a launch of the service has failed somewhere, and the service has no instance on this
+  // agent.
+  bool untried = false;
+  // True if the offer holds the resources that an ended instance of this service has released.
+  bool kept = false;
   std::uint32_t fullness = 0;
   std::uint32_t unmet = 0;
 
@@ -94,7 +100,8 @@ void OfferPool::add(std::span<const Offer> offers, Time now) {
   const auto is_kept = [](const Held& held) { return !held.keeper.empty(); };
   if (std::all_of(held_.begin(), held_.end(), is_kept)) gathered_ = now + kGathering;
   for (Offer offer : offers) {
-    // Only simulated offers name cards. The master chooses them, as it knows which have failed.
+    // Only simulated offers name individual GPU cards. The names are removed so that the master
+    // chooses the cards, because it knows which cards have failed.
     offer.resources = without_cards(offer.resources);
     if (offer.shape.view().starts_with(kKeptRoomMark)) {
       add_kept(offer, now);
@@ -104,7 +111,9 @@ void OfferPool::add(std::span<const Offer> offers, Time now) {
   }
 }
 
-// The tasks of a group end one after the other, and each has its own offer.
+// Adds an offer of resources that an ended instance has released. The tasks of a group end one
+// after another and each causes its own offer, so offers for the same service, agent and role are
+// merged.
 void OfferPool::add_kept(const Offer& offer, Time now) {
   const std::string_view keeper = offer.shape.view().substr(kKeptRoomMark.size());
   auto held = std::find_if(held_.begin(), held_.end(), [&](const Held& one) {
@@ -162,7 +171,8 @@ std::size_t OfferPool::widen(std::size_t kept, const TaskSpec& task, std::uint64
     for (Offer& part : std::exchange(from.kept, {})) to.kept.push_back(std::move(part));
     return i;
   }
-  // A master that preempts cannot make room for a whole instance while a part of it is offered.
+  // Let answer() decline this offer. A master that preempts cannot free resources for a whole
+  // instance while a part of those resources is offered.
   if (preemption_) from.outgrown = true;
   return kept;
 }
@@ -191,7 +201,9 @@ std::optional<std::size_t> OfferPool::joined_with(std::size_t offer, const Resou
     if (from.keeper.empty()) to.kept.push_back(from.offer);
     to.offer.resources += std::exchange(from.offer.resources, {});
     for (Offer& part : std::exchange(from.kept, {})) to.kept.push_back(std::move(part));
-    if (from.keeper.empty()) from.keeper = "-";  // As kept room without parts it is not answered.
+    // The offer has moved into `to`. An entry with a keeper and no `kept` offers is neither
+    // accepted nor declined by answer().
+    if (from.keeper.empty()) from.keeper = "-";
     return i;
   }
   return std::nullopt;
@@ -226,7 +238,8 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const AgentFitnes
     return false;
   }
   if (fitness.is_awaited(offer.agent)) return false;
-  // An offer of a real master does not say how many GPUs its agent has.
+  // An instance with `all_gpus` needs to know how many GPUs the agent has, and the offer of a real
+  // master does not say that.
   if (task.container.all_gpus && !agents_.contains(offer.agent) && offer.info->resources.empty())
     return false;
   if (fitness.is_unable(offer.agent)) {
@@ -274,7 +287,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     if (!keeper.empty() && (keeper != service.name || held_[i].kept.empty())) continue;
     if (!preemption_ && !offer.shape.empty() &&
         (!offer.unavailability.empty() || fitness.has_better(offer.agent))) {
-      service.compares_from = {};  // Only all offers show whether there is a better agent.
+      // Ask for the offers of all agents, because only they show whether a better agent exists.
+      service.compares_from = {};
       return {};
     }
     const AgentInfo& agent = *offer.info;
@@ -301,7 +315,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
   return found;
 }
 
-// The free resources of an agent can be spread over several offers.
+// Computes the fullness of each candidate's agent. The free resources of an agent can be spread
+// over several offers, so the offers are summed up by agent first.
 void OfferPool::set_fullness(std::vector<Candidate>& candidates, std::uint32_t megabytes) const {
   std::map<AgentId, Quantities> offered;
   for (const Held& held : held_) offered[held.offer.agent] += held.offer.resources.ordinary();
@@ -337,9 +352,11 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const bool place_is_full = counts.is_full(task, best->in_place);
     const bool moves = counts.only_moves(service, placed.size());
     const bool no_better = moves && offer.unavailability.start <= horizon_;
-    // An agent is offered to one role at a time, so all offers can begin with only the suspect's.
+    // An agent is offered to one role at a time, so the first offers to arrive may be only from the
+    // agent on which the service has failed.
     const bool avoids = best->limited || (best->failures > 0 && offer.shape.empty());
-    // A volume of an earlier state may be in an offer that has not come yet.
+    // A new volume always waits for more offers, because a volume from an earlier state may be in
+    // an offer that has not arrived yet.
     const bool compares =
         !disk.empty() || avoids || (!best->kept && fitness.has_better(offer.agent)) ||
         (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
@@ -365,7 +382,8 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
       if (best->limited) left.drop_best();
-      // One instance on a known agent is enough to show whether the version can start.
+      // One instance on an untried agent is enough to show whether the version can start, so the
+      // remaining instances are ranked as usual.
       if (placed.size() == 1 && !service.suspects.failures.empty()) {
         for (Candidate& one : all) one.untried = false;
         left.rank_again();

@@ -11,13 +11,14 @@
 //  6. The agent with the fewest instances.
 //  7. For a volume, the emptiest agent (agent_fullness.hpp).
 //
-// Offers do not all come at once. So a second instance in a place, or an instance on an agent where
-// the service has failed, waits until offers were collected for kGathering. An offer on demand
-// serves only the service that asked for it.
+// Offers do not all arrive at once. So before the pool puts a second instance in a place, or an
+// instance on an agent where the service has failed, it collects offers for the time kGathering. An
+// offer that was made for a demand is used only for the service that made the demand.
 //
-// An offer of kept room (engine/event/declared_services.hpp) serves only its service too, and
-// before other offers. It is held for kKeptMin, and then for as long as keep() is called before
-// answer().
+// "Kept room" is the resources that an ended instance has released and that the master offers to
+// the same service first (see engine/event/declared_services.hpp). Such an offer is also used only
+// for its own service, and is preferred to other offers. The pool holds it for kKeptMin, and after
+// that for as long as keep() is called before each answer().
 #pragma once
 
 #include <cstdint>
@@ -43,17 +44,26 @@ struct KnownAgent;
 
 class OfferPool {
  public:
-  static constexpr Duration kGathering = milliseconds(1'200);  // An allocation interval, and more.
+  // How long offers are collected before they are compared. It is a little longer than one
+  // allocation interval of the master.
+  static constexpr Duration kGathering = milliseconds(1'200);
 
-  static constexpr Duration kKeptMin = seconds(3);  // The end of its task can be told later.
+  // The minimum time for which the pool holds an offer of resources that an ended instance has
+  // released. The status update about that end can arrive after the offer.
+  static constexpr Duration kKeptMin = seconds(3);
 
-  // A service with `instances: all` that must run on an agent first, or whose volume must be there.
+  // A Prerequisite is something that an agent must have before it can take an instance. It is
+  // usually a healthy instance of a service with `instances: all`, or the volume of another
+  // service.
   struct Prerequisite {
     std::string service;
-    std::vector<Constraint> constraints;  // It is needed on the agents that meet them,
-    std::set<AgentId> ready;              // and is no obstacle on these.
+    // The prerequisite applies only to the agents that meet these constraints.
+    std::vector<Constraint> constraints;
+    std::set<AgentId> ready;  // The agents that already fulfill the prerequisite.
     bool is_volume = false;
-    std::string reason = {};  // What is wrong with the other agents, if it is not about a service.
+    // If the prerequisite is not about a service: the reason to show for an agent that is not in
+    // `ready`.
+    std::string reason = {};
   };
 
   struct Placed {
@@ -68,72 +78,97 @@ class OfferPool {
   void remove(std::span<const OfferId> offers);
   void clear();
   void obey(AgentRules& rules) { rules_ = &rules; }
-  void ask(const Host& host) { host_ = &host; }  // It tells what each agent can do.
-  // Real offers do not say how large their agents are, which the choice for a volume depends on.
+  // Sets the host that the pool asks what each agent can do.
+  void ask(const Host& host) { host_ = &host; }
+  // Gives the pool the total resources of all agents. The choice of an agent for a volume depends
+  // on these totals, and the offers of a real master do not include them.
   void tell(std::span<const KnownAgent> agents);
-  // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
+  // Sets whether the master preempts. If it does, the pool does not decline an offer that was made
+  // for a demand just because the agent has planned maintenance, since tasks may have been killed
+  // for that offer.
   void set_preemption(bool enabled) { preemption_ = enabled; }
-  // Launches have failed on these agents.
+  // Sets the agents on which a launch of any service has failed. The pool prefers other agents.
   void avoid(std::set<AgentId> agents) { failing_ = std::move(agents); }
-  // For the next calls of place() and place_on().
+  // Sets the prerequisites that an agent must fulfill in the following calls of place() and
+  // place_on().
   void require(std::vector<Prerequisite> prerequisites) {
     prerequisites_ = std::move(prerequisites);
   }
-  // Holds the kept room of the service on the agents for which `wanted` is true.
+  // Keeps holding the offers of resources that ended instances of this service have released, on
+  // the agents for which `wanted` returns true. The call applies only to the next answer().
   void keep(const Service& service, const std::function<bool(AgentId)>& wanted);
-  // The services that have kept room.
+  // Returns the services for which the pool holds resources that their ended instances have
+  // released.
   [[nodiscard]] std::set<std::string> keepers() const;
-  // At least the number of agents that the service uses last.
+  // Returns an upper bound on the number of agents that the service avoids because of failures.
   [[nodiscard]] std::size_t avoided_by(const Service& service) const;
-  [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
+  // Returns true if the pool holds an offer that the master made for a demand.
+  [[nodiscard]] bool has_copies() const;
 
-  // Finds room for up to `count` instances, and sets the service's obstacle. launch() must follow
-  // for each. `turn` is that of the first instance, see share_of(). For a task with data it finds
-  // room for new volumes, and operate() must follow.
+  // Chooses offers for up to `count` instances, and sets Service::obstacle if not all instances
+  // fit. The caller must then call launch() for each result. For a task with data, the function
+  // chooses offers for new volumes, and the caller must call operate() instead. `turn` selects the
+  // ports of the first instance, see share_of().
   [[nodiscard]] std::vector<Placed> place(Service& service, const TaskSpec& task,
                                           std::uint32_t count, std::uint64_t turn, Time now);
-  // The same on one offer. It takes `ports` if they are free.
+  // Places one instance on the given offer, or returns nothing if the instance cannot run there.
+  // The instance takes `ports` if they are free. The caller must then call launch() or operate().
   [[nodiscard]] std::optional<Placed> place_on(std::size_t offer, Service& service,
                                                const TaskSpec& task, const std::vector<Port>& ports,
                                                std::uint64_t turn);
-  // An instance does not move for a maintenance to an agent whose own begins before this time.
+  // Sets a wall-clock time for moves before maintenance. An instance is not moved to an agent whose
+  // own maintenance begins before this time.
   void set_horizon(Time wall) { horizon_ = wall; }
   [[nodiscard]] std::size_t size() const { return held_.size(); }
   [[nodiscard]] const Offer& at(std::size_t offer) const { return held_[offer].offer; }
-  // `used` is no longer in the offer after it.
+  // Adds an operation to the answer for this offer, and removes `used` from the offer's remaining
+  // resources.
   void operate(std::size_t offer, Operation operation, const Resources& used = {});
   [[nodiscard]] const Offer& offer(const Placed& placed) const { return held_[placed.offer].offer; }
   void launch(const Placed& placed, Ref<TaskInfo> task);
 
-  // Accepts and declines all offers, unless place() waits for more. Then it returns until when.
+  // Accepts the offers that are used and declines the rest. If place() is waiting for more offers
+  // to compare, the unused offers of its role are held, and the function returns the time at which
+  // that wait ends. Otherwise it returns kTimeMax.
   [[nodiscard]] Time answer(Calls& calls);
-  // The same, but it holds kept room.
+  // Works like answer(calls), but also keeps holding the offers of resources that ended instances
+  // have released, while they are new or keep() has asked for them.
   [[nodiscard]] Time answer(Calls& calls, Time now);
-  // Takes up to these amounts for a task that is no instance. Empty if the offer lacks the memory.
+  // Takes up to `amounts` from the offer, for a helper task that is not an instance. Returns empty
+  // resources if the offer has less memory than `amounts`.
   [[nodiscard]] Resources take_some(std::size_t offer, const Service& service,
                                     const Quantities& amounts);
-  // Lets place() choose only agents for which this is true. Null: all again.
+  // Restricts place() to the offers for which `admits` returns true. Pass null to lift the
+  // restriction.
   void confine(std::function<bool(const Offer&)> admits) { confinement_ = std::move(admits); }
-  // An offer that has all of this one, and `more` as well. It joins two of one agent if it must,
-  // and then operate() must follow.
+  // Returns the index of an offer that has the resources of `offer` and also `more`, or nothing. If
+  // necessary, it merges two offers of the same agent, and the caller must then call operate() on
+  // the result.
   [[nodiscard]] std::optional<std::size_t> joined_with(std::size_t offer, const Resources& more);
 
  private:
   struct Held {
-    Offer offer;  // With the resources that are left.
+    Offer offer;  // The offer, reduced to the resources that are still unused.
     std::vector<Ref<TaskInfo>> tasks;
     std::vector<Operation> operations;
-    std::vector<Offer> kept = {};  // The offers of kept room that are a part of `offer`.
-    std::string keeper = {};       // Their service. Empty: it also has an ordinary offer.
+    // The further offers whose resources were merged into `offer`. Usually they hold the resources
+    // that an ended instance has released.
+    std::vector<Offer> kept = {};
+    // The only service that may use this entry, because the resources were released by its
+    // instance. Empty if the entry includes an ordinary offer.
+    std::string keeper = {};
     Time kept_until = {};
-    bool wanted = false;    // By its keeper, in this step.
-    bool outgrown = false;  // The next instance needs more.
+    // True if the service `keeper` has asked in this step to keep holding the offer.
+    bool wanted = false;
+    // True if the service's next instance needs more resources than this offer has.
+    bool outgrown = false;
   };
   struct Candidate;
 
   void add_kept(const Offer& offer, Time now);
-  // Moves kept room into another offer of its agent, if only both together are enough. Returns the
-  // offer that has it then.
+  // `kept` is the index of an offer of resources that an ended instance has released. If the task
+  // fits only into these resources and another offer of the same agent together, merges them into
+  // that other offer. Returns the index of the offer that has the resources afterwards.
   [[nodiscard]] std::size_t widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn);
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
@@ -149,7 +184,8 @@ class OfferPool {
   AgentFilter filter_;
   std::vector<Held> held_;
   std::map<AgentId, Ref<AgentInfo>> agents_;
-  Time gathered_;             // When the offers have been collected for long enough.
+  // The time at which offers will have been collected for long enough to compare them.
+  Time gathered_;
   std::set<Text> gathering_;  // The roles that wait for more offers to compare.
   bool preemption_ = false;
   Time horizon_{INT64_MIN};

@@ -14,7 +14,8 @@ namespace meseta::services {
 
 namespace {
 
-// No value if the service needs all offers.
+// Returns a demand for `count` instances of the service, or nothing if the service needs the offers
+// of all agents instead.
 std::optional<CountedShape> copies_for(const Service& service, std::size_t count) {
   const TaskSpec& task = launched_version(service)->task;
   const bool compares = !task.constraints.empty() || !task.spread.empty() ||
@@ -29,7 +30,8 @@ std::vector<std::string> roles_of_need(const OfferRequests::Need& need) {
   return need.whole.empty() ? std::vector{launched_version(*need.service)->task.role} : need.whole;
 }
 
-// Leaves out the lowest priorities, as far as the limits of a demand need it. Returns whether any.
+// Removes the shapes with the lowest priorities until the demand is within the limits for a demand.
+// Returns true if the demand exceeded the limits.
 bool cut_to_limits(RoleDemand& demand) {
   if (validate_demand(demand)) return false;
   std::stable_sort(demand.shapes.begin(), demand.shapes.end(), [](const auto& a, const auto& b) {
@@ -64,7 +66,8 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
       comparing.insert(role);
     }
   }
-  // A role that needs nothing keeps its shapes, as it would be offered all agents without them.
+  // A role that needs nothing keeps its shapes with a count of 0, because a role without shapes is
+  // offered all agents.
   for (const auto& [role, asked] : asked_) {
     const auto [idle, fresh] = demands.try_emplace(role, asked.demand);
     if (!fresh) continue;
@@ -134,7 +137,8 @@ bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Ne
     }
   }
   looking_.clear();
-  // A role that needs nothing has a demand too, or it could not lend while another one waits.
+  // A role that needs nothing still sends a demand, with a count of 0. Otherwise the role could not
+  // lend its guarantee while another role waits.
   const auto idle = make_ref(
       DemandShape{.name = Text("-"), .resources = parse_resources("cpus:1").value_or(Resources())});
   for (auto& [role, demand] : demands) {
@@ -160,7 +164,8 @@ bool OfferRequests::send(std::map<std::string, RoleDemand> demands,
     const bool told = known == asked_.end()
                           ? all_offers
                           : known->second.current && known->second.demand == demand;
-    // Answers to offers change the master's counts, so an equal demand is sent again after them.
+    // Answering offers changes the counts that the master keeps for a demand, so an unchanged
+    // demand is sent again afterwards.
     if (told && !(used && waits)) continue;
     asked_[role] = {demand};
     calls.request(std::move(demand));

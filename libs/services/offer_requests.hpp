@@ -1,18 +1,20 @@
-// OfferRequests is what the scheduler of services asks the master for.
+// OfferRequests decides which offers the scheduler of services requests from the master.
 //
-// A service that lacks instances asks for as many copies as it lacks and has, spread over the
-// agents. So it is offered enough agents to choose those with its fewest instances, however large
-// the cluster is, and declines the rest.
+// A service that lacks instances sends a demand. The demand asks for one copy of the instance's
+// shape for each missing and each existing instance, spread over the agents. So however large the
+// cluster is, the service is offered enough agents to choose the agents on which it has the fewest
+// instances. It declines the other offers.
 //
-// Its role is offered all agents instead if the choice needs them: for constraints, `spread`,
-// agents with planned maintenance, or more than kCopiesMax copies. That is also so after kPatience
-// without a launch, as only an offer shows what an agent lacks. Mesos ignores demands, and always
-// offers all.
+// The service's role asks for the offers of all agents instead if the choice needs them: for
+// constraints, for `spread`, for agents with planned maintenance, or for more than kCopiesMax
+// copies. The role also does so after kPatience without a launch, because only an offer shows what
+// an agent lacks. Mesos ignores demands, and always offers all agents.
 //
-// A master that preempts would end tasks for the spare copies, and for a demand that is withdrawn.
-// There the order is reversed: all offers for kPatience, then exactly the copies that are missing.
-// What no shape can say gets a look: the role has all offers for kLook, and then its demand again.
-// The master finds the room of victims again that have not ended by then.
+// A master that preempts would kill tasks for the spare copies, and also for a demand that is later
+// withdrawn. With such a master the order is reversed: the role first gets all offers for
+// kPatience, and then demands exactly the missing copies. If a need cannot be expressed as a shape,
+// the role takes a "look": it gets all offers for the time kLook, and then sends its demand again.
+// If victims are still ending by then, the master assigns their resources to the demand again.
 #pragma once
 
 #include <cstdint>
@@ -30,37 +32,54 @@ class OfferRequests {
  public:
   static constexpr std::uint32_t kCopiesMax = 1'000;
   static constexpr Duration kPatience = milliseconds(250);
-  static constexpr Duration kLook = milliseconds(2'500);  // For offers to come and be compared.
+  // How long a role gets the offers of all agents when it suspends its demand. This is long enough
+  // for the offers to arrive and be compared.
+  static constexpr Duration kLook = milliseconds(2'500);
   static constexpr Duration kLookPauseMin = seconds(5);
-  static constexpr Duration kLookPauseMax = seconds(30);  // If the role asks for room meanwhile.
+  // The pause between two periods in which a role gets all offers, if the role has a demand
+  // waiting. Without a waiting demand, the pause is kLookPauseMin.
+  static constexpr Duration kLookPauseMax = seconds(30);
 
   struct Room {
     std::string role;
     CountedShape copies;
-    Ref<DemandShape> preferred = {};  // Takes the place of the shape at first.
+    // A narrower shape that is demanded instead of the shape in `copies` for the first
+    // `preferred_for` of the wait. It can be null.
+    Ref<DemandShape> preferred = {};
     Duration preferred_for = {};
   };
 
   struct Need {
     const Service* service;
     std::uint32_t missing;
-    std::vector<std::string> whole;  // Roles in which it needs all offers, instead of copies.
-    // For a master that preempts, instead of `whole`:
+    // The roles in which the service needs the offers of all agents instead of a demand.
+    std::vector<std::string> whole;
+    // The demands to send to a master that preempts. With such a master, they are used instead of
+    // `whole`.
     std::vector<Room> rooms = {};
-    std::uint32_t unseen = 0;  // How many things only all offers show. More of them get a look.
-    bool reviews = false;      // It gets further looks.
-    std::size_t avoided = 0;   // Agents that it uses last. It asks for so many more copies.
+    // The number of things that the service needs and that only the offers of all agents can show.
+    // When this number grows, the role gets all offers for the time kLook.
+    std::uint32_t unseen = 0;
+    // True if the role should get the offers of all agents again at regular intervals.
+    bool reviews = false;
+    // The number of agents that the service avoids because of failures. Its demand asks for this
+    // many extra copies.
+    std::size_t avoided = 0;
   };
 
-  // Makes the calls for these needs. `used`: offers on demand were answered since the last call.
-  // Returns whether offers must be revived.
+  // Sends the demands for these needs to a master that does not preempt. `used` must be true if
+  // offers that were made for a demand have been answered since the last call. Returns true if the
+  // caller must revive offers.
   [[nodiscard]] bool ask(std::span<const Need> needs, bool used, Time now, Calls& calls);
-  // The same for a master that preempts. `roles`: those of all services.
+  // Sends the demands for these needs to a master that preempts. `roles` lists the roles of all
+  // services. `used` and the result have the same meaning as in ask().
   [[nodiscard]] bool ask_for_room(std::span<const Text> roles, std::span<const Need> needs,
                                   bool used, Time now, Calls& calls);
-  // When the patience of a service ends. kTimeMax: none waits for that.
+  // Returns the next time at which the requests change, for example because a service stops waiting
+  // for its demand. Returns kTimeMax if there is no such time.
   [[nodiscard]] Time next() const { return next_; }
-  // The next ask() sends each demand, even if it has not changed.
+  // Forgets what the master was told, so that the next request sends every demand, even if it has
+  // not changed.
   void forget();
 
  private:
@@ -72,29 +91,37 @@ class OfferRequests {
   struct Wait {
     std::uint32_t missing = 0;
     std::uint32_t unseen = 0;
-    Time since;  // Of its present demand.
+    Time since;  // The time at which the service's current demand began.
   };
   struct Look {
     Time until{INT64_MIN};
-    Time calm_since;  // The pause before a further look counts from then, or from `until`.
+    // The pause before the role gets all offers again is counted from this time or from `until`,
+    // whichever is later.
+    Time calm_since;
     bool repeated = false;
     bool asks = false;
   };
 
   void note_waits(std::span<const Need> needs, Time now);
-  // Whether the role has a look now. `asks`: its demand has shapes that wait.
+  // Returns true if the role should now get the offers of all agents instead of sending its demand.
+  // `asks` is true if the role's demand has shapes that are waiting.
   [[nodiscard]] bool looks(const std::string& role, bool asks, bool reviews, Time now);
-  // Whether that time is still to come. Then next() is no later.
+  // Returns true if `at` is still in the future. In that case it also makes sure that next() is no
+  // later than `at`.
   bool awaits(Time at, Time now);
-  // `comparing`: the roles that need all offers.
+  // Sends the demands that have changed, and returns true if offers must be revived. `comparing`
+  // lists the roles that need the offers of all agents.
   [[nodiscard]] bool send(std::map<std::string, RoleDemand> demands,
                           const std::set<std::string>& comparing, bool used, Calls& calls);
 
-  std::map<std::string, Asked> asked_;  // By role. Those that never had a demand are absent.
+  // The latest demand that was sent for each role. Roles that never had a demand are absent.
+  std::map<std::string, Asked> asked_;
   Time next_ = kTimeMax;
-  std::map<std::string, Wait> waits_;  // By service.
-  std::map<std::string, Look> looks_;  // By role.
-  std::set<std::string> looking_;      // The roles that had a look at the latest call.
+  std::map<std::string, Wait> waits_;  // Keyed by service name.
+  std::map<std::string, Look> looks_;  // Keyed by role.
+  // The roles that had suspended their demand to get all offers in the latest call of
+  // ask_for_room().
+  std::set<std::string> looking_;
   bool interrupted_ = false;
 };
 

@@ -11,7 +11,8 @@ namespace {
 
 Ranges only(std::uint64_t port) { return Ranges({{port, port}}); }
 
-// `ports` is not empty.
+// Returns the port at position `turn` in `ports`, wrapping around at the end. `ports` must not be
+// empty.
 std::uint32_t nth_port(const Ranges& ports, std::uint64_t turn) {
   turn %= ports.count();
   auto range = ports.list().begin();
@@ -19,7 +20,7 @@ std::uint32_t nth_port(const Ranges& ports, std::uint64_t turn) {
   return static_cast<std::uint32_t>(range->begin + turn);
 }
 
-// With the reservation that the port has in the offer.
+// Returns the resource for one port, with the reservation that the port has in the offer.
 Resource port_resource(const Resources& offered, std::uint32_t port) {
   Resource found;
   offered.for_each([&](const Resource& entry) {
@@ -66,7 +67,8 @@ Result<Share> share_of(const Resources& offered, const Quantities& amounts,
     if (!free.contains(port.host)) return refuse("port " + std::to_string(port.host));
     free.subtract(only(port.host));
   }
-  // An operator who offers these means them for the service that names them, such as a proxy.
+  // System ports are never chosen automatically. An operator offers them for a service that names
+  // them, such as a proxy.
   free.subtract(Ranges({{0, kSystemPortMax}}));
   for (Port& port : share.ports) {
     if (port.host == 0) {

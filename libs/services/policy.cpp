@@ -1,5 +1,5 @@
-// How the policy notes what it is told. policy_ends.cpp handles the ends of tasks, and
-// policy_step.cpp has what the policy does about all that.
+// This file has the callbacks in which ServicesPolicy records what has happened. policy_ends.cpp
+// handles the ends of tasks, and policy_step.cpp has the step that acts on the recorded facts.
 #include "services/policy.hpp"
 
 #include <algorithm>
@@ -33,8 +33,10 @@ namespace {
 
 constexpr Duration kStepDelay = milliseconds(10);
 
-// The other tasks of a group are killed when one cannot be launched, also those that never ran.
-// An answer of the master can skip the start.
+// Returns true if the update shows that the task's program may have run. A killed task usually does
+// not count, because when one task of a group cannot be launched, the others are killed although
+// they never ran. A kill that is reported in a reconciliation does count, because the master's
+// answer can skip the start.
 bool may_have_run(const Instance& instance, const StatusUpdate& status) {
   if (status.reason == StatusReason::ContainerLaunchFailed ||
       (is_terminal(status.state) &&
@@ -44,7 +46,8 @@ bool may_have_run(const Instance& instance, const StatusUpdate& status) {
   return status.state != TaskState::Staging && status.state != TaskState::Starting;
 }
 
-// A task of an instance that stops was given up, and runs after all.
+// Adds a task to the members of a stopping instance, so that it is killed too. This happens when a
+// task that the scheduler had dropped turns out to be still running.
 void note_member(Instance& instance, const Text& task) {
   std::vector<Text>& members = instance.members;
   if (!instance.is_stopping() || members.empty()) return;
@@ -83,7 +86,7 @@ Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFac
   close_gaps();
   auto lines = make_change(change, facts, state_);
   if (!lines) return lines;
-  without_docker_.clear();  // An operator may have turned it on since.
+  without_docker_.clear();  // An operator may have enabled Docker on these agents in the meantime.
   touch_all();
   return lines;
 }
@@ -163,8 +166,8 @@ void ServicesPolicy::touch_all() {
   }
 }
 
-// In the simulator this object outlives its process. It keeps only what is stored, so that faults
-// show if that is too little.
+// In the simulator, this object survives a simulated restart of its process. So it discards
+// everything except the stored state here, and simulated faults then show whether enough is stored.
 void ServicesPolicy::started(Time now, Calls& calls) {
   close_gaps();
   std::string stored;
@@ -193,7 +196,8 @@ void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   offers_.set_preemption(preempts);
   declared_.reset();
   declaration_due_ = true;
-  declare(calls);  // Before any acknowledgement, as the master waits for it.
+  // This must come before any acknowledgement, because the master waits for the declaration.
+  declare(calls);
   subscribed_at_ = now;
   as_stored_since_ = kTimeMax;
   next_silence_watch_ = kTimeMax;
@@ -201,11 +205,14 @@ void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   if (std::any_of(state_.services.begin(), state_.services.end(), has_instances))
     watch_silence_soon(now);
   for (Service& service : state_.services) {
-    if (!preempts) service.asked = false;  // Else it would withdraw a demand that has victims.
+    // With a master that preempts, resetting `asked` would withdraw a demand for which tasks are
+    // already being killed.
+    if (!preempts) service.asked = false;
     for (Instance& instance : service.instances) {
       instance.confirmed = false;
       instance.stale_since = kTimeMax;
-      instance.unchanged.reset();  // The time without a master is not held against it.
+      // The time without a master does not count toward the instance's health timeout.
+      instance.unchanged.reset();
     }
   }
   wake_soon(now, calls);
@@ -285,7 +292,8 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     const bool was_starting = instance->is_starting();
     const std::uint32_t failed_checks = instance->failed_checks;
     instance->hear(status, now);
-    // The agent has counted the failures of an image's check already.
+    // For an image's health check, the agent has already counted the retries, so one reported
+    // failure makes the instance unhealthy.
     if (instance->failed_checks > 0 && is_checked_by_image(*service, *instance))
       instance->healthy = false;
     if (instance->failed_checks > failed_checks && !status.message.empty()) {
@@ -299,7 +307,8 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
       if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;
     }
   } else if (instance->given_up()) {
-    instance->confirmed = true;  // It was given up, but its agent is not silent.
+    // The task is only waiting to be killed, but this update shows that its agent is answering.
+    instance->confirmed = true;
     instance->unknown = false;
   }
   if (instance != nullptr && is_present(status.state)) {
@@ -310,7 +319,8 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   wake_soon(now, calls);
 }
 
-// A number above all launches shows that the state is from a backup.
+// Returns true if the task was launched under a number that this state has no record of. A number
+// above the state's latest launch shows that the state was restored from a backup.
 bool ServicesPolicy::is_stray(const Text& task, Time now) {
   constexpr std::uint64_t kLaunchesMax = std::uint64_t{1} << 60U;
   const std::uint64_t number = launch_number_of(task);
@@ -332,7 +342,8 @@ void ServicesPolicy::note_stray(const StatusUpdate& status) {
   if (status.details) stray.passes_check = status.details->healthy.value_or(stray.passes_check);
 }
 
-// The task runs, but is no instance. Mostly it was given up, and its agent has reregistered.
+// Handles a running task that does not belong to any instance. Usually the scheduler had dropped
+// the task because its agent was unreachable, and the agent has reregistered.
 void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, Time now,
                                  Calls& calls) {
   if (owner_.in_cluster && is_stray(status.task, now)) {
@@ -375,7 +386,8 @@ std::string ServicesPolicy::unsettled() const {
   if (state_.held) return "the services are held after a restore";
   for (const Service& service : state_.services) {
     if (is_settled(state_, service)) continue;
-    // A graph of jobs may never rest. What it waits for has its own turn here.
+    // In a graph of scheduled jobs, some job may always be waiting. So a waiting job is skipped,
+    // and this loop checks the job or service that it waits for instead.
     if (recurs(service) && service.stage == Service::Stage::Waiting &&
         state_.awaited_by(service) != nullptr)
       continue;

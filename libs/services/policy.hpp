@@ -1,13 +1,13 @@
-// ServicesPolicy is the framework that keeps services running and runs jobs. Masters,
-// `meseta up` and the simulator use it unchanged; what differs between them is its Host.
+// ServicesPolicy is the framework that keeps services running and runs jobs. Masters, `meseta up`
+// and the simulator all use the same policy, each with its own Host.
 //
 //     offers, updates, changes --> State --step--> launches and kills
 //
-// Callbacks only note what has happened. A step follows shortly after, so that a burst of updates
-// costs one walk through the services that they are about. It acts only while the framework is
-// subscribed.
+// The callbacks only record what has happened. A step follows shortly afterwards, so that a burst
+// of updates costs only one pass through the affected services. The policy acts only while the
+// framework is subscribed.
 //
-// The owner must store state() before the calls of a callback leave the process.
+// The policy's owner must store state() before it sends the calls that a callback has made.
 #pragma once
 
 #include <memory>
@@ -40,7 +40,8 @@ struct PathVerdict;
 struct KnownAgent {
   AgentId id;
   Ref<AgentInfo> info;
-  bool offered = true;  // It is neither deactivated nor drained.
+  // True if the agent can be offered, which means that it is neither deactivated nor drained.
+  bool offered = true;
 };
 
 class ServicesPolicy final : public SchedulerPolicy {
@@ -53,24 +54,29 @@ class ServicesPolicy final : public SchedulerPolicy {
     return state_;
   }
   [[nodiscard]] Host& host() const { return *host_; }
-  // Only before it has started.
+  // Sets the placement rules of a scenario. It must be called before the policy has started.
   void obey(std::shared_ptr<AgentRules> rules);
-  // woken() must be called after each of these eight.
+  // Applies a user's change, and returns the lines to show to the user. The caller must call
+  // woken() after this function, and after each of the following functions up to review_cluster().
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
-  // All agents, whenever they change. Without this call the policy knows those that it is offered.
+  // Sets the list of all agents. Call it whenever the list changes. If it is never called, the
+  // policy knows only the agents that it is offered.
   void set_agents(std::span<const KnownAgent> agents);
-  // The addresses of the connected agents, whenever they change. False if no instance has moved.
+  // Sets the IP addresses of the connected agents. Call it whenever they change. Returns true if
+  // the address of an instance or a volume has changed.
   [[nodiscard]] bool set_ips(const std::map<AgentId, Text>& ips);
-  // The answer to Host::refill().
+  // Reports that the agent has completed the Host::refill() request with this ticket.
   void refilled(const Text& task, std::uint64_t ticket);
-  // The answer to Host::send().
+  // Passes on an agent's answer to an order that was sent with Host::send().
   void hear(const DataAnswer& answer);
-  // The answer to Host::ask().
+  // Passes on an agent's answer to a question that was sent with Host::ask().
   void hear(AgentId agent, const PathAnswer& answer);
-  // Notes how the health check of a task fails while its agent counts no failure yet.
+  // Records why a task's health check fails during the start, while its agent does not count the
+  // failures yet.
   void note_early_check(const Text& task, std::string failure);
-  // Reads Host::abilities() and Host::quota_limits() again. With `only_quotas`, it returns false if
-  // no service is concerned.
+  // Makes the next step read Host::abilities() and Host::quota_limits() again. With `only_quotas`,
+  // this affects only services that have instances waiting for offers, and the function returns
+  // false if there are none. Otherwise it returns true.
   [[nodiscard]] bool review_cluster(bool only_quotas);
 
   void started(Time now, Calls& calls) override;
@@ -97,77 +103,96 @@ class ServicesPolicy final : public SchedulerPolicy {
   void on_given_up(Service* service, const StatusUpdate& status, Time now, Calls& calls);
   void note_stray(const StatusUpdate& status);
 
-  // policy_ends.cpp
-  // Takes an update that says that a task has ended, or that its agent is away.
+  // The following functions are defined in policy_ends.cpp.
+  //
+  // Handles a status update which says that a task has ended, or that its agent is unreachable.
   void on_absent_task(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_member_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
-  // Forgets the instance. `counts` is true if the scheduler did not request its end.
+  // Removes the ended instance from its service. `counts` is true if the scheduler did not request
+  // the end, so that the end can count as a failure.
   void on_end(Service& service, const Instance& instance, const StatusUpdate& status, bool counts,
               Time now);
-  // Erasing an instance moves all later ones, so update() leaves a gap, and the gaps of a burst of
-  // ends are closed together. A gap looks like an instance that stops and has no agent. Any other
-  // function must close the gaps before it walks through instances, also after it has called
+  // Replaces an ended instance with a placeholder, called a gap. Erasing an instance would move all
+  // later instances, so update() leaves gaps, and close_gaps() removes the gaps of a whole burst of
+  // updates at once. A gap looks like a stopping instance without an agent. Every other function
+  // must call close_gaps() before it iterates over instances, and again after it has called
   // update().
   void leave_gap(Service& service, const Instance& instance);
   void close_gaps() const;
-  // Whether the end shows that the next launch must be another, and so is no failure.
+  // Returns true if the cause shows that the instance must be launched in another way, for example
+  // without Docker. The function records that for the next launch, and the end does not count as a
+  // failure.
   [[nodiscard]] bool learn_from(Service& service, const Instance& ended, const EndCause& cause);
 
-  // policy_silence.cpp
+  // The following functions are defined in policy_silence.cpp.
   [[nodiscard]] Time watch_silence(Time now, Calls& calls);
   void watch_silence_soon(Time now);
 
-  // policy_held.cpp
+  // The following functions are defined in policy_held.cpp.
   void update_while_held(Instance* instance, const StatusUpdate& status, Time now);
   [[nodiscard]] Time step_while_held(Time now, Calls& calls);
 
-  // policy_prefetch.cpp
-  // False unless the update is about a task that pulls an image.
+  // The following functions are defined in policy_prefetch.cpp.
+  //
+  // Handles the update and returns true if it is about a task that pulls an image in advance.
+  // Otherwise returns false.
   [[nodiscard]] bool on_prefetch_update(Service& service, const StatusUpdate& status, Time now);
   [[nodiscard]] bool launch_prefetch(Service& service, AgentId agent, Prefetch& prefetch, Time now);
-  [[nodiscard]] bool advance_prefetches(Service& service, Time now, Calls& calls);  // Needs offers.
+  // Launches and supervises the tasks that pull images in advance. Returns true if one of these
+  // tasks still needs an offer.
+  [[nodiscard]] bool advance_prefetches(Service& service, Time now, Calls& calls);
 
-  // policy_folders.cpp. Each function that returns true has recorded why the service waits.
-  // Returns true if a volume that the task shares is not ready for it.
+  // The following functions are defined in policy_folders.cpp. When one of them returns true, it
+  // has also recorded why the service waits.
+  //
+  // Returns true if the task uses a shared volume or folder that is not ready for it yet.
   [[nodiscard]] bool awaits_data(Service& service, const TaskSpec& task, Time now);
-  // Returns true if no agent is known to have the task's paths. Otherwise it confines the offers.
+  // Returns true if no agent is known to have the host paths that the task mounts. It also
+  // restricts the offers to the agents that have these paths.
   [[nodiscard]] bool awaits_paths(Service& service, const TaskSpec& task, Time now);
-  // Returns true if the target could not start where the present instances must be replaced.
+  // Returns true if an update must wait because the target version mounts host paths that are
+  // missing on the agents where the current instances would be replaced.
   [[nodiscard]] bool update_awaits_paths(Service& service, Time now);
-  // Confines the offers to the agents to which the service's data can move.
+  // Restricts the offers to the agents to which the service's volume can be moved.
   void confine_move(Service& service, Time now);
   void confine_offers(const Service& service, const PathVerdict& verdict);
 
-  // policy_slots.cpp
+  // The following functions are defined in policy_slots.cpp.
   [[nodiscard]] bool take_slot(Service& service, const InstanceSlot& slot, std::size_t offer,
                                const Resources& volume, Time now);
-  // Removes the slots that need no offer any more. Returns those that have no agent yet.
+  // Launches instances for the slots in `empty` where possible, and removes from `empty` the slots
+  // that need no further offer. Returns the slots that have no agent yet.
   [[nodiscard]] std::vector<InstanceSlot> take_slots(Service& service,
                                                      std::vector<InstanceSlot>& empty, Time now);
-  // Whether the slot waits for its volume to grow. If it has not, the instance takes it as it is.
+  // Returns true if the slot must wait while its volume is being enlarged. If the volume cannot
+  // grow, returns false, and the instance uses the volume at its current size.
   [[nodiscard]] bool grows(Service& service, const InstanceSlot& slot, std::size_t offer,
                            const Resources& volume, Time now);
-  // Takes the slots that have no agent yet, and removes those that have got one.
+  // Creates volumes for the slots in `unbound`, which have no agent yet. Removes from `unbound`
+  // each slot that gets a volume or waits for an existing volume.
   void make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now);
-  // Returns what still needs offers.
+  // Launches instances for the empty slots of a service whose instances belong to volumes or
+  // agents. Returns a description of the offers that the service still needs.
   [[nodiscard]] OfferRequests::Need fill_slots(Service& service, Time now);
 
-  // policy_launch.cpp
-  // Fills the slots of replicas and of runs, which any agent can have. Returns what still needs
-  // offers.
+  // The following functions are defined in policy_launch.cpp.
+  //
+  // Launches the missing instances of a job, or of a service whose instances can run on any agent.
+  // Returns a description of the offers that the service still needs.
   [[nodiscard]] OfferRequests::Need fill_free_slots(Service& service, Time now);
-  // Launches an instance for each slot on the best agent that has room, and removes those slots.
+  // Launches an instance for each slot on the best agent with enough free capacity, and removes the
+  // filled slots from `slots`.
   void place_slots(Service& service, std::vector<InstanceSlot>& slots, Time now);
   void launch(Service& service, const Version& version, const OfferPool::Placed& placed,
               std::uint32_t index, Time now);
   [[nodiscard]] Instance new_instance(Service& service, const Version& version, const Offer& offer,
                                       Time now);
-  // Returns true if the task lacks an address, a folder or a service of `uses`, and records that
-  // as a wait.
+  // Returns true if the task cannot start because it lacks a private address, a folder, or a
+  // service that it names in `uses`. Records that as the reason for waiting.
   [[nodiscard]] bool lacks_needs(Service& service, const TaskSpec& task, Time now);
   // Returns true if a task that we have no record of still runs for this service, so that a new
-  // instance must wait. Records that as a wait.
+  // instance must wait. Records that as the reason for waiting.
   [[nodiscard]] bool awaits_stray(Service& service) const;
 
   [[nodiscard]] Time step(Time now, Calls& calls);
@@ -181,13 +206,14 @@ class ServicesPolicy final : public SchedulerPolicy {
   void publish(const Service& service);
   [[nodiscard]] std::optional<Condition> missing_ability(const Service& service,
                                                          const ClusterAbilities& cluster) const;
-  // Returns true if the update would stop instances whose successors no agent could run.
+  // Returns true if an update must wait because it would stop instances although no agent is known
+  // to be able to run their replacements.
   [[nodiscard]] bool update_awaits_abilities(const Service& service) const;
   void review_findings(Service& service, Time now) const;
   [[nodiscard]] AddressPool& address_pool(Time now);
   [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
 
-  mutable State state_;  // Only close_gaps() changes it in a const function.
+  mutable State state_;  // The state is mutable only so that const functions can call close_gaps().
   mutable bool has_gaps_ = false;
   std::shared_ptr<Host> host_;
   OfferPool offers_;
@@ -203,19 +229,32 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::unique_ptr<DataOffers> data_;
   std::uint64_t revisions_ = 0;
   Duration wall_offset_;
-  std::shared_ptr<AgentRules> rules_;                     // Can be null.
-  std::optional<std::vector<DeclaredService>> declared_;  // In this subscription.
+  std::shared_ptr<AgentRules> rules_;  // The placement rules of a scenario, or null.
+  // The services that were declared to the master during the current subscription.
+  std::optional<std::vector<DeclaredService>> declared_;
   bool declaration_due_ = true;
-  bool ends_drains_ = false;  // A service has `at_least`, so the master may not.
+  // True if some service has `at_least`. The master may then not kill the tasks when a drain's
+  // deadline passes, so this scheduler does that.
+  bool ends_drains_ = false;
   Time subscribed_at_;
   Time next_silence_watch_ = kTimeMax;
-  std::map<Text, StatusUpdate> deferred_;  // Ends of instances while the state is held.
-  Time as_stored_since_ = kTimeMax;        // A held state has shown no difference since then.
-  std::map<std::string, std::string> needed_by_;  // See ordering.hpp, for this step.
-  std::shared_ptr<OwnPool> own_pool_;             // If the host has none, and one was needed.
+  // The status updates about ended or unreachable tasks that arrived while the state was on hold.
+  // They are applied when the hold ends.
+  std::map<Text, StatusUpdate> deferred_;
+  // While the state is on hold after a restore: the time since which the running tasks have matched
+  // the stored state, or kTimeMax.
+  Time as_stored_since_ = kTimeMax;
+  // Maps each removed service that may not stop yet to a service that must stop first. It is
+  // recomputed in each step. See reconcile/ordering.hpp.
+  std::map<std::string, std::string> needed_by_;
+  // The policy's own pool of private addresses. It is created on first use, and only if the host
+  // has no shared pool.
+  std::shared_ptr<OwnPool> own_pool_;
   std::shared_ptr<DataMover> mover_;
   std::shared_ptr<HostPaths> paths_;
-  bool revival_due_ = false;  // Offers that were declined may suit a service now.
+  // True if offers must be revived, because offers that were declined may suit a service after a
+  // change in the cluster.
+  bool revival_due_ = false;
 };
 
 }  // namespace meseta::services

@@ -1,4 +1,5 @@
-// What the policy does when a task has ended, or when its agent is away.
+// This file has what ServicesPolicy does when a task has ended, or when the task's agent is
+// unreachable.
 #include <algorithm>
 #include <functional>
 #include <utility>
@@ -22,7 +23,9 @@ namespace meseta::services {
 
 namespace {
 
-// A step of a job may have done its work before a later task of the group could not be launched.
+// Returns true if the launch failed before any program of the instance ran. For a job this depends
+// on which task failed, because a step may have done its work before a later task of the group
+// failed to launch.
 bool never_started(const Service& service, const Instance& ended, const StatusUpdate& status) {
   if (status.reason != StatusReason::ContainerLaunchFailed || ended.started) return false;
   const Version* const version = service.version(ended.version);
@@ -36,7 +39,9 @@ bool never_started(const Service& service, const Instance& ended, const StatusUp
                      [&](const Companion& one) { return one.before_steps && has_failed(one); });
 }
 
-// Its successor must not start while it may run. With data the volume ensures that.
+// Returns true if a stopping instance on an unreachable agent must be kept until its end is
+// reported, because its replacement must not start while it may still run. A service with data does
+// not need this, because its volume is not offered while it is in use.
 bool must_be_seen_to_end(const Service& service, const Instance& instance,
                          const StatusUpdate& status) {
   return !is_terminal(status.state) && instance.is_stopping() && !instance.given_up() &&
@@ -48,7 +53,8 @@ StatusUpdate as_failed_check(StatusUpdate status) {
   return status;
 }
 
-// Whether the other tasks of its group go on after this end of a step or a sidecar.
+// Returns true if the update reports the normal end of a step or a sidecar, after which the other
+// tasks of the group keep running.
 bool is_expected(const Service& service, const Instance& instance, const StatusUpdate& status) {
   const Version* const version = service.version(instance.version);
   if (status.task == instance.task || version == nullptr) return false;
@@ -57,7 +63,7 @@ bool is_expected(const Service& service, const Instance& instance, const StatusU
   const bool may_end =
       service.terms.job || std::any_of(steps.begin(), steps.end(),
                                        [&](const Companion& step) { return step.name == name; });
-  // A master that has forgotten a finished task calls it gone.
+  // A master that has forgotten a finished task reports that task as gone.
   return may_end && (status.state == TaskState::Finished || status.state == TaskState::Gone);
 }
 
@@ -67,7 +73,8 @@ void ServicesPolicy::on_absent_task(Service& service, Instance& instance,
                                     const StatusUpdate& status, Time now) {
   CHECK(!is_present(status.state));
   if (is_terminal(status.state)) {
-    // The end of a lost run shows that its agent is reachable again, and is the result of the run.
+    // When a lost instance of a job reports its end, its agent is reachable again, and the end
+    // counts as the instance's result.
     if (service.terms.job) instance.note_reachable();
     if (instance.unhealthy && instance.task == status.task && status.state == TaskState::Killed)
       instance.end = as_failed_check(status);
@@ -79,7 +86,8 @@ void ServicesPolicy::on_absent_task(Service& service, Instance& instance,
          instance.live() || is_terminal(status.state), now);
 }
 
-// An instance has ended when all its tasks have. The first failure among them is the cause.
+// Handles the end or loss of one task of a task group. The instance has ended when all of its tasks
+// have ended, and the first failure among the tasks is the cause.
 void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
                                       const StatusUpdate& status, Time now) {
   if (!is_terminal(status.state) && !instance.is_stopping()) {
@@ -89,7 +97,8 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
   if (must_be_seen_to_end(service, instance, status))
     return on_absent(service, instance, status, now);
   if (std::erase(instance.members, status.task) == 0) return;
-  if (status.task == instance.task) instance.kill_at = kTimeMax;  // Now its sidecars are killed.
+  // The main task has ended, so the next step kills the sidecars.
+  if (status.task == instance.task) instance.kill_at = kTimeMax;
   if (!is_expected(service, instance, status)) {
     if (instance.live() || (instance.end && !is_failure(*instance.end) && is_failure(status))) {
       instance.end = status;
@@ -126,8 +135,9 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   on_end(service, instance, status, instance.live(), now);
 }
 
-// Jobs and services with slots keep no gaps, because their rules depend on positions. The last
-// element is never a gap, because it stands for the latest launch.
+// Jobs and services with slots erase the ended instance at once, because their rules depend on
+// positions in the list. The last element is never left as a placeholder, because it stands for the
+// latest launch.
 void ServicesPolicy::leave_gap(Service& service, const Instance& instance) {
   std::vector<Instance>& all = service.instances;
   const auto place = all.begin() + (&instance - all.data());
@@ -143,7 +153,7 @@ void ServicesPolicy::leave_gap(Service& service, const Instance& instance) {
 void ServicesPolicy::close_gaps() const {
   if (!std::exchange(has_gaps_, false)) return;
   for (Service& service : state_.services) {
-    // Only a service that an update has touched can have gaps.
+    // Only a service that touch() has marked after a status update can contain placeholders.
     if (service.due.ns == INT64_MIN)
       std::erase_if(service.instances, std::mem_fn(&Instance::is_gap));
   }

@@ -1,4 +1,5 @@
-// How the policy keeps an instance from starting anywhere but beside its folders.
+// This file has the checks with which ServicesPolicy makes sure that an instance starts only on an
+// agent that has its folders.
 #include <algorithm>
 
 #include "services/data/host_paths.hpp"
@@ -11,7 +12,8 @@ namespace meseta::services {
 
 void ServicesPolicy::hear(AgentId agent, const PathAnswer& answer) {
   paths_->note_answer(agent, answer);
-  // Other services that wait look again within a second.
+  // Only services of Compose projects are woken here. Other waiting services check again within a
+  // second.
   for (Service& service : state_.services) {
     if (!service.project.empty() && !service.waits.empty()) touch(service);
   }

@@ -1,4 +1,5 @@
-// What the policy does while its state is held. recovery.hpp has the rules.
+// This file has what ServicesPolicy does while its state is on hold after a restore.
+// reconcile/recovery.hpp describes the rules.
 #include "services/policy.hpp"
 #include "services/reconcile/recovery.hpp"
 #include "services/report/condition.hpp"
@@ -7,12 +8,17 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kHeldReview = seconds(1);     // Times of schedules pass without an event.
-constexpr Duration kReportsSettle = seconds(2);  // For the other tasks of the last agent.
+// How often a held state is checked. It must be polled, because no event signals that a job's
+// scheduled time has passed.
+constexpr Duration kHeldReview = seconds(1);
+// How long the running tasks must match the stored state before the hold ends. This gives the last
+// agent time to report its other tasks.
+constexpr Duration kReportsSettle = seconds(2);
 
 }  // namespace
 
-// The instances stay as they were stored, so that the next leader finds the same differences.
+// Records a status update while the state is on hold. No instance is added or removed, so that the
+// next leader finds the same differences from the backup.
 void ServicesPolicy::update_while_held(Instance* instance, const StatusUpdate& status, Time now) {
   if (is_present(status.state)) {
     deferred_.erase(status.task);
@@ -22,7 +28,8 @@ void ServicesPolicy::update_while_held(Instance* instance, const StatusUpdate& s
   }
   state_.strays.erase(status.task);
   if (instance == nullptr) return;
-  // An end with its cause says more than the answer to a later question.
+  // Keep the first terminal update, because it has the cause of the end, which the answer to a
+  // later reconciliation lacks.
   StatusUpdate& known = deferred_.try_emplace(status.task, status).first->second;
   if (!is_terminal(known.state)) known = status;
   if (instance->task != status.task) return;

@@ -1,5 +1,5 @@
-// How the policy launches an instance. Replicas, runs of jobs and instances with slots all come
-// here.
+// This file has the code with which ServicesPolicy launches an instance. It is used for replicas,
+// for the instances of jobs, and for instances with slots.
 #include <algorithm>
 #include <utility>
 
@@ -29,7 +29,9 @@ namespace {
 
 constexpr Duration kAddressesReview = seconds(5);
 
-// In format 1, `root` meant the user of the image, and no user meant it only in Docker.
+// Returns true if the program runs as the user that its image names. For a version from a state of
+// format 1, the user `root` means the image's user, and an empty user means the image's user only
+// in Docker.
 bool runs_as_image_user(const Version& version, bool docker) {
   const TaskSpec& task = version.task;
   if (task.image.empty()) return false;
@@ -48,8 +50,8 @@ std::vector<InstanceSlot> free_slots_of(const Service& service) {
 
 }  // namespace
 
-// An unknown instance may use a volume that this state does not know, and a new volume would start
-// the service empty.
+// A new instance waits for an unknown instance, because the unknown instance may use a volume that
+// this state has no record of. With a new volume, the service would start without its data.
 bool ServicesPolicy::awaits_stray(Service& service) const {
   for (const auto& [task, stray] : state_.strays) {
     if (service_of(task) != service.name) continue;
@@ -93,7 +95,8 @@ OfferRequests::Need ServicesPolicy::fill_free_slots(Service& service, Time now) 
     return {&service, 0};
   }
   if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
-  // Only all offers show whether an agent is left to try.
+  // After a failed launch, ask for the offers of all agents. Only they show whether an untried
+  // agent is left.
   if (!service.suspects.failures.empty() && !host_->master_preempts()) service.compares_from = {};
   const Version& version = *launched_version(service);
   const std::size_t wanted = slots.size();
@@ -131,7 +134,8 @@ Instance ServicesPolicy::new_instance(Service& service, const Version& version, 
   const ClusterAbilities* const cluster = host_->abilities();
   const Abilities* const reported = cluster == nullptr ? nullptr : cluster->find(offer.agent);
   const Abilities& abilities = reported == nullptr ? kUnknown : *reported;
-  // An agent that reports nothing has shown by a failed launch what it lacks.
+  // If an agent does not report an ability, use what an earlier failed launch on that agent has
+  // shown.
   const auto lacks = [&](Ability ability, const std::set<AgentId>& learned) {
     return abilities.lacks.contains(ability) ||
            (!abilities.has.contains(ability) && learned.contains(offer.agent));
@@ -197,7 +201,9 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   }
   offers_.operate(placed.offer, std::move(operation));
   if (service.has_bindings()) bind(service, instance);
-  service.due = now;  // The new instance has a deadline.
+  // The service must be looked at again, so that the new instance's health timeout starts to be
+  // watched.
+  service.due = now;
 }
 
 }  // namespace meseta::services

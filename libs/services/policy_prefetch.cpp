@@ -1,4 +1,5 @@
-// How the policy launches and follows the tasks that pull images. prefetch.hpp has the rules.
+// This file has the code with which ServicesPolicy launches and supervises the tasks that pull
+// images in advance. reconcile/prefetch.hpp describes the rules.
 #include "engine/base/number_text.hpp"
 #include "services/abilities/agent_fitness.hpp"
 #include "services/policy.hpp"
@@ -13,7 +14,8 @@ namespace meseta::services {
 
 namespace {
 
-// The successor of an instance without a slot can run elsewhere.
+// Records a failed pull. If only the agent is to blame and the service has no slots, the pull is
+// abandoned, because the replacement instance can run on another agent.
 void note_failed_pull(Service& service, Prefetch& prefetch, const Instance& task, std::string why,
                       Time now) {
   if (note_failed_on_own_agent(service, task, std::move(why), now) && !service.has_slots())
@@ -58,7 +60,7 @@ bool ServicesPolicy::launch_prefetch(Service& service, AgentId agent, Prefetch& 
     Instance& task = prefetch.task.emplace(new_instance(service, version, offer, now));
     task.task = Text(task.task.str() + ".pull");
     prefetch.since = now;
-    // As a job, it is expected to end.
+    // The task is described as a job, because it is expected to exit.
     const Service job{
         .name = service.name + ".pull", .terms = {.job = true}, .logins = service.logins};
     offers_.operate(i, launch_of(version.task, task, taken,
@@ -85,8 +87,10 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
     }
     if (!prefetch.task && !service.logins.empty()) {
       const AgentFitness fitness(host_->abilities(), service, service.target.task);
-      if (fitness.is_awaited(agent)) continue;  // Its report makes every service due.
-      if (fitness.is_unable(agent)) {  // It must not get the logins, and gets no instance either.
+      // When the agent's report of its abilities arrives, all services are looked at again.
+      if (fitness.is_awaited(agent)) continue;
+      // This agent must not receive the registry logins, and it will get no instance either.
+      if (fitness.is_unable(agent)) {
         prefetch.images.clear();
         service.due = now;
         continue;

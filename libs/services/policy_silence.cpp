@@ -1,11 +1,13 @@
-// What the policy does about instances whose agents say nothing.
+// This file has what ServicesPolicy does about instances whose agents do not report.
 //
-// A new leader waits long for agents that do not come back, and says nothing of their tasks. So an
-// instance that nobody confirms is unknown after kSilenceWatch, and lost as soon as a leader would
-// have called its agent unreachable.
+// A new leader waits a long time for agents that do not reregister, and meanwhile reports nothing
+// about their tasks. So the policy marks an unconfirmed instance as unknown after kSilenceWatch. It
+// marks the instance as lost after the time in which a leader would have marked a silent agent
+// unreachable.
 //
-// A lost run of a job is not repeated, and no successor follows a lost instance that had to stop
-// first, for as long as the master expects an agent back. An instance with a binding always waits.
+// For as long as the master expects an agent to reregister, a lost instance of a job is not
+// retried, and a lost instance that had to stop first gets no replacement. An instance with a
+// binding waits for its agent without a time limit.
 #include <algorithm>
 
 #include "engine/base/number_text.hpp"
@@ -28,7 +30,8 @@ bool is_awaited(const Service& service, const Instance& instance) {
                             : instance.lost_since != kTimeMax;
 }
 
-// Returns whether it has given one up.
+// Removes the instances that the service was waiting for and whose agents have been unreachable for
+// longer than `absence`. Returns true if it removed any.
 bool give_up_absent(Service& service, Duration absence, Time now) {
   if (service.has_slots()) return false;
   std::vector<Instance> given_up;
@@ -66,7 +69,8 @@ std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
 
 Time ServicesPolicy::watch_silence(Time now, Calls& calls) {
   if (now < next_silence_watch_) return next_silence_watch_;
-  // An agent can wait a minute before it tries a new leader, however short the pings are.
+  // The wait is never shorter than the default timeout, because an agent can wait a minute before
+  // it tries a new leader, however short the ping timeout is.
   const AgentTimeouts timeouts = host_->agent_timeouts();
   const Time lost_at = subscribed_at_ + std::max(timeouts.silence, AgentTimeouts().silence);
   std::vector<Reconcile::Claim> questions;

@@ -1,4 +1,5 @@
-// How the policy launches the instances of a service that has slots.
+// This file has the code with which ServicesPolicy launches the instances of a service that has
+// slots. See reconcile/instance_slots.hpp.
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -21,8 +22,11 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kGrowthPatience = seconds(6);  // For an offer of the free disk of its agent.
-constexpr Duration kSlotReview = seconds(5);  // Waits for volumes and agents end without an event.
+// How long a volume that must grow waits for an offer of the free disk on its agent.
+constexpr Duration kGrowthPatience = seconds(6);
+// How often a waiting service is checked. It must be polled, because no event signals the end of a
+// wait for a volume or an agent.
+constexpr Duration kSlotReview = seconds(5);
 
 std::string forget_command(const Service& service, std::uint32_t index) {
   return "`meseta data forget " + service.name + " --index " + std::to_string(index) + "`";
@@ -42,7 +46,9 @@ std::string wait_for(const Service& service, const DataVolume& volume, const Age
   return (volume.refusal.empty() ? verb + "s " : "cannot " + verb + " ") + name + why;
 }
 
-// Its predecessor may still run. For a volume, an offer shows that it does not.
+// Returns true if the previous instance of this slot is lost and may still be running. A service
+// with data does not need this check, because the offer of a volume proves that its previous
+// instance has ended.
 bool has_lost_one(const Service& service, const InstanceSlot& slot) {
   return service.stops_first() && !service.has_data() &&
          std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
@@ -61,7 +67,8 @@ std::vector<Port> ports_of(Service& service, std::uint32_t index) {
   return binding == nullptr ? std::vector<Port>() : binding->ports;
 }
 
-// By the id of the agent, or for a binding by its hostname.
+// Returns the indexes of the offers, keyed by agent id for a service with `instances: all`, and by
+// hostname for a service with bindings.
 std::multimap<std::string, std::size_t> offers_by_host(const Service& service,
                                                        const OfferPool& offers) {
   std::multimap<std::string, std::size_t> found;
@@ -78,7 +85,8 @@ std::string host_of(Service& service, const InstanceSlot& slot) {
   return binding != nullptr ? binding->hostname : meseta::to_string(slot.agent);
 }
 
-// What an agent must have for the first of these slots.
+// Returns a task that describes what an agent must have to take the first of the `unbound` slots.
+// For slot 0, this includes the needs of the services that share its volume.
 TaskSpec task_of_room(const State& state, const Service& service,
                       const std::vector<InstanceSlot>& unbound) {
   const TaskSpec& task = unbound.back().version->task;
@@ -109,8 +117,9 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
   return volume == nullptr ? "" : wait_for(service, *volume, agents) + more;
 }
 
-// Whether it waits for something that only all offers show: room for a copy or for a volume that
-// grows, the agent of a volume, or a copy that is to be deleted.
+// Returns true if the service waits for something that only the offers of all agents can show: free
+// disk for a copy or for a growing volume, the agent that has a volume, or a copy that must be
+// deleted.
 bool looks_for_disks(const Service& service, const AgentRoster& agents) {
   const auto is_due = [&](const DataVolume& copy) {
     return copy.phase == DataVolume::Phase::Deleting && copy.leftover.empty() &&
@@ -131,7 +140,8 @@ bool ServicesPolicy::grows(Service& service, const InstanceSlot& slot, std::size
   if (own.megabytes < wanted && own.small_since == kTimeMax) {
     own.small_since = now;
     own.growth_failure.clear();
-    service.asked = false;  // The offer with the free disk may have been declined.
+    // Revive offers, because the offer with the free disk may have been declined.
+    service.asked = false;
   }
   if (own.megabytes < wanted && own.growth_failure.empty()) {
     service.due = std::min(service.due, own.small_since + kGrowthPatience);
@@ -165,7 +175,8 @@ bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::
   return true;
 }
 
-// A volume that this state has lost is offered when its agent has room.
+// No volume is created if an agent already has a volume with the same id that this state has no
+// record of. That volume will be offered when its agent has free capacity.
 void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
   const std::string& name = service.name_in_volumes();
   std::erase_if(unbound, [&](const InstanceSlot& slot) {
@@ -208,7 +219,8 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
   if (service.has_data()) volumes = data_->tend(service, offers_, now);
   if (empty.empty()) return {};
   const auto offered = offers_by_host(service, offers_);
-  // One that was given up and is being killed has no slot, but may write to the same folder.
+  // A task that the scheduler had dropped and is now killing has no slot, but it may still write to
+  // the same folder as a new instance.
   const auto is_given_up = [](const Instance& one) { return one.given_up(); };
   const bool is_blocked =
       ((service.has_data() || service.stops_first()) && awaits_stray(service)) ||
@@ -265,7 +277,8 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   });
   empty.empty() ? clear_misfits(service) : sum_up_misfits(service);
   const std::string wait = wait_of(service, empty, *agents_);
-  // A wait that was noted before is the reason why the slots are empty.
+  // If a reason for waiting was already recorded, that reason is why the slots are empty, so no
+  // second reason is added.
   if (!wait.empty() && service.waits.empty())
     note_wait(service,
               {service.terms.everywhere ? ConditionKind::AgentRoom : ConditionKind::Volume, wait});

@@ -1,4 +1,5 @@
-// One step of the policy: each service advances, and the offers are answered.
+// This file has the step of ServicesPolicy, which advances each service and then answers the
+// offers.
 #include <algorithm>
 #include <cstdlib>
 #include <utility>
@@ -33,12 +34,15 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kKillRepeat = seconds(30);  // A master does not repeat a kill that is lost.
+// The interval at which a kill is sent again, because the master does not repeat a kill that was
+// lost.
+constexpr Duration kKillRepeat = seconds(30);
 constexpr Duration kFollowersCheck = seconds(1);
 constexpr Duration kRulesReview = seconds(5);
 constexpr Duration kClockJumpMin = milliseconds(100);
 
-// A program is killed before its sidecars, which it may need until its end.
+// Sends the kills that are due, and returns when the next kill must be repeated. The main program
+// is killed before its sidecars, because it may need them until it has ended.
 Time send_kills(Service& service, Time now, Calls& calls) {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
@@ -57,7 +61,8 @@ Time send_kills(Service& service, Time now, Calls& calls) {
   return next;
 }
 
-// Returns when it will count as stalled.
+// Marks an update as stalled once it has done nothing but wait for offers for kStall. Returns the
+// time at which the service must be checked again.
 Time watch_stall(Service& service, Time now) {
   constexpr Duration kStall = seconds(10);
   const auto moves = [](const Instance& one) {
@@ -70,14 +75,17 @@ Time watch_stall(Service& service, Time now) {
   Progress& progress = service.progress;
   progress.stalled_since = waits ? std::min(progress.stalled_since, now) : kTimeMax;
   const Time due = waits ? progress.stalled_since + kStall : kTimeMax;
-  // A service that has had its turn may wait for this one.
+  // Request another step at once, because a service that was already handled in this step may be
+  // waiting for this service.
   if (!std::exchange(progress.stalled, now >= due) && progress.stalled) return now;
   return progress.stalled ? kTimeMax : due;
 }
 
-// An able agent can be full, or be ruled out by constraints, which only the offers show. If the
-// update has stopped instances by then, it fails as it would with failed launches, so that they
-// return.
+// Fails a stalled update that has already stopped instances, if some agent was rejected for lacking
+// an ability and no agent takes the new version. This cannot be known in advance: only the offers
+// show that the able agents are full or excluded by constraints. The update fails as it would after
+// failed launches, so that the stopped instances are started again. Returns true if the update was
+// failed.
 bool fail_update_without_agent(Service& service, Time now) {
   if (!service.progress.stalled || service.terms.everywhere ||
       !has_misfit(service, Misfit::Kind::Ability) || launched_version(service) != &service.target ||
@@ -95,7 +103,8 @@ bool awaits_listings(const Service& service) {
                      [](const Instance& one) { return one.draining && one.kill_at == kTimeMax; });
 }
 
-// For listings, for those that need it, or for an unknown instance.
+// Returns true if the service waits for the listings to be updated, for other services that need it
+// to stop first, or for an unknown instance to end.
 bool waits_for_others(const Service& service) {
   const auto leaves = [](const Instance& one) { return one.departure.reason == StopReason::Drain; };
   return awaits_listings(service) || (service.removed && !service.instances.empty()) ||
@@ -121,11 +130,12 @@ AddressPool& ServicesPolicy::address_pool(Time now) {
   return own_pool_->pool;
 }
 
-// Those that cannot choose their agents come first, then the important ones.
+// Returns the services that this step must handle. Services with slots come first, because they
+// cannot choose their agents. Within each of the two groups, higher priorities come first.
 std::vector<Service*> ServicesPolicy::due_services(Time now) {
   if (std::exchange(state_.edited, false)) {
     AddressPool& pool = address_pool(now);
-    pool.mark(state_);  // It can have adopted instances.
+    pool.mark(state_);  // The change may have adopted instances that already have addresses.
     for (Service& service : state_.services) static_cast<void>(pool.equip(service));
     addresses_->rebuild(state_);
     touch_all();
@@ -161,7 +171,9 @@ void ServicesPolicy::publish(const Service& service) {
   }
 }
 
-// Without preemption a master needs to know only the services that ask something of it.
+// Declares the services to the master if they have changed. A master that does not preempt is told
+// only about services that need something from it: services with `at_least`, and services whose
+// released resources it must keep for them.
 void ServicesPolicy::declare(Calls& calls) {
   if (!std::exchange(declaration_due_, false) || !owner_.in_cluster) return;
   std::vector<DeclaredService> all;
@@ -228,7 +240,8 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
     OfferRequests::Need need = use_offers(service, now, calls);
     if (rules_) rules_->recount(service);
     const bool asks = need.missing > 0 || !need.whole.empty();
-    // No event tells of the tasks of other frameworks.
+    // The placement rules depend on the tasks of other frameworks, and no event reports those. So a
+    // waiting service is checked regularly.
     if (asks && rules_) service.due = std::min(service.due, now + kRulesReview);
     const bool more =
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
@@ -244,7 +257,7 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
   kill_unwanted_strays(calls);
   agents_->release(state_, calls);
   for (const Service& service : state_.services) next = std::min(next, service.due);
-  // Before the answers, so that what they return is not offered again.
+  // Suppress offers before answering them, so that the declined resources are not offered again.
   if (needs.empty()) calls.suppress();
   const bool used = offers_.has_copies();
   next = std::min(next, offers_.answer(calls, now));
@@ -314,11 +327,13 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   const Time next = service.terms.job ? advance_runs(service, now) : advance_service(service, now);
   const Time repeat = send_kills(service, now, calls);
   note_outcome_event(service, host_->wall_time(now));
-  // A service that has had its turn may wait for this one.
+  // After a change of stage, request another step at once. A service that was already handled in
+  // this step may be waiting for this service.
   return service.stage != before ? now : std::min({judged, next, repeat, noticed});
 }
 
-// A run is put off while jobs that follow it still work with the results of the one before.
+// Advances a job, and returns when it must be advanced again. A scheduled run is postponed while
+// jobs that follow this job are still working on the results of the previous run.
 Time ServicesPolicy::advance_runs(Service& job, Time now) {
   const Time wall = host_->wall_time(now);
   const Time late = ends_drains_ ? mark_departures(job, {*agents_, wall, true}) : kTimeMax;

@@ -13,11 +13,13 @@ constexpr std::string_view kCommandLetters =
 constexpr auto kCommandsOfNamespaces = std::to_array<std::string_view>(
     {"data", "down", "exec", "history", "listings", "logs", "promote", "ps", "restart", "resume",
      "rollback", "scale", "why"});
-// After two dashes alone, a flag would belong to the program that `meseta exec` runs.
+// A command with one of these words gets no `-n`. The flags already say where it acts, and after
+// `--` a flag would go to the program that `meseta exec` runs.
 constexpr auto kWordsOfCompleteCommands =
     std::to_array<std::string_view>({"-n", "--namespace", "--master", "--state-dir", "--"});
 
-// `words` is what follows the name of the program.
+// Returns true if the command accepts a namespace and does not name one. `words` is the text after
+// `meseta `.
 bool lacks_namespace(std::string_view words) {
   if (std::ranges::count(kCommandsOfNamespaces, words.substr(0, words.find(' '))) == 0)
     return false;

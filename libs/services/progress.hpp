@@ -1,5 +1,5 @@
-// Progress is what a scheduler knows of the waits of one service. It is not stored, so each wait
-// begins again with a new scheduler.
+// Progress is what the scheduler knows about the waits and timers of one service. It is not stored,
+// so each wait starts from the beginning when a new scheduler takes over.
 #pragma once
 
 #include <cstdint>
@@ -19,20 +19,28 @@ enum class ConditionKind : std::uint8_t;  // See report/condition.hpp.
 struct Condition {
   ConditionKind kind{};
   std::string what;
-  std::string remedy = {};   // Empty unless the cause was checked, and a user can act on it.
-  std::string subject = {};  // What it is about, such as another service. Most kinds have none.
+  // What a user can do about the condition. Empty unless the cause has been verified and a user can
+  // act on it.
+  std::string remedy = {};
+  // The thing that the condition is about, such as the name of another service. Empty for most
+  // kinds.
+  std::string subject = {};
 };
 
-// A Misfit is the reason why an agent or a place has not taken an instance.
+// A Misfit is the reason why an instance could not be placed on an agent or in a place, such as a
+// zone.
 struct Misfit {
   enum class Kind : std::uint8_t { Rule, Resources, FullPlace, Maintenance, Ability };
 
   Kind kind = Kind::Rule;
-  std::string why;  // It follows the name of the agent or the place, as in `n1 lacks mem`.
+  // The words that follow the name of the agent or the place in a message, such as `lacks mem` in
+  // `n1 lacks mem`.
+  std::string why;
   std::string remedy = {};
 };
 
-// The growing delay between a failure and the next launch.
+// Backoff is the delay between a failure and the next launch. It doubles with each failure, up to
+// Terms::backoff_max.
 class Backoff {
  public:
   void fail(const Terms& terms, Time now);
@@ -43,35 +51,57 @@ class Backoff {
   Time until_{INT64_MIN};
 };
 
-// The images of a version on their way to one agent. See prefetch.hpp.
+// A Prefetch tracks the images of a new version that one agent pulls before its old instance is
+// stopped. See reconcile/prefetch.hpp.
 struct Prefetch {
   std::uint32_t version = 0;
   std::string hostname;
-  std::vector<std::string> images;  // That the agent may still lack.
-  std::optional<Instance> task;     // It pulls the last of them.
-  Time since;                       // Of the wait for room, or for that task.
+  std::vector<std::string> images;  // The images that the agent may still lack.
+  // The task that is pulling the last item of `images`, if such a task has been launched.
+  std::optional<Instance> task;
+  // The time at which `task` was launched, or at which the wait for an offer to launch it began.
+  Time since;
 };
 
-// An agent without a healthy instance of a service with `instances: all`. See instance_slots.hpp.
+// A Vacancy is an agent that has no healthy instance of a service with `instances: all`. See
+// reconcile/instance_slots.hpp.
 struct Vacancy {
-  Time since = kTimeMax;  // Of the wait for room.
-  bool updated = false;   // An update has stopped the instance there.
-  bool passed = false;    // Nothing waits for it any more.
+  // The time since which the agent's instance has been waiting for free capacity, or kTimeMax.
+  Time since = kTimeMax;
+  bool updated = false;  // True if an update has stopped the instance on this agent.
+  // True if the agent is skipped, so that neither updates nor dependent services wait for its
+  // instance.
+  bool passed = false;
 };
 
 struct Progress {
   std::map<AgentId, Prefetch> prefetches;
   std::map<AgentId, Vacancy> vacancies;
-  std::map<AgentId, Backoff> backoffs;  // With `instances: all`: of the failures on each agent.
-  Time next_health_kill{INT64_MIN};     // None waits longer for the one before.
-  Time stalled_since = kTimeMax;        // Its update has only waited for room since then,
-  bool stalled = false;                 // and that is long ago.
-  Time unoffered_since = kTimeMax;      // It has lacked instances, and seen no offer, since then.
-  Time short_since = kTimeMax;          // Its offers have been too small under a limit since then.
-  bool awaits_limits = false;           // True while it is too early to blame the agents.
-  Time running_since =
-      kTimeMax;              // All instances of the target have run since then, healthy or not.
-  bool has_started = false;  // True if that has lasted for `healthy_for`.
+  // For a service with `instances: all`: a separate backoff for the failures on each agent.
+  std::map<AgentId, Backoff> backoffs;
+  // The latest time until which the stop of an unhealthy instance waits for the previously stopped
+  // instance to be replaced.
+  Time next_health_kill{INT64_MIN};
+  // The time since which the service's update has done nothing but wait for free capacity, or
+  // kTimeMax.
+  Time stalled_since = kTimeMax;
+  // True if the service's update has done nothing but wait for free capacity for at least 10
+  // seconds.
+  bool stalled = false;
+  // The time since which the service has lacked instances without receiving any offer, or kTimeMax.
+  Time unoffered_since = kTimeMax;
+  // The time since which the service's offers have been too small while a quota or a team's limit
+  // applies, or kTimeMax.
+  Time short_since = kTimeMax;
+  // True while it is too early to say whether a quota or the agents are the reason why the offers
+  // are too small.
+  bool awaits_limits = false;
+  // The time since which all instances of the target version have been running, healthy or not, or
+  // kTimeMax.
+  Time running_since = kTimeMax;
+  // True if all instances of the target version have been running for `update.healthy_for`, healthy
+  // or not.
+  bool has_started = false;
 };
 
 }  // namespace meseta::services

@@ -71,10 +71,11 @@ bool is_complete(const Service& service) {
 void note_failure(Service& service, std::uint32_t version, std::string why, Time now) {
   const Version* const launched = launched_version(service);
   if (!is_acceptable(service, {.version = version}) || launched == nullptr)
-    return;  // It was to go.
+    return;  // The instance was going to be replaced anyway.
   service.backoff.fail(service.terms, now);
   const bool updating = !service.stable || service.stable->number != service.target.number;
-  // Otherwise the reason for which an update has failed would be lost.
+  // Only a failure of the target is recorded, and not after a rollback. Otherwise the reason why an
+  // update failed would be overwritten.
   if (version == service.target.number && service.undone == 0) service.failure = std::move(why);
   if (service.stage != Service::Stage::Rolling || !updating || version != service.target.number)
     return;
@@ -89,7 +90,8 @@ void note_failure(Service& service, std::uint32_t version, std::string why, Time
   service.stage = Service::Stage::Rolling;
 }
 
-// With `instances: all` the number is that of the agents, and can grow.
+// `at_least` is not checked for a service with `instances: all`, because its number of instances is
+// the number of agents, which can grow.
 Result<void> check_updates_can_end(const Service& service) {
   const Terms& terms = service.terms;
   const std::string name = "'" + service.name + "'";
@@ -114,7 +116,9 @@ void restore_count(Service& service) {
   if (service.removed) return;
   const std::uint32_t present = service.terms.instances;
   service.terms.instances = std::exchange(service.instances_before, std::nullopt).value_or(present);
-  if (!check_updates_can_end(service)) service.terms.instances = present;  // `at_least` has risen.
+  // Keep the current count if the earlier count is invalid, because `at_least` has been raised
+  // since.
+  if (!check_updates_can_end(service)) service.terms.instances = present;
 }
 
 Time advance_rollout(Service& service, Publication publication, Time now, bool may_move) {

@@ -1,4 +1,5 @@
-// The rollout of a service is the rule that says which instances are missing and which must go.
+// The rollout of a service is the rule that says which instances must be launched and which must be
+// stopped.
 //
 //     instances: 3, at_once: 1        old  old  old
 //                                     old  old  old  new      new is launched
@@ -7,14 +8,16 @@
 //
 // One rule covers first launches, updates, rollbacks, scaling and the loss of agents:
 //
-//  1. No instance is launched while `instances + at_once` may be running. Lost ones do not count.
-//  2. A healthy instance is killed only while `instances - unavailable` others are proven and
-//     healthy, as the master has confirmed during this subscription.
-//  3. A healthy instance is killed only after it has been in no listing for `drain`.
+//  1. No instance is launched while `instances + at_once` instances may be running. Lost instances
+//     do not count.
+//  2. A healthy instance is killed only while `instances - unavailable` other instances are proven
+//     and healthy, and the master has confirmed them during this subscription.
+//  3. A healthy instance is killed only after it has been out of all listings for the time `drain`.
 //
-// With `order: stop_first` rule 1 has no `at_once`, and rule 2 has that in place of a smaller
-// `unavailable`. `at_least` tightens rule 2. A canary runs in addition to that. An instance that
-// must move is replaced like an old one.
+// With `order: stop_first`, rule 1 allows only `instances`, and rule 2 uses the larger of
+// `unavailable` and `at_once`. `at_least` tightens rule 2. A canary runs in addition to these
+// numbers. An instance that must move to another agent is replaced like an instance of an old
+// version.
 #pragma once
 
 #include <cstdint>
@@ -25,32 +28,37 @@
 
 namespace meseta::services {
 
-// Whether the files that list the instances say what the state says.
+// Says whether the listings, which are the files that list the healthy instances, match the current
+// state.
 enum class Publication : std::uint8_t { Current, Pending, Failed };
 
-// The version of which instances are launched. Null: none may be.
+// Returns the version that new instances of the service are launched with, or null if no instance
+// may be launched.
 [[nodiscard]] const Version* launched_version(const Service& service);
-// Returns true if the instance is of a version that waits for its promotion.
+// Returns true if the instance runs a new version that is waiting to be promoted.
 [[nodiscard]] bool is_canary(const Service& service, const Instance& instance);
-// Whether the instance is live, and of a version that need not be replaced.
+// Returns true if the instance is starting or running, and its version does not need to be
+// replaced.
 [[nodiscard]] bool is_acceptable(const Service& service, const Instance& instance);
-// The number of instances to launch as soon as offers and the backoff allow it.
+// Returns the number of instances to launch as soon as offers and the backoff allow it.
 [[nodiscard]] std::uint32_t launchable(const Service& service);
-// Exactly the wanted instances run, and they are healthy.
+// Returns true if exactly the desired instances are running, and all of them are healthy.
 [[nodiscard]] bool is_complete(const Service& service);
 
-// Notes that an instance of this version has failed. It can stop an update.
+// Records that an instance of this version has failed. After `update.failures_max` failures of a
+// new version, the update is stopped or rolled back.
 void note_failure(Service& service, std::uint32_t version, std::string why, Time now);
 
-// Refuses terms under which no update could replace an instance.
+// Returns an error if the service's settings would keep an update from ever completing.
 [[nodiscard]] Result<void> check_updates_can_end(const Service& service);
 
-// An update is undone, and so is what it has made of `instances`.
+// When an update is undone, restores the number of instances that the service had before the
+// update.
 void restore_count(Service& service);
 
-// Moves to the next stage, and stops instances. Returns when it must be called again, unless
-// something changes before.
-// `may_move`: instances leave agents on inverse offers.
+// Moves the service to its next stage, and stops the instances that are not needed. Returns the
+// time at which the function must be called again, unless something changes earlier. `may_move` is
+// true if instances leave an agent when an inverse offer asks for that.
 [[nodiscard]] Time advance_rollout(Service& service, Publication publication, Time now,
                                    bool may_move = false);
 

@@ -17,7 +17,8 @@ struct FieldRule {
   const char* name;
   unsigned min;
   unsigned max;
-  std::string_view words;  // Three letters for each value from `min` on.
+  // The names of the values, starting at `min`, with three letters each and no separator.
+  std::string_view words;
 };
 constexpr std::array<FieldRule, 5> kFieldRules{{
     {"minute", 0, 59, ""},
@@ -36,7 +37,9 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kShortFor
 }};
 
 constexpr std::int64_t kMinutesADay = 24 * 60;
-constexpr std::int64_t kSearchedDays = 41 * 366;  // 29 February has each weekday within 40 years.
+// How far next_after() searches. The rarest date, 29 February, falls on every weekday within 40
+// years.
+constexpr std::int64_t kSearchedDays = 41 * 366;
 
 std::vector<std::string_view> split_at(std::string_view text, std::string_view separators) {
   std::vector<std::string_view> parts;
@@ -60,7 +63,8 @@ std::optional<unsigned> read_value(std::string_view text, const FieldRule& rule)
   return rule.min <= value && value <= rule.max ? std::optional(value) : std::nullopt;
 }
 
-// `*`, `5` or `1-5`, each with an optional `/STEP`. 0 if it is invalid.
+// Parses `*`, `5` or `1-5`, each with an optional `/STEP`. Returns the matching values as a bit
+// set, or 0 if the text is invalid.
 std::uint64_t read_range(std::string_view text, const FieldRule& rule) {
   const auto stepped = split_at(text, "/");
   const auto ends = split_at(stepped.front(), "-");
@@ -69,7 +73,8 @@ std::uint64_t read_range(std::string_view text, const FieldRule& rule) {
   const bool open = all || (stepped.size() == 2 && ends.size() == 1);
   const auto first = all ? rule.min : read_value(ends.front(), rule);
   auto last = open ? rule.max : read_value(ends.back(), rule);
-  if (&rule == &kFieldRules[Weekday] && first > 0U && last == 0U) last = rule.max;  // mon-sun
+  // In a range such as `mon-sun`, Sunday means 7.
+  if (&rule == &kFieldRules[Weekday] && first > 0U && last == 0U) last = rule.max;
   const auto step = stepped.size() == 1 ? 1 : read_value(stepped.back(), {"", 1, rule.max, ""});
   if (!first || !last || !step) return 0;
   std::uint64_t bits = 0;
@@ -81,9 +86,11 @@ bool has_bit(std::uint64_t bits, std::int64_t value) { return ((bits >> value) &
 
 std::int64_t floor_divide(std::int64_t a, std::int64_t b) { return a / b - (a % b < 0 ? 1 : 0); }
 
-// Counts in years that begin on 1 March, so that a leap day is the last of its year.
+// Returns the month and the day of the month. The calculation uses years that begin on 1 March, so
+// that a leap day is the last day of its year.
 std::pair<std::int64_t, std::int64_t> month_and_day(std::int64_t days_since_1970) {
-  const std::int64_t of_era = (days_since_1970 + 719'468) % 146'097;  // Of 400 years.
+  // The day within the current era of 400 years.
+  const std::int64_t of_era = (days_since_1970 + 719'468) % 146'097;
   const std::int64_t year = (of_era - of_era / 1'460 + of_era / 36'524 - of_era / 146'096) / 365;
   const std::int64_t of_year = of_era - (365 * year + year / 4 - year / 100);
   const std::int64_t since_march = (5 * of_year + 2) / 153;
@@ -114,7 +121,7 @@ Result<Schedule> Schedule::parse(std::string_view text) {
       schedule.fields_[i] |= bits;
     }
   }
-  schedule.fields_[Weekday] |= schedule.fields_[Weekday] >> 7U;  // Sunday is 0 and 7.
+  schedule.fields_[Weekday] |= schedule.fields_[Weekday] >> 7U;  // Both 0 and 7 mean Sunday.
   schedule.either_day_ = !fields[Day].starts_with('*') && !fields[Weekday].starts_with('*');
   if (schedule.next_after({}) == kTimeMax) return refuse("that day does not exist");
   return schedule;

@@ -27,7 +27,8 @@ bool inherits_user(const Service& service, const TaskSpec& task) {
   return hands_down(service.target) || (service.stable && hands_down(*service.stable));
 }
 
-// The stable version keeps its number, so that its instances need not be replaced.
+// Returns the version to run for this task and image. If they match the stable version, that
+// version is reused with its number, so that its instances need not be replaced.
 Version version_for(Service& service, const TaskSpec& task, const ImageChoice& image) {
   if (service.stable && service.stable->task == task && !image.supersedes(service.stable->image)) {
     return *service.stable;
@@ -35,7 +36,8 @@ Version version_for(Service& service, const TaskSpec& task, const ImageChoice& i
   return {++service.versions, task, image};
 }
 
-// In 0.1.0, resources that named only some amounts lacked the defaults of the others.
+// Returns true if `task` equals `stored` once the default CPU and memory are added to `stored`.
+// Release 0.1.0 did not add these defaults to `resources` that named only some amounts.
 bool only_gains_defaults(TaskSpec stored, const TaskSpec& task) {
   Resources amounts = parse_resources(stored.resources).value_or(Resources());
   const Quantities named = amounts.scalars();
@@ -46,7 +48,8 @@ bool only_gains_defaults(TaskSpec stored, const TaskSpec& task) {
   return stored == task;
 }
 
-// Returns no text if the job is unchanged.
+// Updates the job to match `spec`. Returns a description of the change for the user, or nothing if
+// the job is unchanged.
 std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
                                       const ImageChoice& image, bool is_new, bool follows) {
   const bool recurred = recurs(job);
@@ -74,7 +77,8 @@ std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
          (spec.terms.time_zone.empty() ? "" : " in " + spec.terms.time_zone);
 }
 
-// Docker runs no groups of tasks.
+// Returns a warning if the service runs in Docker and `next` adds sidecars or steps, because Docker
+// cannot run task groups.
 std::string docker_text(const Service& service, const TaskSpec& next) {
   if (!next.is_group() || service.target.task.is_group() ||
       std::ranges::none_of(service.instances, &Instance::docker))
@@ -83,7 +87,8 @@ std::string docker_text(const Service& service, const TaskSpec& next) {
          "has";
 }
 
-// These terms change how instances that run already behave, so `up` names them.
+// Describes the changed settings that affect instances which are already running, so that `meseta
+// up` can report them.
 std::string terms_text(const Terms& before, const Terms& after) {
   std::string text;
   if (before.may_finish != after.may_finish)
@@ -92,13 +97,15 @@ std::string terms_text(const Terms& before, const Terms& after) {
   return text;
 }
 
-// Returns no text if the service is unchanged. It takes `notes` if its text lists the changed keys,
-// because a dry run drops whatever follows that list.
+// Updates the service to match `spec`. Returns a description of the change for the user, or nothing
+// if the service is unchanged. If the description ends with the list of changed keys, the function
+// moves `notes` in front of that list, because a dry run drops everything after the list.
 std::optional<std::string> update_service(Service& service, const ServiceSpec& spec,
                                           const ImageChoice& image, bool is_new,
                                           std::string& notes) {
   const Terms before = std::exchange(service.terms, spec.terms);
-  // The instances of earlier versions stay in their networks, also after a rollback.
+  // If the new version leaves the private network, keep the old `networks`. Instances of earlier
+  // versions must stay in those networks, also after a rollback.
   if (!spec.task.private_network && !is_new) service.terms.networks = before.networks;
   service.scaled = service.scaled && spec.keeps_scale && !is_new && before.instances > 0;
   if (spec.terms.everywhere || service.scaled) service.terms.instances = before.instances;
@@ -123,14 +130,16 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
     return "tries " + version_text(service.target) + " again";
   }
   service.undone = 0;
-  // So does `docker compose up`. A new version waits for `depends_on`, and can fail.
+  // Instances that have finished run again, as with `docker compose up`. If no instance is left, a
+  // new version is made, so that it waits for `depends_on` and can fail.
   const bool runs_again = finished_count(service) > 0;
   if (runs_again && service.instances.empty()) {
     service.aim_at({++service.versions, spec.task, service.target.image});
     return "runs again as " + version_text(service.target);
   }
   service.finished.clear();
-  service.target.task = spec.task;  // It may tell better which variables are secrets.
+  // The tasks are equal, but the new task may mark more accurately which variables are secrets.
+  service.target.task = spec.task;
   if (spec.terms.everywhere && !before.everywhere) return "scales to all agents";
   if (before.instances != service.terms.instances) {
     return "scales to " + std::to_string(spec.terms.instances);
@@ -140,14 +149,16 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
   return "changed" + terms_text(before, service.terms);
 }
 
-// What ran before a `down` must not stand in for the target. Only a rollback returns to it.
+// Clears the stable version, so that the version that ran before `meseta down` is not launched in
+// place of the target. Only an explicit rollback returns to that version.
 void drop_stable(Service& service) {
   if (service.stable && service.stable->number != service.target.number)
     service.previous = service.stable;
   service.stable.reset();
 }
 
-// An earlier version can have the same password.
+// Marks these parts as sensitive in all versions of the service, because an earlier version can
+// contain the same password.
 void mark_sensitive(const SensitiveParts& parts, Service& service) {
   const auto mark = [&](Version& version) {
     for (const std::string& name : parts.names) version.task.sensitive.add(name);
@@ -195,7 +206,8 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
     service->notices.clear();
   }
   mark_sensitive(spec.task.sensitive, *service);
-  // A client of an earlier release sends no marks, and must not expose the values by that.
+  // Keep the earlier marks of sensitive values. A client of an older release sends no marks, and
+  // that must not expose the values.
   const std::vector<NamedText>& variables = spec.task.environment;
   std::erase_if(marked.names, [&](const std::string& name) {
     return name != SensitiveParts::kCommands &&
@@ -219,8 +231,8 @@ std::string version_text(const Version& version) {
   return "version " + std::to_string(version.number);
 }
 
-// If the tag was not resolved, a digest stays: agents that have pulled it do not know it by the
-// tag.
+// If the command could not resolve the tag, the current digest is kept. Agents that pulled the
+// image by its digest do not know it by its tag.
 ImageChoice image_for(const Service& service, const TaskSpec& task, const ChangeFacts& facts) {
   ImageChoice present =
       service.target.task.image == task.image ? service.target.image : ImageChoice();
@@ -233,7 +245,8 @@ ImageChoice image_for(const Service& service, const TaskSpec& task, const Change
   return present;
 }
 
-// A file that has not changed replaces no instance, also if its tag has moved.
+// Deploying an unchanged file replaces no instance, even if the tag points to another image. The
+// text then says how to run the new image.
 std::string image_text(const Service& service, const ImageChoice& found, bool has_new_version) {
   const ImageChoice& used = service.target.image;
   const std::string restart = "`meseta restart " + service.name;
@@ -258,7 +271,9 @@ std::string count_text(std::uint32_t before, std::uint32_t after) {
   return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
 }
 
-// An upgrade and an unchanged file must not restart every service of a project.
+// A working service of a Compose project keeps its health settings if they are the only difference
+// and an older release merely did not read them. Otherwise, deploying an unchanged file after an
+// upgrade would restart every service of the project.
 Result<Updated> apply_spec(State& state, ServiceSpec spec, bool is_in_project,
                            const ChangeFacts& facts, const std::set<std::string>& followers) {
   const Service* const service = state.find(spec.name);

@@ -1,7 +1,8 @@
-// A Stack is what a services file says: services, jobs, and files that list their instances.
+// A Stack is the content of a services file: services, jobs, and the listing files that list their
+// instances.
 //
-// It is valid: model/reader/build_services.cpp has checked all bounds, names and dependencies. The
-// fields are described in docs/reference/service_files.md.
+// A Stack is always valid, because model/reader/build_services.cpp has checked all bounds, names
+// and dependencies. docs/reference/service_files.md describes the fields.
 #pragma once
 
 #include <algorithm>
@@ -16,17 +17,22 @@
 
 namespace meseta::services {
 
-inline constexpr std::uint32_t kInstancesMax = 10'000;  // Of all services together.
-inline constexpr std::uint32_t kServicesMax = 1'000;    // With the jobs.
+// The maximum number of instances of all services together.
+inline constexpr std::uint32_t kInstancesMax = 10'000;
+// The maximum number of services and jobs together.
+inline constexpr std::uint32_t kServicesMax = 1'000;
 inline constexpr const char* kFrameworkName = "services";
 inline constexpr Duration kFailoverTimeout = days(7);
 
-// The parts of a task that are stored as secrets are. A change of them must make no new version, so
-// operator== always returns true.
+// SensitiveParts names the parts of a task whose values are stored like secrets. A change of this
+// list must not create a new version, so operator== always returns true.
 struct SensitiveParts {
-  static constexpr const char* kCommands = "command";  // The entry point and the check as well.
+  // The item of `names` that stands for the command, the entry point and the health check's
+  // command.
+  static constexpr const char* kCommands = "command";
 
-  std::vector<std::string> names;  // The names of variables, and kCommands. They are sorted.
+  // The names of the sensitive environment variables, and possibly kCommands, in sorted order.
+  std::vector<std::string> names;
 
   [[nodiscard]] bool has(const std::string& name) const {
     return std::binary_search(names.begin(), names.end(), name);
@@ -42,38 +48,48 @@ struct SensitiveParts {
   }
 };
 
-// All that makes an instance. If any of it changes, the instances are replaced.
+// A TaskSpec has all settings that define an instance. If any of them changes, the instances are
+// replaced.
 struct TaskSpec {
   enum class Containerizer : std::uint8_t { Any, Docker, Mesos };
 
   std::string image;
   std::string command;
-  std::string resources;  // Scalars without roles.
+  // The scalar resources of the main task, without roles, such as `cpus:1;mem:128`.
+  std::string resources;
   std::string role = "*";
   std::string user;
   std::string network;
   Containerizer containerizer = Containerizer::Any;
-  std::vector<NamedText> environment;  // With the secrets, ordered by name.
+  // The environment variables, including secrets, ordered by name.
+  std::vector<NamedText> environment;
   std::vector<NamedText> files;
   std::vector<std::string> uris;
   std::vector<Port> ports;
   std::vector<Volume> volumes;
   Health health;
   std::vector<Constraint> constraints;
-  std::string spread;            // A property of agents. Empty: none.
-  std::uint32_t spread_max = 0;  // Instances for each value of the property. 0: no limit.
+  // The agent property, such as a zone, over whose values the instances are spread. Empty if the
+  // service has no `spread`.
+  std::string spread;
+  // The maximum number of instances for each value of the `spread` property. 0 means no limit.
+  std::uint32_t spread_max = 0;
   Duration stop_grace;
-  Duration run_time_max;  // 0: no limit.
+  Duration run_time_max;  // The time after which the task is killed. 0 means no limit.
   Behavior simulated;
   Data data;
   std::vector<std::string> uses;
   std::vector<Template> templates;
   std::vector<Companion> sidecars;
-  std::vector<Companion> before;  // They run one after the other.
+  // The steps that run to completion, one after another, before the main program starts.
+  std::vector<Companion> before;
   std::optional<Priority> priority;
-  std::vector<std::string> arguments;  // A command as a list, for which no shell is needed.
+  // The command as a list of arguments, which runs without a shell.
+  std::vector<std::string> arguments;
   bool private_network = false;
-  std::vector<Port> private_ports;  // There they take the place of `ports`, and need no resources.
+  // The ports of an instance in the private network. They are used there instead of `ports`, and
+  // need no port resources of the agent.
+  std::vector<Port> private_ports;
   ContainerSettings container;
   SensitiveParts sensitive = {};
 
@@ -94,16 +110,23 @@ struct TaskSpec {
 };
 
 struct UpdateTerms {
-  enum class Order : std::uint8_t { Usual, StartFirst, StopFirst };  // Usual: the file names none.
+  // Says whether an update starts the new instance or stops the old instance first. Usual means
+  // that the file does not specify the order.
+  enum class Order : std::uint8_t { Usual, StartFirst, StopFirst };
 
-  std::uint32_t at_once = 1;       // Instances that may run above the wanted number.
-  std::uint32_t unavailable = 0;   // Healthy instances that may be missing from it.
-  std::uint32_t failures_max = 3;  // Failed new instances that stop an update.
-  bool rolls_back = false;         // A failed update is undone, and not only stopped.
+  // The number of instances that may run in addition to the desired number during an update.
+  std::uint32_t at_once = 1;
+  // How far the number of healthy instances may fall below the desired number during an update.
+  std::uint32_t unavailable = 0;
+  // The number of failed new instances at which an update is stopped.
+  std::uint32_t failures_max = 3;
+  bool rolls_back = false;  // True if a failed update is rolled back instead of only being stopped.
   Duration healthy_for = seconds(3);
   Duration drain = seconds(1);
   Duration timeout = minutes(10);
-  std::uint32_t canary = 0;  // Instances of a new version before it is promoted. 0: it need not be.
+  // The number of instances that run a new version until a user promotes it. 0 means that a new
+  // version needs no promotion.
+  std::uint32_t canary = 0;
   Order order = Order::Usual;
 
   friend bool operator==(const UpdateTerms&, const UpdateTerms&) = default;
@@ -116,7 +139,7 @@ struct UpdateTerms {
   }
 };
 
-// All that can change while the instances of a service or a job stay as they are.
+// Terms are the settings of a service or a job that can change without replacing its instances.
 struct Terms {
   bool job = false;
   std::uint32_t instances = 1;
@@ -124,25 +147,40 @@ struct Terms {
   UpdateTerms update;
   Duration backoff = seconds(1);
   Duration backoff_max = minutes(1);
-  std::string schedule;        // Of a job. Empty: it runs once for each version.
-  std::uint32_t retries = 0;   // Of a job.
-  bool everywhere = false;     // One instance on each agent. The policy keeps `instances` current.
-  std::uint32_t at_once = 0;   // Of a job: the most instances that run together. 0: all.
-  std::string time_zone;       // Of the schedule. Empty: UTC.
-  std::string zone_rule;       // Its offsets, as the variable TZ of POSIX has them.
-  std::uint32_t at_least = 0;  // Healthy instances that nothing planned goes below.
-  // These are for the private network.
+  // For a job: the schedule in crontab syntax. If empty, the job runs once for each version.
+  std::string schedule;
+  std::uint32_t retries = 0;  // For a job: how often a failed instance is retried.
+  // True for `instances: all`, which runs one instance on each agent. The policy then keeps
+  // `instances` equal to the number of matching agents.
+  bool everywhere = false;
+  // For a job: the maximum number of instances that run at the same time. 0 means no limit.
+  std::uint32_t at_once = 0;
+  // The name of the time zone in which `schedule` is interpreted. Empty for UTC.
+  std::string time_zone;
+  std::string zone_rule;  // The UTC offsets of `time_zone`, in the format of the POSIX variable TZ.
+  // The minimum number of healthy instances. Planned actions, such as updates and drains, never go
+  // below it.
+  std::uint32_t at_least = 0;
+  // Further names of the service in the private network.
   std::vector<std::string> aliases;
-  std::vector<std::string> allowed;  // Other namespaces, sorted.
+  // The other namespaces that may reach this service in the private network, sorted.
+  std::vector<std::string> allowed;
   std::vector<PublishedPort> published;
-  std::vector<JoinedNetwork> networks = {};  // Ordered by name. Empty: the one of its namespace.
-  bool may_finish = false;  // True if an instance that exits with 0 by itself is not replaced.
-  // The items of `depends_on` that need only run, and need not pass the check of their image.
+  // The networks that the service joins, ordered by name. If empty, the service is in the default
+  // network of its namespace.
+  std::vector<JoinedNetwork> networks = {};
+  // True if an instance that exits by itself with status 0 is not replaced.
+  bool may_finish = false;
+  // The items of `depends_on` that only need to be running, and need not pass their image's health
+  // check.
   std::vector<std::string> only_started = {};
   std::vector<std::string> warnings = {};  // Sentences that say why the service may not work.
-  std::vector<std::string> calls = {};  // The namespaces whose names its instances accept, sorted.
-  // Each item is `NAMESPACE/NAME`: that allowed namespace sees this name of the service only if it
-  // `calls` the service's namespace. The master sets them, see network/name_consent.hpp.
+  // The namespaces whose service names this service's instances agree to see in their hosts files,
+  // sorted.
+  std::vector<std::string> calls = {};
+  // The names of this service that still need the consent of an allowed namespace, each as
+  // `NAMESPACE/NAME`. Instances in NAMESPACE see NAME only if they list this service's namespace in
+  // `calls`. The master sets this field. See network/name_consent.hpp.
   std::vector<std::string> unagreed = {};
 
   friend bool operator==(const Terms&, const Terms&) = default;
@@ -158,7 +196,7 @@ struct Terms {
   }
 };
 
-// What a Compose file mounts at one path of a container.
+// A ComposeVolume is one mount of a container, as a Compose file describes it.
 struct ComposeVolume {
   std::string source;  // The name of a volume, or a path that begins with `./` or `/`.
   std::string target;
@@ -175,11 +213,15 @@ struct ComposeVolume {
 
 // The Compose project to which a service belongs. project_match.hpp compares projects.
 struct Project {
-  std::string name;              // Empty if the service is not from a Compose file.
-  bool from_folder = false;      // True if only the folder of the file has given the name.
-  bool names_namespace = false;  // True if the user has named the namespace, which names it too.
-  std::string outline;  // A digest of the file without tags, digests and variables' values.
-  std::string file;     // The name of the Compose file, without its folder.
+  std::string name;  // The name of the project. Empty if the service is not from a Compose file.
+  // True if the name was only derived from the folder that contains the Compose file.
+  bool from_folder = false;
+  // True if the user has named the namespace explicitly. The project then also has the name of the
+  // namespace.
+  bool names_namespace = false;
+  // A hash of the Compose file that ignores image tags, image digests and the values of variables.
+  std::string outline;
+  std::string file;  // The name of the Compose file, without its folder.
 
   [[nodiscard]] bool empty() const { return name.empty(); }
 
@@ -190,7 +232,7 @@ struct Project {
   }
 };
 
-// What a registry asks of those who pull from it.
+// A RegistryLogin holds the credentials for pulling images from one image registry.
 struct RegistryLogin {
   std::string registry;
   std::string secret;
@@ -206,11 +248,15 @@ struct ServiceSpec {
   std::string name;
   TaskSpec task;
   Terms terms;
-  bool keeps_scale = false;  // The file names no `instances`, so what `meseta scale` has set stays.
-  bool keeps_size = false;   // The file names no `data.size`, so the present size stays.
-  // The volumes of Compose that `task` does not describe fully.
+  // True if the file does not set `instances`, so the number that `meseta scale` has set is kept.
+  bool keeps_scale = false;
+  // True if the file does not set `data.size`, so the volumes keep their current size.
+  bool keeps_size = false;
+  // The mounts from a Compose file that `task` does not describe completely.
   std::vector<ComposeVolume> compose_volumes = {};
-  std::vector<RegistryLogin> logins = {};  // For its images. Empty: the stored ones stay.
+  // The registry logins for the service's images. If empty, the logins that are already stored are
+  // kept.
+  std::vector<RegistryLogin> logins = {};
 
   friend bool operator==(const ServiceSpec&, const ServiceSpec&) = default;
   template <class Self, class V>
@@ -222,11 +268,11 @@ struct ServiceSpec {
   }
 };
 
-// A file that is written from a template whenever the healthy instances change.
+// A Listing is a file that is rewritten from a template whenever the healthy instances change.
 struct Listing {
-  NamedText file;  // Its path, and the template.
+  NamedText file;  // The path of the listing in `name`, and its template in `text`.
   std::string reload;
-  std::string folder;  // In which `reload` runs.
+  std::string folder;  // The working directory of the `reload` command.
 
   friend bool operator==(const Listing&, const Listing&) = default;
   template <class Self, class V>
@@ -236,13 +282,19 @@ struct Listing {
 };
 
 struct Stack {
-  std::vector<ServiceSpec> services;             // With the jobs.
-  std::optional<std::vector<Listing>> listings;  // Nothing: those that there are stay.
-  std::string space;  // The namespace. Empty: the scheduler of a folder runs it.
+  std::vector<ServiceSpec> services;  // The services and the jobs of the file.
+  // The listings of the file. Without a value, the file has no `listings` key.
+  std::optional<std::vector<Listing>> listings;
+  // The namespace to deploy to. If empty, a scheduler with a state folder runs the stack.
+  std::string space;
   Project project = {};
-  std::vector<std::string> left_out = {};  // Services of the Compose file that are not to be run.
-  bool takes_over = false;  // The deployed services of these names count as those of `project`.
-  std::string earlier_space = {};  // The namespace that 0.3.0 chose for the file, if it is another.
+  // The services of the Compose file that are not to be run.
+  std::vector<std::string> left_out = {};
+  // True for `--take-over`: deployed services with the same names as in this file are treated as
+  // services of `project`.
+  bool takes_over = false;
+  // The namespace that release 0.3.0 chose for this file, if it differs from `space`.
+  std::string earlier_space = {};
 
   friend bool operator==(const Stack&, const Stack&) = default;
   template <class Self, class V>

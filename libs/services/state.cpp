@@ -14,7 +14,8 @@ namespace meseta::services {
 
 namespace {
 
-// It has an instance, and its update cannot go on by itself. That can last for days.
+// Returns true if the service has a healthy instance while its update cannot continue without help,
+// which can last for days.
 bool serves_while_stuck(const Service& service) {
   const bool rests = service.stage == Service::Stage::Stopped || service.canaries() > 0 ||
                      service.progress.stalled ||
@@ -24,7 +25,8 @@ bool serves_while_stuck(const Service& service) {
                      [](const Instance& one) { return one.listed(); });
 }
 
-// When the change was made that has given it its target. 0: unknown.
+// Returns the time of the change that created the service's target version, or 0 if that time is
+// unknown.
 Time asked_at(const Service& service) {
   for (const PastVersion& past : service.history) {
     if (past.version.number == service.target.number) return past.at;
@@ -40,14 +42,15 @@ bool has_writable_folder(const TaskSpec& task) {
 }  // namespace
 
 void Backoff::fail(const Terms& terms, Time now) {
-  if (now < until_) return;  // Instances that fail together count once.
+  if (now < until_) return;  // Instances that fail during the same delay count as one failure.
   const bool recovered = delay_ == Duration{} || now - until_ > terms.backoff_max * 2;
   delay_ = std::min(recovered ? terms.backoff : delay_ * 2, terms.backoff_max);
   until_ = now + delay_;
 }
 
 Instance* Service::find(const Text& task) {
-  // Instances are in the order of their launches, except for those that were given up before.
+  // Try a binary search first. Instances are in launch order, except for tasks that were added
+  // again after the scheduler had dropped them. The linear search at the end finds those.
   constexpr std::size_t kFew = 16;
   std::span<Instance> near = instances;
   for (const std::uint64_t launch = near.size() > kFew ? launch_number_of(task) : 0;
@@ -117,7 +120,8 @@ Service* State::find(std::string_view name) {
   return const_cast<Service*>(std::as_const(*this).find(name));
 }
 
-// Services with data may name each other in templates, as their addresses outlast a restart.
+// A service with data that a template names is not included, because its addresses stay the same
+// after a restart. So services with data may name each other in their templates.
 std::vector<std::string> State::used_by(const TaskSpec& task) const {
   std::vector<std::string> names = task.uses;
   for (const Template& one : task.templates) {
@@ -137,7 +141,9 @@ const Service* State::awaited_by(const Service& service) const {
     const bool need_only_run = std::ranges::binary_search(service.terms.only_started, name);
     if (need_only_run && other->progress.has_started) continue;
     if (!need_only_run && has_finished_unhealthy(*other)) return other;
-    // The new versions of one change may need each other. A later change knows what runs.
+    // New versions that were deployed together may need each other, so they wait for a stuck
+    // update. A service that was deployed later, or a recurring job, uses the version that is
+    // running.
     const bool is_apart = recurs(service) || asked_at(service) > asked_at(*other);
     if (is_apart && serves_while_stuck(*other)) continue;
     if (recurs(service) && !other->terms.job && other->stage == Service::Stage::Waiting &&
@@ -151,7 +157,8 @@ const Service* State::awaited_by(const Service& service) const {
     const bool changes = other->stage == Service::Stage::Rolling && other->canaries() == 0 &&
                          !other->progress.stalled;
     if (!other->stable || (changes && !service.terms.job)) return other;
-    // A job that runs once belongs to the change, and would lose its instance in the middle.
+    // A job that runs once is part of the same deployment, so it waits for the update. Otherwise
+    // the instance that it uses could be replaced in the middle of its run.
     const bool runs_once = service.terms.job && !recurs(service);
     if (runs_once && (changes || other->stage == Service::Stage::Waiting)) return other;
   }
@@ -181,7 +188,8 @@ bool State::needs_gpus() const {
          });
 }
 
-// Numbers go on from the milliseconds of the clock, as one backup can be restored twice.
+// Launch numbers continue from the wall-clock time in milliseconds, so that they are still unique
+// if the same backup is restored twice.
 void State::note_restored(Time wall) {
   constexpr std::uint64_t kGap = 10'000;
   const auto clock = static_cast<std::uint64_t>(std::max<std::int64_t>(wall.ns, 0) / 1'000'000);

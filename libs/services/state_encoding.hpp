@@ -1,6 +1,6 @@
-// The encoding of services is the version in which their state, and what has a part of it, is
-// stored and sent. It is later than that of the engine, so that a new key changes nothing for
-// agents.
+// An encoding is a version of the format in which the state of services, and each message that
+// contains a part of it, is stored and sent. Services have a later encoding than the engine, so
+// that a new key in services files changes nothing for agents.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,8 @@
 
 namespace meseta::services {
 
-// Looks for the values that kNamespacesEncoding would lose.
+// A field visitor that computes the oldest encoding that can hold all visited values. The result is
+// in `needed`, and is at least kNamespacesEncoding.
 struct LaterFieldFinder {
   std::uint32_t needed = kNamespacesEncoding;
 
@@ -28,7 +29,8 @@ struct LaterFieldFinder {
   void operator()(const char* name, const std::optional<T>& value) {
     if (value) (*this)(name, *value);
   }
-  // Instances are many, and only two of their fields are later ones.
+  // There can be many instances, and only two of their fields need an encoding after
+  // kNamespacesEncoding. So only these two fields are checked.
   void operator()(const char* /*name*/, const std::vector<Instance>& instances) {
     for (const Instance& one : instances) {
       if (one.private_address != 0) needed = std::max(needed, kNetworkEncoding);
@@ -51,8 +53,8 @@ struct LaterFieldFinder {
   }
 };
 
-// The oldest encoding with namespaces that holds all of the value. So the programs of 0.2.0 can
-// read what uses nothing new.
+// Returns the oldest encoding, from kNamespacesEncoding on, that can hold the whole value. This
+// lets the programs of release 0.2.0 read a value that uses no newer feature.
 template <class T>
 [[nodiscard]] std::uint32_t oldest_encoding_of(const T& value) {
   LaterFieldFinder finder;

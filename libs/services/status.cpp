@@ -51,7 +51,7 @@ const char* service_state(const Service& service) {
   return service.target.number <= service.stable->number ? "reverting" : "updating";
 }
 
-// It is down, and only its volumes or its folders are left.
+// Returns true if the service has been taken down, and only its volumes or its host folders remain.
 bool keeps_data(const Service& service) {
   const auto is_kept = [](const DataVolume& one) { return one.phase == DataVolume::Phase::Ready; };
   return service.removed && service.instances.empty() &&
@@ -89,7 +89,8 @@ std::vector<VolumeStatus> volumes_of(const Service& service) {
   return all;
 }
 
-// The volumes also have the folders that only other services mount, or that none mounts any more.
+// Returns the folders in the volumes of `owner`. They include folders that only other services
+// mount, and folders that no service mounts any more.
 std::vector<FolderStatus> folders_of(const State& state, const Service& owner) {
   std::vector<FolderStatus> all;
   if (!owner.has_data()) return all;
@@ -132,7 +133,8 @@ InstanceStatus instance_status(const Service& service, const Instance& instance)
   return status;
 }
 
-// Returns what the service is doing, which is no condition.
+// Returns a text that says what the service is doing, such as `1 of 3 replaced`. Problems and waits
+// are reported separately, as conditions.
 std::string activity_of(const State& state, const Service& service,
                         const std::vector<Condition>& conditions) {
   if (state.held) return conditions.empty() ? "as stored" : "";
@@ -162,7 +164,8 @@ std::string activity_of(const State& state, const Service& service,
   return std::to_string(replaced) + " of " + std::to_string(service.terms.instances) + " replaced";
 }
 
-// It waits for a service that only a user can repair or promote, or for the time of a job.
+// Returns true if the service waits for a service that only a user can repair or promote, or for
+// the first scheduled run of a job.
 bool is_blocked(const State& state, const Service& service) {
   const Service* const awaited = blocker_of(state, service);
   return awaited != nullptr &&

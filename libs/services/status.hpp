@@ -1,4 +1,5 @@
-// A ServiceStatus is what users are told of a service or a job. It has no secrets.
+// A ServiceStatus is the information about a service or a job that is shown to users. It contains
+// no secrets.
 #pragma once
 
 #include <cstdint>
@@ -12,15 +13,18 @@ namespace meseta::services {
 
 struct InstanceStatus {
   std::string task;
-  std::string state;  // starting, healthy, unhealthy, draining, and so on, as in
-                      // docs/reference/services_api.md.
+  // A word such as `starting`, `healthy`, `unhealthy` or `draining`. docs/reference/services_api.md
+  // lists all values.
+  std::string state;
   std::uint32_t version = 0;
   std::string hostname;
   std::string address;
   std::vector<Port> ports;
-  std::optional<std::uint32_t> index;   // Of its volume, or in the run of its job.
-  std::vector<std::string> companions;  // The names of its steps and sidecars.
-  bool stays = false;                   // It is to go, but `at_least` does not allow that now.
+  // The index of the instance's volume or binding. For a job, the index of the instance within its
+  // run.
+  std::optional<std::uint32_t> index;
+  std::vector<std::string> companions;  // The names of the instance's steps and sidecars.
+  bool stays = false;  // True if the instance should stop, but that would violate `at_least`.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -33,7 +37,7 @@ struct InstanceStatus {
 struct VolumeStatus {
   std::uint32_t index = 0;
   std::string id;
-  std::string state;  // creating, used, kept, deleting, copying or old.
+  std::string state;  // One of `creating`, `used`, `kept`, `deleting`, `copying` and `old`.
   std::string hostname;
   std::uint32_t megabytes = 0;
 
@@ -43,11 +47,14 @@ struct VolumeStatus {
   }
 };
 
-// A folder of the volumes of a service. A volume that has no folders counts as one without a name.
+// A FolderStatus describes one folder in the volumes of a service. A volume that is not divided
+// into folders is shown as one folder with an empty name.
 struct FolderStatus {
   std::string name;
-  std::string source;  // What a Compose file calls it, such as `./uploads`. Empty: it is unknown.
-  std::string path;    // Where a container has it. Empty: it is unknown.
+  // The name that the Compose file uses for the folder, such as `./uploads`. Empty if it is
+  // unknown.
+  std::string source;
+  std::string path;  // The path at which a container mounts the folder. Empty if it is unknown.
 
   friend bool operator==(const FolderStatus&, const FolderStatus&) = default;
   template <class Self, class V>
@@ -58,11 +65,12 @@ struct FolderStatus {
 
 struct VersionStatus {
   std::uint32_t version = 0;
-  std::string outcome;  // good, failed or unproven.
+  std::string outcome;  // One of `good`, `failed` and `unproven`.
   std::string author;
-  Time at;                           // 0: unknown.
-  std::string image;                 // With its digest.
-  std::vector<std::string> changes;  // The keys in which it differs from the one before.
+  Time at;            // The time at which the version was created, or 0 if that is unknown.
+  std::string image;  // The name of the image, followed by its digest if the version has one.
+  // The keys of the services file in which this version differs from the previous version.
+  std::vector<std::string> changes;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -70,16 +78,18 @@ struct VersionStatus {
   }
 };
 
-// A ConditionStatus is a condition of a service or of a daemon, as readers see it. A later release
-// can have kinds that this one does not know, so they are words.
+// A ConditionStatus is a condition of a service or a daemon, in the form that clients receive. The
+// kind is a string, because a later release can have kinds that this release does not know.
 struct ConditionStatus {
   std::string kind;
-  std::string severity;  // error, wait or warning.
+  std::string severity;  // One of `error`, `wait` and `warning`.
   std::string subject;
   std::string what;
   std::string remedy;
-  Time since = {};         // By the wall clock. 0: unknown.
-  bool in_detail = false;  // True if `detail` of the service has its sentences.
+  // The wall-clock time at which the condition first appeared, or 0 if that is unknown.
+  Time since = {};
+  // True if the text of this condition is also included in ServiceStatus::detail.
+  bool in_detail = false;
 
   friend bool operator==(const ConditionStatus&, const ConditionStatus&) = default;
   template <class Self, class V>
@@ -92,29 +102,38 @@ struct ConditionStatus {
 struct ServiceStatus {
   std::string name;
   bool job = false;
-  std::string state;  // One word; docs/reference/services.md lists them.
+  // The state of the service as one word. docs/reference/services.md lists the words.
+  std::string state;
   std::uint32_t version = 0;
   std::uint32_t wanted = 0;
   std::uint32_t healthy = 0;
-  std::string detail;    // What it waits for, or why it has failed. Can have any bytes.
-  bool settled = false;  // See is_settled().
-  bool failed = false;   // The latest update or run has failed.
+  // A text that says what the service waits for, or why it has failed. It can contain arbitrary
+  // bytes.
+  std::string detail;
+  // True if the scheduler has nothing left to do for the service. See is_settled().
+  bool settled = false;
+  bool failed = false;  // True if the latest update or run has failed.
   Time next_run = kTimeMax;
   std::vector<InstanceStatus> instances;
-  std::uint32_t waiting = 0;  // Instances that could be launched, but have no place.
-  std::uint32_t updated = 0;  // Proven instances of `version`.
+  // The number of instances that are ready to be launched, but for which no agent has been found.
+  std::uint32_t waiting = 0;
+  // The number of instances that run `version` and have been healthy for `update.healthy_for`.
+  std::uint32_t updated = 0;
   std::string role;
-  std::string resources;  // Of one instance, with its sidecars and steps.
+  std::string resources;  // The resources of one instance, including its sidecars and steps.
   std::vector<VolumeStatus> volumes;
   std::vector<VersionStatus> history;
-  std::vector<JobRun> runs;  // With the missed ones.
+  std::vector<JobRun> runs;  // For a job: its latest runs, including the missed runs.
   std::uint32_t at_least = 0;
-  Journal journal = {};               // Its events include the missed runs.
-  bool transfers = false;             // A move, an import or an export is under way.
-  std::string transfer_failure = {};  // Why the latest one has failed.
+  // The recent history of the service. For a job, the events include the missed runs.
+  Journal journal = {};
+  bool transfers = false;  // True if a move, an import or an export of data is in progress.
+  // The reason why the latest move, import or export failed, or empty.
+  std::string transfer_failure = {};
   std::vector<FolderStatus> folders = {};
   Project project = {};
-  // The next two are not encoded, as released programs read this encoding.
+  // `conditions` and `published` are not part of the binary encoding, because programs of earlier
+  // releases must be able to read that encoding.
   std::vector<ConditionStatus> conditions = {};
   std::vector<PublishedPort> published = {};
 
@@ -130,10 +149,11 @@ struct ServiceStatus {
   }
 };
 
-// The scheduler has nothing left to do for it, until something fails or a user makes a change.
+// Returns true if the scheduler has nothing left to do for the service until something fails or a
+// user makes a change.
 [[nodiscard]] bool is_settled(const State& state, const Service& service);
 [[nodiscard]] ServiceStatus status_of(const State& state, const Service& service);
-// One line, such as `web: updating, version 2, 3/3 healthy; 1 of 3 replaced`.
+// Returns the status as one line, such as `web: updating, version 2, 3/3 healthy; 1 of 3 replaced`.
 [[nodiscard]] std::string to_string(const ServiceStatus& status);
 
 }  // namespace meseta::services

@@ -1,6 +1,8 @@
-// A Suspect is an agent on which an instance of a service has failed. suspicion.hpp has the rules.
+// A Suspect is an agent on which an instance of a service has failed. reconcile/suspicion.hpp
+// describes the rules.
 //
-// Suspects are not stored. A new scheduler learns them again, at the price of one launch for each.
+// Suspects are not stored. A new scheduler finds them again, at the cost of one failed launch on
+// each.
 #pragma once
 
 #include <cstdint>
@@ -14,20 +16,32 @@ namespace meseta::services {
 
 struct Suspect {
   enum class Blame : std::uint8_t {
-    Open,     // The program has not started there, and nowhere else since.
-    Agent,    // It has not started there, but elsewhere.
-    Version,  // It has failed after its start, or has started nowhere. Other versions may work.
+    // The blame is undecided: the program did not start on this agent, and has not started anywhere
+    // else since.
+    Open,
+    // The agent is to blame: the program did not start on this agent, but it did start on another
+    // agent.
+    Agent,
+    // The version is to blame: the program failed after it had started, or it started on no agent.
+    // Other versions may work on this agent.
+    Version,
   };
 
   std::string hostname;
   std::string why;
   std::uint32_t version = 0;
   Blame blame = Blame::Open;
-  std::uint32_t failures = 0;     // Those of instances that were launched together count once.
-  std::uint64_t last_launch = 0;  // The launches up to this number were made before the failure.
+  // The number of failures on this agent. Instances that were launched together and fail count as
+  // one failure.
+  std::uint32_t failures = 0;
+  // The highest launch number at the time of the latest counted failure. A failure of a launch up
+  // to this number is not counted again.
+  std::uint64_t last_launch = 0;
   Time until;
-  bool avoided = false;   // `until` has not come.
-  Time retry{INT64_MIN};  // An instance that belongs to this agent is not launched before.
+  // True while the service avoids this agent, which is until the time `until`.
+  bool avoided = false;
+  // The earliest time at which an instance that can run only on this agent is launched again.
+  Time retry{INT64_MIN};
 };
 
 struct Suspects {
@@ -37,10 +51,16 @@ struct Suspects {
   };
 
   std::map<AgentId, Suspect> agents;
-  std::vector<Failure> failures;      // Before the start, of one version, since its latest start.
-  bool exhausted = false;             // They were on three agents, or on all that have room.
-  std::uint32_t failing_version = 0;  // It was blamed for such failures, and has not started since.
-  // Of a job: where an instance of this run has started last, until a launch fails there too.
+  // The failed launches of one version since an instance of that version last started. Failures
+  // after the start are not included.
+  std::vector<Failure> failures;
+  // True if the launches in `failures` were on three different agents, or on all agents with enough
+  // free capacity.
+  bool exhausted = false;
+  // The version that has been blamed for failed launches and has not started anywhere since, or 0.
+  std::uint32_t failing_version = 0;
+  // For a job: the agent on which an instance of the current run last started. It is cleared when a
+  // launch fails on that agent too.
   AgentId started_on;
 };
 

@@ -1,4 +1,5 @@
-// The parts of a TaskSpec are its variables, files, ports, volumes, sidecars and so on.
+// This file defines the parts of a TaskSpec, such as its variables, files, ports, volumes and
+// sidecars.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +17,14 @@ namespace meseta::services {
 struct NamedText {
   std::string name;
   std::string text;
-  std::string source;   // The file that has the text, until it is read. Simulations never read it.
-  bool secret = false;  // Earlier encodings lack it, so it does not make another version.
-  bool reference = false;  // The text is the name of a secret of the agents.
+  // The path of the file from which `text` is to be read. It is set only until the file has been
+  // read. Simulations never read the file.
+  std::string source;
+  // True if the text is a secret. Earlier encodings lack this flag, so operator== ignores it and it
+  // does not cause a new version.
+  bool secret = false;
+  // True if `text` is not the value itself, but the name of a secret that the agents have.
+  bool reference = false;
 
   friend bool operator==(const NamedText& a, const NamedText& b) {
     return a.name == b.name && a.text == b.text && a.source == b.source &&
@@ -32,8 +38,10 @@ struct NamedText {
 };
 
 struct Port {
-  std::uint32_t inner = 0;  // In a container with a network of its own. 0: the same as `host`.
-  std::uint32_t host = 0;   // On the agent. 0 in a spec: any port that is offered.
+  // The port inside a container that has its own network. 0 means the same port as `host`.
+  std::uint32_t inner = 0;
+  // The port on the agent. In a TaskSpec, 0 means any port that is offered.
+  std::uint32_t host = 0;
   std::string name;
   bool udp = false;
 
@@ -44,17 +52,23 @@ struct Port {
   }
 };
 
-using Ip = std::uint32_t;  // 10.0.0.1 is 0x0a000001. 0: none.
+// An IPv4 address as a number. For example, 10.0.0.1 is 0x0a000001. 0 means no address.
+using Ip = std::uint32_t;
 
-// A port of all agents that leads to a service in the private network.
+// A PublishedPort is a port that every agent opens and forwards to a service in the private
+// network.
 struct PublishedPort {
   std::uint16_t port = 0;
   std::uint16_t to = 0;
   bool udp = false;
-  bool loopback = false;      // Only programs of the machine itself reach it.
-  bool keeps_client = false;  // It leads only to instances of that agent, which see the client.
+  // True if only programs on the agent's own machine can connect to the port.
+  bool loopback = false;
+  // True if an agent forwards the port only to its own instances, which then see the client's real
+  // address.
+  bool keeps_client = false;
 
-  // Differs for all ports that can be open together.
+  // Returns a number that combines the port and the protocol. Two published ports conflict if their
+  // keys are equal.
   [[nodiscard]] std::uint32_t key() const { return port + (udp ? 1U << 16U : 0U); }
 
   friend bool operator==(const PublishedPort&, const PublishedPort&) = default;
@@ -64,14 +78,16 @@ struct PublishedPort {
   }
 };
 
-// A part of the private network that a service has joined. Two services reach each other only if
-// they share one.
+// A JoinedNetwork is a named part of the private network that a service has joined. Two services
+// can reach each other only if they have a network in common.
 struct JoinedNetwork {
   std::string name;
-  bool internal = false;  // True if this network does not lead to the outside.
-  bool external = false;  // True if the file expects other namespaces in this network.
-  std::vector<std::string> aliases = {};      // More names of the service in this network, sorted.
-  std::vector<std::string> shared_with = {};  // The namespaces of other accounts that may join.
+  bool internal = false;  // True if this network has no route to the outside world.
+  // True if the file expects services of other namespaces to be in this network.
+  bool external = false;
+  std::vector<std::string> aliases = {};  // Further names of the service in this network, sorted.
+  // The namespaces of other accounts that may join this network.
+  std::vector<std::string> shared_with = {};
 
   friend bool operator==(const JoinedNetwork&, const JoinedNetwork&) = default;
   template <class Self, class V>
@@ -93,21 +109,25 @@ struct Volume {
 };
 
 struct Health {
-  // Whether the HEALTHCHECK of the image counts. With any value but Unnamed, `kind` is None.
+  // Says whether the image's HEALTHCHECK is used. Unnamed means that the file says nothing about
+  // it. With any other value, `kind` is None.
   enum class OfImage : std::uint8_t { Unnamed, Used, Disabled };
 
   CheckKind kind = CheckKind::None;
-  std::string target;      // The path of an HTTP check, or the command.
-  std::uint32_t port = 0;  // An index into the task's ports.
+  std::string target;      // The URL path for an HTTP check, or the command for a command check.
+  std::uint32_t port = 0;  // The port to check, as an index into the task's list of ports.
   Duration interval;
   Duration timeout;
   Duration grace;
   std::uint32_t failures_max = 0;
-  std::vector<std::string> arguments = {};  // A command for which no shell is needed, or empty.
-  // If the check of the image is used, the times and `failures_max` replace those of the image,
-  // unless they are 0.
+  // The check command as a list of arguments, which runs without a shell. Empty if `target` has the
+  // command.
+  std::vector<std::string> arguments = {};
+  // Says whether the image's HEALTHCHECK is used. If it is, each of the durations and
+  // `failures_max` in this struct overrides the image's value, unless it is 0.
   OfImage of_image = OfImage::Unnamed;
-  Duration grace_interval = {};  // The interval of the image's check during `grace`.
+  // The interval at which the image's check runs during the `grace` period.
+  Duration grace_interval = {};
 
   [[nodiscard]] bool follows_image() const { return of_image == OfImage::Used; }
 
@@ -120,15 +140,15 @@ struct Health {
   }
 };
 
-// A condition on a property of an agent, see property_of().
+// A condition on a property of an agent, such as its hostname or an attribute. See property_of().
 using Constraint = placement::Condition;
 
-// What a task does in the simulator, where no program runs.
+// Behavior describes what a task does in the simulator, where no real program runs.
 struct Behavior {
   enum class Outcome : std::uint8_t { Works, Fails, Unhealthy };
 
   Outcome outcome = Outcome::Works;
-  Duration after = seconds(1);  // Until it fails, or until a job finishes.
+  Duration after = seconds(1);  // The time until the task fails or, for a job, until it finishes.
 
   friend bool operator==(const Behavior&, const Behavior&) = default;
   template <class Self, class V>
@@ -137,13 +157,15 @@ struct Behavior {
   }
 };
 
-// The persistent volume of each instance.
+// Data describes the persistent volume that each instance of a service gets.
 struct Data {
-  std::string path;  // Absolute: in the container. Otherwise in the sandbox. Empty: there is none.
+  // Where the volume is mounted. An absolute path is in the container, and a relative path is in
+  // the sandbox. Empty if the service has no volume.
+  std::string path;
   std::uint32_t megabytes = 0;
 
   [[nodiscard]] bool empty() const { return path.empty(); }
-  // Where the volume is in the sandbox.
+  // Returns the path of the volume relative to the sandbox.
   [[nodiscard]] std::string folder() const { return path.starts_with('/') ? "data" : path; }
 
   friend bool operator==(const Data&, const Data&) = default;
@@ -153,11 +175,13 @@ struct Data {
   }
 };
 
-// A file in the sandbox that is filled with the addresses of services.
+// A Template is a file in an instance's sandbox into which the addresses of services are written.
 struct Template {
   NamedText file;
-  std::vector<std::string> services;  // Those that its text names, sorted.
-  std::string signal;  // Such as `HUP`, sent when it is filled again. Empty: a restart.
+  std::vector<std::string> services;  // The services that the template's text names, sorted.
+  // The signal, such as `HUP`, that the program gets after the file has been rewritten. If empty,
+  // the instance is restarted instead.
+  std::string signal;
 
   friend bool operator==(const Template&, const Template&) = default;
   template <class Self, class V>
@@ -166,16 +190,19 @@ struct Template {
   }
 };
 
-// A sidecar, or a step before the start. It shares sandbox and network with its instance.
+// A Companion is a sidecar, or a step that runs before the main program starts. It shares the
+// sandbox and the network of its instance.
 struct Companion {
   std::string name;
   std::string image;
   std::string command;
   std::string resources;
   std::string user;
-  std::vector<NamedText> environment;  // In addition to that of the instance.
-  bool before_steps = false;           // Of a sidecar, like the next.
-  bool restarts = false;               // The agent starts it again when it fails.
+  // Environment variables that the companion gets in addition to the instance's variables.
+  std::vector<NamedText> environment;
+  // For a sidecar: true if it starts before the steps instead of after them.
+  bool before_steps = false;
+  bool restarts = false;  // For a sidecar: true if the agent restarts it when it fails.
 
   friend bool operator==(const Companion&, const Companion&) = default;
   template <class Self, class V>

@@ -7,7 +7,8 @@ namespace meseta::services {
 
 namespace {
 
-// After an error it returns values without meaning.
+// Reads the parts of a TZ rule. After a syntax error its functions return meaningless values, and
+// complete() returns false.
 class ZoneRuleReader {
  public:
   explicit ZoneRuleReader(std::string_view text) : left_(text) {}
@@ -32,7 +33,8 @@ class ZoneRuleReader {
     return negative ? Duration{} - value : value;
   }
 
-  // POSIX counts to the west.
+  // Reads an offset from UTC. The sign is reversed, because POSIX offsets are positive to the west
+  // of Greenwich.
   Duration offset() { return Duration{} - duration(24); }
 
   TimeZone::Change change() {
@@ -69,9 +71,11 @@ class ZoneRuleReader {
   bool valid_ = true;
 };
 
-// In days since 1970. Month 13 is the next January.
+// Returns the first day of the month, counted in days since 1970. Month 13 means January of the
+// next year.
 std::int64_t first_of_month(std::int64_t year, std::int64_t month) {
-  const std::int64_t years = year - (month < 3 ? 1 : 0);  // Which begin on 1 March.
+  // This calculation uses years that begin on 1 March.
+  const std::int64_t years = year - (month < 3 ? 1 : 0);
   const std::int64_t of_year = (153 * ((month + 9) % 12) + 2) / 5;
   return 365 * years + years / 4 - years / 100 + years / 400 + of_year - 719'468;
 }

@@ -1,9 +1,9 @@
-// A TimeZone is a yearly rule for the offset from UTC, in the form of the variable TZ of POSIX with
-// the extensions of RFC 8536.
+// A TimeZone is a yearly rule for the offset from UTC. It is written like the POSIX variable TZ,
+// with the extensions of RFC 8536.
 //
 //     CET-1CEST,M3.5.0,M10.5.0/3      +1 h, and +2 h between the last Sundays of March and October
 //
-// It reads no file, so all masters and the simulator compute the same times.
+// The class reads no time zone files, so all masters and the simulator compute the same times.
 #pragma once
 
 #include <optional>
@@ -15,20 +15,22 @@ namespace meseta::services {
 
 class TimeZone {
  public:
-  // The local time at which the clocks change.
+  // The local date and time at which the clocks change between standard time and summer time.
   struct Change {
     int month = 1;
-    int week = 1;     // 5: the last one.
-    int weekday = 0;  // 0: Sunday.
-    Duration time;    // From midnight. It can be negative, or more than a day.
+    int week = 1;     // The week of the month, from 1 to 5. 5 means the last week.
+    int weekday = 0;  // The day of the week, where 0 is Sunday.
+    Duration time;    // The time since midnight. It can be negative, or longer than a day.
   };
 
-  // An empty rule is UTC. Days must be given by month, week and weekday.
+  // Parses a rule, or returns nothing if it is invalid. An empty rule means UTC. Dates must be
+  // given by month, week and weekday, as in `M3.5.0`.
   [[nodiscard]] static std::optional<TimeZone> parse(std::string_view rule);
 
-  // The first time after `time` at which the local clock reaches a minute of the schedule. Minutes
-  // that the clock skips come when it jumps. Those that it repeats come only the first time, unless
-  // the schedule has every hour.
+  // Returns the first time after `time` at which the local clock reaches a scheduled minute. A
+  // minute that is skipped when the clocks go forward is due at the moment of the change. A minute
+  // that is repeated when the clocks go back is due only the first time, unless the schedule
+  // includes every hour.
   [[nodiscard]] Time next_after(const Schedule& schedule, Time time) const;
 
  private:

@@ -1,5 +1,5 @@
-// visit_all() is visit_fields() for structs that are only encoded and decoded, so that their fields
-// need no names. The order of the fields is the stored format.
+// visit_all() helps to implement visit_fields() for structs that are only encoded and decoded, and
+// whose fields therefore need no names. The order of the fields defines the stored format.
 #pragma once
 
 #include <cstdint>
@@ -12,23 +12,25 @@ inline constexpr std::uint32_t kNamespacesEncoding = 12;
 inline constexpr std::uint32_t kAvailabilityEncoding = 16;
 inline constexpr std::uint32_t kNetworkEncoding = 17;
 inline constexpr std::uint32_t kCopiesEncoding = 18;
-inline constexpr std::uint32_t kIdentityEncoding = 20;  // Only scenarios have used 19.
+// Encoding 19 is skipped here, because only scenarios have used it.
+inline constexpr std::uint32_t kIdentityEncoding = 20;
 inline constexpr std::uint32_t kComposeEncoding = 21;
 inline constexpr std::uint32_t kTeamsEncoding = 22;
-inline constexpr std::uint32_t kStateEncoding = 22;  // The latest. See state_encoding.hpp.
+inline constexpr std::uint32_t kStateEncoding = 22;  // The latest encoding. See state_encoding.hpp.
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
   (v("", fields), ...);
 }
 
-// For the fields that encodings before kNamespacesEncoding lack.
+// Visits fields that exist only in kNamespacesEncoding and later encodings.
 template <class V, class... Fields>
 void visit_later(V& v, Fields&... fields) {
   (visit_since(kNamespacesEncoding, v, "", fields), ...);
 }
 
-// The same for the later encodings.
+// Each visit_for_ function visits fields that exist only from the encoding in its name on. For
+// example, this function is for kAvailabilityEncoding.
 template <class V, class... Fields>
 void visit_for_availability(V& v, Fields&... fields) {
   (visit_since(kAvailabilityEncoding, v, "", fields), ...);
