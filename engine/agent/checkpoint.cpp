@@ -10,8 +10,8 @@ void Checkpoint::apply(const Record& record) {
 }
 
 void Checkpoint::on(const AgentIdentity& record) {
-  // An agent gets another id only after all that it ran under the old one has ended. The records
-  // of these ends may be missing, as nothing waits for them.
+  // An agent gets a new id only after all tasks and executors of its old id have ended. The records
+  // that say so may be missing, because the agent does not wait for them to be durable.
   if (record.agent.valid() && record.agent != agent_) {
     tasks_.clear();
     executors_.clear();
@@ -22,7 +22,8 @@ void Checkpoint::on(const AgentIdentity& record) {
 
 void Checkpoint::on(const TaskAccepted& record) {
   Task& task = tasks_[{record.framework, record.task->name}];
-  // A preemption repeats the record of a task, whose updates stay.
+  // When a task is preempted, its record is written again with the cause. In that case the task
+  // must keep its updates.
   if (!task.info || !record.preemption)
     task = {.info = record.task, .owner = record.owner, .started = record.started};
   task.preemption = record.preemption;
@@ -48,9 +49,8 @@ void Checkpoint::on(const TaskAcknowledged& record) {
 }
 
 void Checkpoint::on(const ExecutorAccepted& record) {
-  on(ExecutorForgotten{
-      record.framework,
-      record.executor->name});  // A record of an executor that never began may be left.
+  // Remove a stale record that an executor of this name may have left if it never started.
+  on(ExecutorForgotten{record.framework, record.executor->name});
   executors_.push_back(record);
 }
 

@@ -1,7 +1,7 @@
-// Checkpoint is the state of an agent that its stored records add up to.
+// Checkpoint is the state of an agent, rebuilt by applying the agent's stored records in order.
 //
-// It has the agent's id, and the tasks of frameworks that checkpoint, each with the updates that
-// were not acknowledged. A record about something unknown is ignored.
+// It contains the agent's id and the tasks of frameworks that use checkpointing, each with its
+// unacknowledged updates. A record that refers to an unknown task or executor is ignored.
 #pragma once
 
 #include <map>
@@ -17,13 +17,16 @@ class Checkpoint {
  public:
   struct Task {
     Ref<TaskInfo> info;
-    Ref<FrameworkInfo> owner;                   // Null if unknown.
-    Time started;                               // Set if the task has started and is supervised.
-    std::optional<StatusUpdate> told;           // The last update that was acknowledged.
-    std::vector<StatusUpdate> updates;          // The updates that were not, in their order.
-    Ref<PreemptionCause> preemption = nullptr;  // Null unless the task is a victim.
+    Ref<FrameworkInfo> owner;  // The description of the task's framework, or null if it is unknown.
+    // The time at which the task started to run. It is set only for a task that has checks or a
+    // deadline, and is 0 otherwise.
+    Time started;
+    std::optional<StatusUpdate> told;   // The last update that was acknowledged, if any.
+    std::vector<StatusUpdate> updates;  // The unacknowledged updates, oldest first.
+    // The reason why the task was preempted, or null if it was not preempted.
+    Ref<PreemptionCause> preemption = nullptr;
 
-    // The newest update; null if there is none.
+    // Returns the task's newest update, or null if it has no update.
     [[nodiscard]] const StatusUpdate* latest() const {
       if (!updates.empty()) return &updates.back();
       return told ? &*told : nullptr;
@@ -35,14 +38,15 @@ class Checkpoint {
 
   void apply(const Record& record);
 
-  [[nodiscard]] AgentId agent() const { return agent_; }  // Invalid if the agent has none.
+  // Returns the stored agent id, which is invalid if none is stored.
+  [[nodiscard]] AgentId agent() const { return agent_; }
   [[nodiscard]] ClusterId cluster() const { return cluster_; }
   [[nodiscard]] const std::optional<AgentResources>& resources() const { return resources_; }
   [[nodiscard]] const std::map<TaskId, Task>& tasks() const { return tasks_; }
-  // Custom executors, in the order in which they began.
+  // Returns the custom executors, in the order in which they were accepted.
   [[nodiscard]] const std::vector<ExecutorAccepted>& executors() const { return executors_; }
 
-  // The shortest list of records that add up to this state.
+  // Returns the shortest list of records from which apply() rebuilds this state.
   [[nodiscard]] std::vector<Record> records() const;
 
  private:
@@ -55,7 +59,7 @@ class Checkpoint {
   void on(const ExecutorAccepted& record);
   void on(const ExecutorForgotten& record);
   template <class Other>
-  void on(const Other&) {}  // Agents do not write other records.
+  void on(const Other&) {}  // Ignores all other record types, because agents never write them.
 
   AgentId agent_;
   ClusterId cluster_;
@@ -64,7 +68,8 @@ class Checkpoint {
   std::vector<ExecutorAccepted> executors_;
 };
 
-// A shorter list of records that may replace these in an agent's store.
+// Returns a compacted list of records that describes the same state as `records`, and can replace
+// them in an agent's store.
 [[nodiscard]] std::vector<Record> compact_checkpoint(const std::vector<Ref<Record>>& records);
 
 }  // namespace meseta

@@ -8,11 +8,16 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kHeardMax = 1024;  // More than an executor repeats after a lost session.
+// How many updates are remembered per executor to detect duplicates. This is more than an executor
+// resends after a lost session.
+constexpr std::size_t kHeardMax = 1024;
+// The limit on the bytes of a task's updates that the framework has not acknowledged.
 constexpr std::size_t kUntoldMax = std::size_t{16} << 20U;
-constexpr char kMark = '/';  // No task's name has it.
+// The prefix of an executor's process name. A task name cannot contain this character.
+constexpr char kMark = '/';
 
-// Includes an estimate of the update's other fields.
+// Returns the approximate size of an update in bytes. The constant is an estimate for the fields
+// that are not counted.
 std::size_t size_of(const StatusDetails& update) {
   return 256 + update.data.size() + update.known.size();
 }
@@ -27,7 +32,8 @@ auto named(const Text& name) {
   return [&name](const auto& task) { return task.info->name == name; };
 }
 
-// Includes tasks that have not reached it yet: it may start one as soon as it gets it.
+// Returns the resources of the executor plus those of its tasks. Tasks that have not been sent yet
+// are included, because the executor may start a task as soon as it receives it.
 Resources needs_of(const CustomExecutor& executor) {
   Resources needs = executor.info->resources;
   for (const CustomExecutor::Task& task : executor.tasks) needs += *task.info->resources;
@@ -58,7 +64,8 @@ TaskStatus end_of(const CustomExecutor& executor, const CustomExecutor::Task& ta
   TaskStatus status{.timestamp = now, .message = ended.message, .state = TaskState::Failed};
   if (executor.recovered && (unknown || executor.overdue)) {
     status.message = Text("The task's executor did not reregister after the agent restarted");
-    // One that still ran may have started the task without a word.
+    // An executor that was still running may have started the task without sending an update. So
+    // the task counts as never started only if the launcher does not know the executor's process.
     const bool unstarted = task.silent && unknown;
     status.state = unstarted ? TaskState::Dropped : TaskState::Gone;
     status.reason =
@@ -138,7 +145,8 @@ bool CustomExecutors::assign(FrameworkId framework, const Ref<TaskInfo>& task, T
 RunTask CustomExecutors::process_of(const Executor& executor, AgentId agent) const {
   const ExecutorInfo& info = *executor.info;
   const Text user = info.user.empty() && executor.owner ? executor.owner->user : info.user;
-  // Histories of clusters without an id have it only if the framework has chosen its own id.
+  // The framework's description is passed on only if the cluster has an id or the framework has
+  // chosen its own id. Recorded histories of other runs do not contain the description.
   const bool described = executor.owner && (agent.cluster.valid() || !executor.owner->id.empty());
   return {.framework = executor.framework,
           .task = make_ref(TaskInfo{.name = process_name(info.name),
@@ -182,7 +190,8 @@ void CustomExecutors::recover_heard(FrameworkId framework, const TaskInfo& task,
   if (executor != nullptr && update) hear(*executor, {update->said, true});
 }
 
-// Sends the tasks that have not been sent. Those of a group go at once, when all of them are here.
+// Sends the executor all tasks that have not been sent yet. The tasks of a group are sent in one
+// message, once all of them have been assigned.
 void CustomExecutors::give(Executor& executor, Outbox& out) {
   if (!executor.session.valid()) return;
   resize(executor, out);
@@ -212,7 +221,7 @@ bool CustomExecutors::kill(FrameworkId framework, const TaskInfo& task,
   Task* const its = first_of(executor->tasks, named(task.name));
   if (its == nullptr) return true;
   if (its->given) {
-    // Repeated when the executor registers again.
+    // Remember the kill, so that it can be resent when the executor reregisters.
     if (grace || !its->killed) its->killed = grace.value_or(task.kill_grace);
     its->grace_named |= grace.has_value();
     if (executor->session.valid()) {
@@ -254,7 +263,7 @@ void CustomExecutors::subscribe(const SubscribeExecutor& message, SessionId sess
   executor->recovered = false;
   const bool had_tasks = !executor->tasks.empty();
   drop_unknown(*executor, message, now);
-  // It lost all its tasks before it had run one.
+  // Shut the executor down if all its tasks were dropped before it had sent any update.
   if (had_tasks && executor->tasks.empty() && executor->heard.empty()) {
     return shut_down(*executor, now, out);
   }
@@ -266,7 +275,8 @@ void CustomExecutors::subscribe(const SubscribeExecutor& message, SessionId sess
   give(*executor, out);
 }
 
-// Tasks sent to it may have been lost with its session, or with the agent's process.
+// Reports as dropped each task that was sent to the executor but that the executor does not know.
+// Such a task was lost when the session or the agent's process ended.
 void CustomExecutors::drop_unknown(Executor& executor, const SubscribeExecutor& message, Time now) {
   std::erase_if(executor.tasks, [&](const Task& task) {
     if (!task.silent) return false;
@@ -289,7 +299,7 @@ void CustomExecutors::update(const ExecutorUpdate& message, SessionId session, O
   const CustomExecutor::Heard* const known =
       first_of(executor->heard, [&](const CustomExecutor::Heard& one) { return one.uuid == said; });
   if (known != nullptr && !known->durable)
-    return;  // The acknowledgement follows when it is durable.
+    return;  // This is a duplicate. The original update is acknowledged when it becomes durable.
   if (known != nullptr || task == nullptr || !task->given) {
     return out.send(session, ExecutorAcknowledged{message.task, said});
   }

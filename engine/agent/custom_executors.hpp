@@ -1,23 +1,28 @@
-// CustomExecutors is the programs of frameworks that run their tasks on this agent.
+// CustomExecutors manages the executors on this agent, which are the frameworks' own programs for
+// running their tasks.
 //
-// To the agent they are what the launcher is for other tasks: it assigns a task to one, or asks it
-// to end one, and gets a Report of what happened. Each is a process that the launcher runs as it
-// runs a task, under a name that no task can have, and that then registers over a session of its
-// own:
+// For tasks with a custom executor, this class takes the place of the launcher: the agent assigns a
+// task or asks for a kill, and gets a Report of what happened. Each executor is a process that the
+// launcher runs like a task, under a name that no task can have. The process then registers with
+// the agent over its own session:
 //
 //     Absent --first task--> Starting --it registers--> Running --shut_down()--> Ending --> Exit
 //                               '---------- not in time ----------------------->'
 //
-// It gets its tasks when it has registered, those of a group at once, and stays when all of them
-// have ended. After a lost session it registers again, and repeats unacknowledged updates.
+// An executor receives its tasks after it has registered, and receives all tasks of a group in one
+// message. It keeps running after all its tasks have ended. If its session is lost, it reregisters
+// and resends its unacknowledged updates.
 //
-// While 16 MiB of a task's updates wait for its framework, only its end is accepted. The executor
-// repeats the other updates when it registers again.
+// While more than 16 MiB of a task's updates wait for the framework's acknowledgement, only a
+// terminal update of that task is accepted. The executor resends the other updates when it
+// reregisters.
 //
-// Its container has what the executor and its tasks ask for, until they have ended.
+// An executor's container is sized to the resources of the executor plus those of its tasks that
+// have not ended.
 //
-// Executors that do not checkpoint end with the agent's process. The next process recovers the
-// others. A task that such an executor does not know then never reached it.
+// Executors without checkpointing end when the agent's process ends. The next agent process
+// recovers the other executors. If a recovered executor does not know one of its tasks, that task
+// never reached the executor.
 #pragma once
 
 #include <cstdint>
@@ -37,45 +42,54 @@ class CustomExecutors {
  public:
   struct Options {
     Duration registration_timeout;
-    Duration reregistration_timeout;  // After a restart of the agent.
-    Duration shutdown_grace;          // Between asking one to end and ending it.
-    std::uint32_t alarm = 0;          // The kind of its alarms.
-    ReadGrace read_grace = nullptr;   // Of an executor that asks for another grace.
+    // How long an executor has to reregister after the agent has restarted.
+    Duration reregistration_timeout;
+    Duration shutdown_grace;  // The time between asking an executor to shut down and killing it.
+    std::uint32_t alarm = 0;  // The alarm kind that this class uses for its alarms.
+    // Reads an executor's own grace period, which overrides shutdown_grace. May be null.
+    ReadGrace read_grace = nullptr;
   };
 
-  // A new status of a task. If it is terminal, the task is no longer here.
+  // A new status of a task. If the status is terminal, this class has already removed the task.
   struct Report {
     FrameworkId framework;
     Text task;
-    TaskStatus status;  // If it has details, its executor waits for acknowledge().
+    // The new status. If it has `details`, it came from the executor, which waits for
+    // acknowledge().
+    TaskStatus status;
   };
-  // An executor that has ended.
+  // Describes an executor that has ended.
   struct Exit {
     FrameworkId framework;
     Ref<ExecutorInfo> executor;
-    std::int32_t status = 0;  // As waitpid gives it.
-    bool checkpoint = false;  // It is in the agent's records.
+    std::int32_t status = 0;  // The process's exit status, as returned by waitpid().
+    bool checkpoint = false;  // True if the executor is recorded in the agent's checkpoint.
   };
 
   explicit CustomExecutors(Options options) : options_(options) {}
 
-  // The executor will get tasks. Nothing happens before the first is assigned.
+  // Adds an executor that is about to get tasks. Its process is not started until the first task is
+  // assigned.
   void prepare(ExecutorAccepted executor, bool checkpoint);
-  // The executor gets no tasks after all. False: it is not here.
+  // Removes an executor, for example one that will not get any task after all. Returns false if the
+  // executor is unknown.
   bool cancel(FrameworkId framework, const Text& executor);
 
-  // True: the executor's process starts for this task.
+  // Assigns the task to its executor. Returns true if this call starts the executor's process.
   bool assign(FrameworkId framework, const Ref<TaskInfo>& task, Time now, Outbox& out);
-  // Without a grace the executor chooses one. False: the task and its group never reached it.
+  // Asks the task's executor to kill the task. If `grace` is empty, the executor chooses the grace
+  // period. Returns false if the task, and so its whole group, was never sent to the executor.
   bool kill(FrameworkId framework, const TaskInfo& task, std::optional<Duration> grace, Time now,
             Outbox& out);
-  // Of one framework, or of all. Their tasks are reported when they have ended.
+  // Shuts down the executors of `framework`, or all executors if `framework` is empty. An
+  // executor's remaining tasks are reported when its process has ended.
   void shut_down(std::optional<FrameworkId> framework, Time now, Outbox& out);
   void shut_down(const ShutdownExecutor& message, Time now, Outbox& out);
   void forward(const MessageToExecutor& message, Outbox& out);
 
-  // An earlier process ran the executor; it had this task, perhaps without an update so far
-  // (`silent`), and has sent this update.
+  // These three functions restore state after the agent has restarted: an executor that an earlier
+  // agent process ran, a task of that executor, and an update that the executor has already sent.
+  // `silent` is true if the task has no update yet.
   void recover(ExecutorAccepted executor, Time now, Outbox& out);
   void recover(FrameworkId framework, const Ref<TaskInfo>& task, bool silent);
   void recover_heard(FrameworkId framework, const TaskInfo& task, const Ref<StatusDetails>& update);
@@ -87,25 +101,30 @@ class CustomExecutors {
   void subscribe(const SubscribeExecutor& message, SessionId session, const Host& host, Time now,
                  Outbox& out);
   void update(const ExecutorUpdate& message, SessionId session, Outbox& out);
-  // The update is durable, as far as it will be. Does nothing if no executor sent it.
+  // Acknowledges the update to the executor that sent it. Call this once the update is durable, or
+  // at once if the task is not checkpointed. Does nothing if the update did not come from an
+  // executor.
   void acknowledge(FrameworkId framework, const TaskInfo& task, const Ref<StatusDetails>& update,
                    Outbox& out);
-  // The framework has acknowledged the update.
+  // Records that the framework has acknowledged the update, so that the update stops counting
+  // toward the task's limit of unacknowledged bytes.
   void delivered(FrameworkId framework, const TaskInfo& task, const Ref<StatusDetails>& update);
 
   void closed(SessionId session);
   void alarm(std::uint64_t owner, Outbox& out);
   void started(const TaskStarted& report);
-  // False: the report is about no executor.
+  // Handles the end of an executor's process. Returns false if the report is about a task and not
+  // about an executor.
   [[nodiscard]] bool ended(const TaskEnded& report, Time now, Outbox& out);
 
   [[nodiscard]] std::vector<Report> take_reports() { return std::exchange(reports_, {}); }
   [[nodiscard]] std::vector<Exit> take_exits() { return std::exchange(exits_, {}); }
-  // The executor of this session. Its name is empty if there is none.
+  // Returns the framework and the name of the executor that uses this session. The name is empty if
+  // no executor uses it.
   [[nodiscard]] std::pair<FrameworkId, Text> identify(SessionId session) const;
   [[nodiscard]] std::size_t size() const { return executors_.size(); }
   [[nodiscard]] const std::vector<CustomExecutor>& all() const { return executors_; }
-  // The processes, as the launcher of this agent was asked to run them.
+  // Returns the launch requests for the processes of all executors that have been started.
   [[nodiscard]] std::vector<RunTask> launched(AgentId agent) const;
 
   [[deprecated("use assign")]] bool launch(FrameworkId framework, const Ref<TaskInfo>& task,

@@ -17,10 +17,11 @@ namespace {
 
 using Deferred = VolumeWork::Deferred;
 
-// So many deferred requests are looked at after an event, however many there are.
+// At most this many requests at the front of the queue of deferred requests are examined after each
+// event.
 constexpr std::size_t kDeferredSeenMax = 32;
 
-// A RunTask or a RunTaskGroup. Other requests have no tasks.
+// A common view of a RunTask or RunTaskGroup message. For any other request, `tasks` is empty.
 struct LaunchView {
   FrameworkId framework;
   std::span<const Ref<TaskInfo>> tasks;
@@ -49,7 +50,7 @@ bool launch_waits(const State& a, const LaunchView& launch, std::span<const Defe
     if (one.event.body.is<ApplyOperation>()) {
       return lacks || share_a_volume(needed, one.event.as<ApplyOperation>().to);
     }
-    // The first task of an executor starts it.
+    // Tasks of the same executor must stay in order, because the first task starts the executor.
     const LaunchView other = launch_in(one.event);
     const Ref<ExecutorInfo>& its = other.tasks.front()->executor;
     return other.framework == launch.framework && executor && its && its->name == executor->name;
@@ -70,7 +71,8 @@ bool operation_waits(const State& a, const ApplyOperation& operation,
   return false;
 }
 
-// Whether the request at this position stays deferred. A CREATE does until its data are made.
+// Returns true if the request at this position of the queue must keep waiting. For a CREATE that
+// can proceed, this starts the creation of the volume, and the request waits until that is done.
 bool stays_deferred(State& a, std::size_t position, const Turn& turn) {
   Deferred& it = a.volumes->deferred[position];
   const std::span<const Deferred> earlier(a.volumes->deferred.data(), position);
@@ -87,7 +89,8 @@ bool stays_deferred(State& a, std::size_t position, const Turn& turn) {
   return true;
 }
 
-// Makes known the tasks of the deferred launch that the kill names, so that they can be killed.
+// If the kill is for a task of a deferred launch, moves the tasks of that launch into the task
+// table, so that they can be killed.
 void admit_to_kill(State& a, const KillTask& kill, const Turn& turn) {
   std::vector<Deferred>& all = a.volumes->deferred;
   const auto found = std::find_if(all.begin(), all.end(), [&](const Deferred& one) {

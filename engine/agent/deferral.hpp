@@ -1,22 +1,24 @@
-// Deferral is how operations and launches wait for persistent volumes.
+// The functions in this file make operations and launches wait until persistent volumes are ready.
 //
-// The master goes on as if an operation were done at once. But a CREATE waits until the data that
-// were in its place are gone and its own are made, and all that builds on it must wait, too. Other
-// requests pass them.
+// The master assumes that an operation takes effect immediately. On the agent, however, a CREATE
+// must wait until the data of an old volume in the same location has been removed and the new
+// volume has been created. Every request that depends on the CREATE must wait too. Unrelated
+// requests overtake the waiting ones.
 //
-// A deferred request has changed nothing. If the session ends it is dropped, as if the network had
-// lost it, and the master sends it again.
+// A deferred request has not changed any state. If the session ends, the request is dropped as if
+// the network had lost it, and the master sends it again.
 //
-// All functions need State::volumes.
+// All functions require that State::volumes is not null.
 #pragma once
 
 #include "engine/agent/state.hpp"
 
 namespace meseta::agent {
 
-// Sees each request of the master first. True: it is deferred, and must not be handled now.
+// Must be called for each request from the master before the request is handled. Returns true if
+// this function has taken over the request, in which case the caller must not handle it.
 [[nodiscard]] bool defer(State& a, const Turn& turn);
-// Handles the requests that need not wait any more.
+// Handles the deferred requests that do not have to wait any longer.
 void resume_deferred(State& a, const Turn& turn);
 
 }  // namespace meseta::agent

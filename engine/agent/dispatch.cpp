@@ -37,7 +37,7 @@ void dispatch_alarm(State& a, const Alarm& alarm, const Turn& turn) {
   }
 }
 
-// Messages of a master that has registered the agent.
+// Handles a request from a master with which the agent is registered.
 void dispatch_request(State& a, const Turn& turn) {
   if (a.volumes && defer(a, turn)) return;
   const Event& event = turn.event;
@@ -121,8 +121,9 @@ void dispatch(State& a, const Turn& turn) {
       if (!event.session.valid()) yield_identity(a, turn);
       return;
     default:
-      // Another session is an executor's, or an earlier one with a master, whose late messages the
-      // switch for executors ignores.
+      // Any session other than the current one with the master belongs either to an executor or to
+      // an earlier connection with a master. dispatch_executor_message() ignores late messages from
+      // a master.
       if (a.link.is(event.session)) return dispatch_message(a, turn);
       if (event.session.valid()) dispatch_executor_message(a, turn);
   }

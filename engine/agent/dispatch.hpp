@@ -1,4 +1,4 @@
-// Dispatch is the switch from an event to the concern that handles it.
+// The functions in this file route each event of an agent to the function that handles it.
 #pragma once
 
 #include "engine/agent/state.hpp"
@@ -7,7 +7,8 @@ namespace meseta::agent {
 
 void dispatch(State& a, const Turn& turn);
 
-// Handles a message of the leading master, or holds it while the agent's id is not durable.
+// Handles a message from the leading master. While the agent waits for its id to become durable,
+// the message is queued instead.
 void dispatch_message(State& a, const Turn& turn);
 
 }  // namespace meseta::agent

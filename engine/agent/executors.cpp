@@ -30,7 +30,8 @@ void on_message_to_framework(State& a, const MessageToFramework& message, const 
 
 void on_shutdown_executor(State& a, const ShutdownExecutor& message, const Turn& turn) {
   a.custom_executors.shut_down(message, turn.now, turn.out);
-  // An executor that the launcher plays ends with its tasks. A task with a command is its own.
+  // An executor that is not custom has no process of its own, so it is shut down by killing its
+  // tasks. A command task counts as its own executor, with the task's name.
   for (const Slot slot : a.tasks.ordered()) {
     const HostedTask& task = a.tasks[slot];
     if (task.framework != message.framework || has_custom_executor(task)) continue;
@@ -41,7 +42,7 @@ void on_shutdown_executor(State& a, const ShutdownExecutor& message, const Turn&
 }
 
 void handle_executor_reports(State& a, const Turn& turn) {
-  // The end of one task may end others.
+  // Loop, because handling the end of one task can end other tasks and so produce new reports.
   for (auto reports = a.custom_executors.take_reports(); !reports.empty();
        reports = a.custom_executors.take_reports()) {
     for (CustomExecutors::Report& report : reports) {

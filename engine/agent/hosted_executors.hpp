@@ -1,8 +1,8 @@
-// HostedExecutors is the list of executors on an agent, with the number of their tasks.
+// HostedExecutors is the list of executors on an agent, with the number of tasks of each executor.
 //
-// An executor begins with its first task and ends with its last one, which the master is told. The
-// process of a custom executor counts like a task. There are few executors beside tasks with
-// commands, so finding one is a linear search.
+// An executor exists from its first task until its last task ends, and the master is then notified.
+// The process of a custom executor is counted like one more task. Most tasks are commands without
+// an executor, so the list is short and is searched linearly.
 #pragma once
 
 #include <cstdint>
@@ -20,14 +20,16 @@ class HostedExecutors {
     return find(framework, name) != executors_.size();
   }
 
-  // Counts one task more. True: it is the first, and the executor begins.
+  // Increments the executor's task count. Returns true if this is its first task, which adds the
+  // executor to the list.
   bool enter(FrameworkId framework, const Ref<ExecutorInfo>& executor);
-  // Counts one task less. True: it was the last, and the executor has ended.
+  // Decrements the executor's task count. Returns true if this was its last task, which ends the
+  // executor.
   bool leave(FrameworkId framework, const Text& name, std::int32_t status);
-  // The master expects the executor to begin, but its first task was dropped. If the executor is
-  // not here, it counts as ended.
+  // Must be called when the master expects the executor to start, but the executor's first task was
+  // dropped. If the executor is not in the list, it is recorded as having exited.
   void miss(FrameworkId framework, const Ref<ExecutorInfo>& executor);
-  // The executors that have ended since the last call.
+  // Returns the executors that have ended since the previous call.
   [[nodiscard]] std::vector<ExitedExecutor> take_exited() { return std::exchange(exited_, {}); }
 
   [[nodiscard]] std::vector<RegisterAgent::Hosted> list() const;
@@ -39,10 +41,10 @@ class HostedExecutors {
     std::uint32_t tasks = 0;
   };
 
-  // The number of executors if it is not here.
+  // Returns the executor's index in executors_, or executors_.size() if it is not found.
   [[nodiscard]] std::size_t find(FrameworkId framework, const Text& name) const;
 
-  std::vector<Entry> executors_;  // In the order in which they began.
+  std::vector<Entry> executors_;  // The executors, in the order in which they started.
   std::vector<ExitedExecutor> exited_;
 };
 

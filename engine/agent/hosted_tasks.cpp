@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kDoubledMax = 64;  // Smaller tables waste little by doubling.
+// Up to this size the table grows by doubling, which wastes little memory while it is small.
+constexpr std::size_t kDoubledMax = 64;
 
 }  // namespace
 

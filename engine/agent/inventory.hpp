@@ -1,14 +1,14 @@
-// Inventory is what an agent has, and whether one more task can use a part of it.
+// Inventory tracks an agent's total and allocated resources, and decides whether another task fits.
 //
-// Operations change reservations and volumes, never amounts. A task of a framework that was shut
-// down may still be ending while the master already gives away what it holds, perhaps reserved for
-// another role by then. So there are two questions:
+// Operations change reservations and volumes, but never amounts. A task of a framework that was
+// shut down may still be terminating while the master already offers its resources again, and these
+// may by then be reserved for another role. So a launch needs two separate checks:
 //
-//     has    does the agent have the reservations and volumes that the task names, and are the
+//     has    Does the agent have the reservations and volumes that the task names, and are the
 //            volumes not in use?
-//     fits   is as much as the task needs not in use, whatever it is reserved for?
+//     fits   Are the amounts that the task needs free, regardless of reservations?
 //
-// Shared resources are in use, but never allocated.
+// Tasks can use shared resources, but these never count as allocated.
 #pragma once
 
 #include <string_view>
@@ -18,7 +18,7 @@
 
 namespace meseta {
 
-// Why a task cannot be launched. Without a reason nothing is wrong.
+// The reason why a task cannot be launched. If `reason` is None, the task can be launched.
 struct LaunchError {
   StatusReason reason = StatusReason::None;
   std::string_view why;
@@ -31,15 +31,18 @@ class Inventory {
   [[nodiscard]] bool fits(const Resources& needed) const;
   [[nodiscard]] LaunchError launch_error(const Resources& needed) const;
 
-  // What a task used under an earlier total is released as it was allocated.
+  // allocate() marks resources as used, and release() frees them. Pass release() the same resources
+  // as allocate(), even if the total has changed in between.
   void allocate(const Resources& needed);
   void release(const Resources& needed);
 
   void set_total(const Resources& total);
-  // Sets the revocable part of the total, to no less than is in use. False: it stays as it is.
+  // Sets the revocable part of the total to `revocable`, but never to less than tasks currently
+  // use. Returns true if the total has changed.
   [[nodiscard]] bool lend(const Resources& revocable);
   [[nodiscard]] const Resources& total() const { return total_; }
-  // What no task uses, without reservations and volumes; and all that is shared.
+  // Returns the resources that no task uses, with reservations and volumes stripped, plus all
+  // shared resources.
   [[nodiscard]] Resources free() const;
 
   [[deprecated("use fits")]] bool room(const Resources& needed) const { return fits(needed); }
@@ -51,14 +54,18 @@ class Inventory {
 
  private:
   Resources total_;
-  Resources space_;      // The total, without reservations, volumes and what is shared.
-  Resources allocated_;  // What tasks use, without the same.
-  Resources volumes_;    // The volumes in use, with their reservations.
+  // The total without shared resources, and with reservations and volumes stripped.
+  Resources space_;
+  // The resources that tasks use, without shared resources, and with reservations and volumes
+  // stripped.
+  Resources allocated_;
+  // The non-shared persistent volumes that are in use, with their reservations.
+  Resources volumes_;
 };
 
-// The total of an agent that is given `given` after a restart and had `before`: it keeps
-// reservations and volumes as far as it still has the resources they are made of. Volumes come
-// first.
+// Returns an agent's total after a restart. `given` is the newly configured resources, and `before`
+// is the total before the restart. The reservations and volumes of `before` are kept as far as
+// `given` still has resources for them. Volumes take precedence over reservations.
 [[nodiscard]] Resources carried_over(const Resources& given, const Resources& before);
 
 }  // namespace meseta

@@ -1,7 +1,8 @@
-// Journal is what an agent writes to its store, and what waits until a record is durable.
+// Journal writes an agent's records to its store, and tracks the records for which the agent waits
+// until they are durable.
 //
-// After the store has failed nothing is written before resume(). It writes the records that are
-// still waited for again, in their order.
+// After the store has failed, nothing is written until resume() is called. resume() writes all
+// records that are still pending again, in their original order.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,8 @@ namespace meseta {
 
 class Journal {
  public:
-  using Task = std::uint32_t;  // The agent's slot of a task, or one of these:
+  // Identifies what a record is about: either a task's slot or one of the three constants below.
+  using Task = std::uint32_t;
   static constexpr Task kIdentity = UINT32_MAX;
   static constexpr Task kResources = UINT32_MAX - 1;
   static constexpr Task kExecutor = UINT32_MAX - 2;
@@ -25,25 +27,28 @@ class Journal {
     Record record;
   };
 
-  // Writes a record that nothing waits for. It may be lost if the store fails or the process ends.
+  // Writes a record without waiting for it to become durable. The record may be lost if the store
+  // fails or the process ends.
   void note(Record record, Outbox& out);
-  // Writes a record about `task`. stored() returns it when it is durable.
+  // Writes a record about `task`. stored() returns the record once it is durable.
   void save(Task task, Record record, Outbox& out);
 
-  // The saved records that are durable with this ticket.
+  // Removes and returns the pending records that are durable, given that the store has confirmed
+  // all writes up to `ticket`.
   [[nodiscard]] std::vector<Entry> stored(std::uint64_t ticket);
-  // True if something waits for this record or a later one; once for all that fail together.
+  // Handles a failed write. Returns true if the record with this ticket, or a later record, is
+  // still pending. If several writes fail together, it returns true only for the first.
   [[nodiscard]] bool failed(std::uint64_t ticket);
   void resume(Outbox& out);
 
-  // Stops waiting for the records about the task.
+  // Stops waiting for the pending records about `task`, so that stored() never returns them.
   void drop(Task task);
 
  private:
-  std::uint64_t tickets_ = 0;   // The last ticket in use.
-  std::uint64_t given_up_ = 0;  // The last ticket when the store failed.
+  std::uint64_t tickets_ = 0;   // The most recently assigned ticket.
+  std::uint64_t given_up_ = 0;  // The value of tickets_ when the store last failed.
   bool failed_ = false;
-  std::vector<Entry> waiting_;  // By ticket.
+  std::vector<Entry> waiting_;  // The records that are not durable yet, sorted by ticket.
 };
 
 }  // namespace meseta

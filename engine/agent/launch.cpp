@@ -45,7 +45,8 @@ void drop(State& a, Slot slot, const LaunchError& error, const Turn& turn) {
                 turn);
 }
 
-// The inventory takes a volume for another one once it has been resized.
+// Returns why the resources `needed` are not available. Volumes in use are checked separately,
+// because the inventory treats a resized volume as a different volume.
 LaunchError resources_error(const State& a, const Resources& needed) {
   const LaunchError error = a.inventory.launch_error(needed);
   if (needed.simple() || !a.volumes || error.reason != StatusReason::None) return error;
@@ -59,7 +60,7 @@ LaunchError resources_error(const State& a, const Resources& needed) {
 void on_run_task(State& a, const RunTask& message, const Turn& turn) {
   const Ref<TaskInfo>& info = message.task;
   if (info->agent != a.id) return;
-  // The master repeats it on a new session.
+  // Ignore a duplicate. The master resends the launch on a new session.
   if (a.tasks.find(message.framework, info->name) != kNoSlot) return;
 
   learn_owner(a, message.framework, message.owner);
@@ -126,8 +127,9 @@ void on_missed_tasks(State& a, const MissedTasks& message, const Turn& turn) {
   }
 }
 
-// Tasks of a framework that was shut down may still be ending while the master already offers what
-// they hold, and an executor may have ended before the master heard of it.
+// The agent repeats checks that the master has made, for two reasons. The master may already offer
+// the resources of tasks that are still terminating after their framework was shut down. Also, an
+// executor may have ended without the master knowing it yet.
 LaunchError launch_error(const State& a, FrameworkId framework, const Ref<ExecutorInfo>& executor,
                          bool new_executor, const Resources& needed) {
   if (a.drain) return {StatusReason::AgentDraining, "The agent is draining"};
@@ -156,7 +158,7 @@ void launch_task(State& a, Slot slot, const Turn& turn) {
     }
     return handle_executor_reports(a, turn);
   }
-  // First the launch, so that the update can name the container.
+  // Launch before reporting, so that the update can include the container's id.
   turn.out.launch(run_of(a, task));
   report_transition(a, slot, TaskState::Starting, turn);
 }

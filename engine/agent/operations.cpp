@@ -25,7 +25,8 @@ OperationStatus outcome_of(const State& a, const ApplyOperation& message, Operat
 void persist_resources(State& a, const Turn& turn) {
   AgentResources record{a.inventory.total().non_revocable(), a.outcomes.statuses()};
   if (a.volumes) a.volumes->add_to(record);
-  a.journal.drop(Journal::kResources);  // The newest record replaces all before it.
+  // The new record replaces all earlier ones, so stop waiting for those.
+  a.journal.drop(Journal::kResources);
   a.journal.save(Journal::kResources, std::move(record), turn.out);
   a.resources_storing = true;
 }
@@ -53,7 +54,8 @@ void fail_operation(State& a, const ApplyOperation& message, const Text& why, co
 }
 
 void on_apply_operation(State& a, const ApplyOperation& message, const Turn& turn) {
-  if (knows_operation(a, message.uuid)) return;  // The master repeats it on a new session.
+  // Ignore a duplicate. The master resends the operation on a new session.
+  if (knows_operation(a, message.uuid)) return;
   if (const Text why = operation_error(a, message); !why.empty()) {
     return fail_operation(a, message, why, turn);
   }

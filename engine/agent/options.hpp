@@ -1,4 +1,5 @@
-// AgentOptions is what an operator can set for an agent. The defaults are those of Mesos.
+// AgentOptions holds the settings that an operator can choose for an agent. The defaults are the
+// same as in Mesos.
 #pragma once
 
 #include <cstdint>
@@ -11,25 +12,35 @@
 namespace meseta {
 
 struct AgentOptions {
-  Ref<AgentInfo> info;  // GPUs must be named one by one (Resources::with_whole_cards).
+  // The agent's description and resources. Each GPU must be listed as a separate card (see
+  // Resources::with_whole_cards).
+  Ref<AgentInfo> info;
   Duration registration_backoff = seconds(1);
   Duration registration_backoff_max = minutes(1);
-  // Time for a custom executor to register after its launch, and after a restart of the agent.
+  // How long a custom executor has to register after its launch, and to reregister after a restart
+  // of the agent.
   Duration executor_registration_timeout = minutes(1);
   Duration executor_reregistration_timeout = seconds(15);
-  Duration executor_shutdown_grace = seconds(5);  // From the request to end to the kill.
-  ReadGrace executor_grace = nullptr;             // Null: that holds for all executors.
+  // The time between asking an executor to shut down and killing it.
+  Duration executor_shutdown_grace = seconds(5);
+  // Reads an executor's own shutdown grace period. If it is null, executor_shutdown_grace applies
+  // to all executors.
+  ReadGrace executor_grace = nullptr;
   Duration update_retry = seconds(10);
   Duration update_retry_max = minutes(10);
-  std::uint32_t completed_tasks_max = 200;  // Kept, and sent to each new master.
-  // Also report that a task is starting or being killed, unless a custom executor runs it. Each
-  // report costs an update that the framework must acknowledge.
+  // How many completed tasks the agent remembers and sends to each new master.
+  std::uint32_t completed_tasks_max = 200;
+  // If true, the agent also reports TASK_STARTING and TASK_KILLING, except for tasks of custom
+  // executors. Each of these is one more update that the framework must acknowledge.
   bool reports_transitions = false;
-  // The backend has a VolumeStore. Otherwise persistent volumes are only accounted for.
+  // True if the backend has a VolumeStore, which creates and removes the data of persistent
+  // volumes. If false, volumes exist only in the resource accounting.
   bool keeps_volumes = false;
-  // Tell a new master since when tasks run, also in a cluster without an id.
+  // If true, the agent tells a new master when each task entered its state, even if the cluster has
+  // no id. In a cluster with an id it always does so.
   bool reports_times = false;
-  // As in MasterOptions. They are told of transitions, as by a real agent.
+  // The frameworks that run in real time against a simulated cluster, or null if there are none.
+  // They always receive TASK_STARTING and TASK_KILLING, as they would from a real agent.
   const ExternalFrameworks* externals = nullptr;
 };
 

@@ -1,7 +1,8 @@
-// Outcomes is the list of results of operations, each kept until it is acknowledged.
+// Outcomes holds the results of operations, and keeps each result until it is acknowledged.
 //
-// StatusUpdates schedules them like updates of tasks. Their numbers there begin at kFirst, which
-// slots of tasks never reach. There are few outcomes, so finding one is a linear search.
+// StatusUpdates schedules the sending of outcomes together with task updates. It identifies a task
+// by its slot and an outcome by its number, so these numbers start at kFirst, which no slot
+// reaches. There are few outcomes, so they are searched linearly.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +14,9 @@
 namespace meseta {
 
 struct Outcome {
-  OperationStatus status;                               // Without a uuid the place is free.
-  StatusUpdates::Stream stream = StatusUpdates::kNone;  // Set when the status is sent.
+  OperationStatus status;  // The operation's result. If it has no valid uuid, this entry is free.
+  // The stream that resends the status, or kNone if the status has not been queued for sending yet.
+  StatusUpdates::Stream stream = StatusUpdates::kNone;
 };
 
 class Outcomes {
@@ -25,9 +27,9 @@ class Outcomes {
   Number add(OperationStatus status);
   void remove(Number number) { (*this)[number] = {}; }
 
-  // The outcome of this operation; 0 if there is none.
+  // Returns the number of the outcome of the operation with this uuid, or 0 if there is none.
   [[nodiscard]] Number find(const Uuid& uuid) const;
-  // The outcomes that have not been sent.
+  // Returns the numbers of the outcomes that have not been sent yet.
   [[nodiscard]] std::vector<Number> unsent() const;
   [[deprecated("use unsent")]] std::vector<Number> untold() const { return unsent(); }
   [[nodiscard]] std::vector<OperationStatus> statuses() const;

@@ -1,7 +1,8 @@
-// Owners is what an agent knows of the frameworks of its tasks.
+// Owners holds the descriptions of the frameworks that have tasks on an agent.
 //
-// It tells a master that has lost its registry. An agent learns of them with their tasks, if its
-// cluster has an id, and forgets those without tasks from time to time.
+// The agent sends these descriptions when it registers, for a master that has lost its registry.
+// The agent receives them along with tasks, and keeps them only if its cluster has an id.
+// Frameworks without tasks are removed from time to time.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +16,7 @@ namespace meseta {
 
 class Owners {
  public:
-  // Null if unknown.
+  // Returns the framework's description, or null if it is unknown.
   [[nodiscard]] Ref<FrameworkInfo> find(FrameworkId framework) const {
     const auto found = owners_.find(framework);
     return found == owners_.end() ? Ref<FrameworkInfo>{} : found->second;
@@ -23,7 +24,9 @@ class Owners {
 
   [[nodiscard]] const std::map<FrameworkId, Ref<FrameworkInfo>>& all() const { return owners_; }
 
-  // `has(framework)`: whether the agent still knows a task or an executor of it.
+  // Stores a framework's description. If the table has grown too large, also removes each other
+  // framework for which `has(framework)` is false. `has` must return whether the agent still has a
+  // task or an executor of that framework.
   template <class Has>
   void learn(FrameworkId framework, Ref<FrameworkInfo> info, Has has) {
     owners_.insert_or_assign(framework, std::move(info));
@@ -37,7 +40,8 @@ class Owners {
   static constexpr std::size_t kIdleMax = 64;
 
   std::map<FrameworkId, Ref<FrameworkInfo>> owners_;
-  std::size_t most_ = kIdleMax;  // With so many, those without tasks are forgotten.
+  // The table size at which frameworks without tasks are next removed.
+  std::size_t most_ = kIdleMax;
 };
 
 }  // namespace meseta

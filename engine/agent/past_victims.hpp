@@ -1,7 +1,10 @@
-// PastVictims is what an agent remembers, for a later master, of preempted tasks that have ended.
+// PastVictims remembers the preempted tasks that have ended on an agent, so that the agent can
+// report them to a new master.
 //
-// A victim is kept while its room is unused, and while it is the latest one of its away group.
-// Only time with a master counts against these, as no room can be used without one.
+// A victim is remembered for two reasons: the resources that it freed have not been used yet (for
+// at most kRoomSpan), or it is the latest victim of its AwayLimit group (for at most kGroupSpan).
+// Only time during which the agent has a master counts toward these limits, because no task can be
+// launched without a master.
 #pragma once
 
 #include <cstddef>
@@ -16,12 +19,15 @@ class PastVictims {
  public:
   static constexpr Duration kRoomSpan = minutes(5);
   static constexpr Duration kGroupSpan = days(1);
-  static constexpr std::size_t kVictimsMax = 1024;  // Beyond it the oldest is forgotten.
+  // The maximum number of victims. If there are more, the oldest victim is removed.
+  static constexpr std::size_t kVictimsMax = 1024;
 
   void add(PreemptedTask task, const Quantities& room, Time now);
-  // A launch takes the oldest rooms that were made for its framework, until they cover it.
+  // Records that `framework` has launched a task with the resources `launched`. The resources that
+  // victims freed for this framework are marked as used, oldest first, until they cover the task.
   void use(FrameworkId framework, Quantities launched);
-  // The agent has had a master between these times.
+  // Adds the interval from `from` to `to`, during which the agent had a master, to the age of each
+  // victim, and removes the victims that have expired.
   void age(Time from, Time to);
 
   [[nodiscard]] std::vector<PreemptedTask> list() const;
@@ -32,12 +38,12 @@ class PastVictims {
     Quantities room;
     Time ended;
     Duration age;
-    bool latest = false;  // Of its away group.
+    bool latest = false;  // True if this is the most recent victim of its AwayLimit group.
   };
 
   void prune();
 
-  std::vector<Entry> entries_;  // The oldest first.
+  std::vector<Entry> entries_;  // The victims, oldest first.
 };
 
 }  // namespace meseta::agent

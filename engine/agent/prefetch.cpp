@@ -7,7 +7,7 @@ namespace meseta::agent {
 
 namespace {
 
-// The task an event is about. The name is null if it is about none.
+// Identifies the task that an event refers to. `name` is null if the event refers to no task.
 struct Subject {
   FrameworkId framework;
   const Text* name = nullptr;
@@ -46,7 +46,7 @@ void prefetch(const State& a, const Event& event, int step) {
   if (subject.name == nullptr) return;
   if (step == 0) return subject.name->prefetch();
   if (event.kind() == kind_of<RunTask> && step == 1) return subject.name->prefetch();
-  // A task that ends soon replaces the oldest completed one.
+  // The task that has ended will soon overwrite the oldest entry in the list of completed tasks.
   if (event.kind() == kind_of<TaskEnded>) {
     const CompletedTask* const oldest = a.completed.replaced(a.options.completed_tasks_max);
     if (oldest != nullptr) step == 1 ? __builtin_prefetch(oldest) : oldest->task.prefetch();

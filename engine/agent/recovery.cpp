@@ -19,7 +19,8 @@ namespace meseta::agent {
 
 namespace {
 
-// Leaves 2^40 updates to each incarnation.
+// The number of the process's incarnation forms the upper bits of an update's sequence number. This
+// leaves 2^40 numbers for each incarnation.
 constexpr unsigned kIncarnationShift = 40;
 
 TaskStatus status_of(const StatusUpdate& update) {
@@ -28,7 +29,7 @@ TaskStatus status_of(const StatusUpdate& update) {
   return status;
 }
 
-// The process before launched the task, and it may still run.
+// Takes over a task that the previous agent process launched and that may still be running.
 void take_over(State& a, Slot slot, const Checkpoint::Task& known, const Turn& turn) {
   PROBE("agent: a task outlives the process that launched it");
   HostedTask& task = a.tasks[slot];
@@ -45,7 +46,7 @@ void take_over(State& a, Slot slot, const Checkpoint::Task& known, const Turn& t
     }
   }
   lend_again(a, *known.info);
-  // The agent may have less than the process before, so that not all tasks fit.
+  // The agent may have been restarted with fewer resources. A task that does not fit is killed.
   const LaunchError error =
       launch_error(a, task.framework, known.info->executor, true, *known.info->resources);
   if (error.reason != StatusReason::None) return kill_task(a, slot, {}, turn);
@@ -103,7 +104,8 @@ void on_boot(State& a, const Boot& boot, const Turn& turn) {
   if (a.victims) kill_victims(a, turn);
   lend(a, {}, turn);
   if (a.id_durable) return;
-  // The process before was shut down, and some of its tasks had not ended.
+  // No id is stored. So any recovered task belongs to an id that the previous process was told to
+  // shut down, and must be killed.
   kill_silently(a, {}, turn);
   static_cast<void>(await_last_tasks(a, turn));
 }
@@ -134,7 +136,7 @@ void on_stored(State& a, const Stored& report, const Turn& turn) {
 
 void on_store_failed(State& a, const StoreFailed& report, const Turn& turn) {
   if (!a.journal.failed(report.ticket)) return;
-  // Registering again writes again.
+  // Reconnect to the master. The next registration retries the failed writes.
   disconnect(a, turn);
   a.link.restart(turn.now, turn.out);
 }

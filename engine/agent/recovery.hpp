@@ -1,6 +1,7 @@
-// Recovery is what an agent's process takes over from the one before it.
+// The functions in this file restore an agent's state after a restart, and handle the store's
+// replies to writes.
 //
-// Of tasks whose framework checkpoints:
+// Tasks whose framework uses checkpointing are stored and recovered as follows:
 //
 //     RunTask --TaskAccepted is durable--> launch        Boot: recover what has not ended,
 //     ended --TaskUpdated is durable--> reap, update           send what was not acknowledged
@@ -12,7 +13,8 @@ namespace meseta::agent {
 
 void on_boot(State& a, const Boot& boot, const Turn& turn);
 
-// What was asked for as soon as it is durable happens now.
+// Handles the store's confirmation that records are durable, and performs the actions that waited
+// for these records, such as launching a task or sending an update.
 void on_stored(State& a, const Stored& report, const Turn& turn);
 void on_store_failed(State& a, const StoreFailed& report, const Turn& turn);
 

@@ -55,7 +55,8 @@ void on_leader_is(State& a, const LeaderIs& report, const Turn& turn) {
 void on_session_opened(State& a, const SessionOpened& report, const Turn& turn) {
   if (!a.link.opened(report, turn.now, turn.out)) return;
   a.executors_to_report = a.executors.list();
-  static_cast<void>(a.executors.take_exited());  // The list tells the master as much.
+  // Discard the pending exits. The master infers them from the executor list in the registration.
+  static_cast<void>(a.executors.take_exited());
   send_registration(a, turn);
 }
 
@@ -69,8 +70,10 @@ void on_link_alarm(State& a, const Turn& turn) {
 }
 
 void on_agent_registered(State& a, const AgentRegistered& message, const Turn& turn) {
-  if (a.standing != Standing::Unregistered) return;   // Answers a registration that was repeated.
-  if (a.id.valid() && message.agent != a.id) return;  // Answers another agent.
+  // Ignore the answer to a duplicate registration.
+  if (a.standing != Standing::Unregistered) return;
+  // Ignore an answer that is meant for another agent id.
+  if (a.id.valid() && message.agent != a.id) return;
   a.link.answered(turn.out);
   const bool same = std::exchange(a.cluster, message.cluster) == message.cluster;
   a.id = message.agent;
@@ -95,7 +98,7 @@ void finish_registration(State& a, const Turn& turn) {
   send_lent(a, turn);
   if (!a.resources_storing) send_new_outcomes(a, turn);
   for (const Event& event : std::exchange(a.held, {})) {
-    // One of them may have ended the session.
+    // Check the session each time, because an earlier queued message may have ended it.
     if (a.link.is(event.session)) dispatch_message(a, {event, turn.now, turn.out});
   }
 }

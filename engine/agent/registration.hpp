@@ -1,10 +1,11 @@
-// Registration is how an agent gets its id, and how it finds the leading master again.
+// The functions in this file register an agent with the leading master, both to get an id and to
+// reconnect later.
 //
 //     RegisterAgent --> AgentRegistered --> the id is new: persist --Stored--> finish_registration
 //                                       '-> the id is durable ---------------^
 //
-// Until the id is durable the messages of the master are held back, so nobody sees anything of an
-// id that a crash would undo. Tasks run on while no master leads.
+// Messages from the master are queued until the id is durable. So the agent never acts under an id
+// that it could lose in a crash. Tasks keep running while there is no leader.
 #pragma once
 
 #include "engine/agent/state.hpp"
@@ -17,22 +18,28 @@ void on_session_closed(State& a, const SessionClosed& report, const Turn& turn);
 void on_link_alarm(State& a, const Turn& turn);
 
 void on_agent_registered(State& a, const AgentRegistered& message, const Turn& turn);
-// The id is durable, and the master has answered.
+// Completes the registration, sends the pending updates and handles the queued messages. It is
+// called once the master has answered and the agent's id is durable.
 void finish_registration(State& a, const Turn& turn);
-// Forgets the session with the master: nothing is sent before the next registration.
+// Marks the agent as unregistered after its session with the master has ended. Nothing is sent to a
+// master until the agent has registered again.
 void disconnect(State& a, const Turn& turn);
 
-// The agent kills all its tasks. Unless it is gone for good it then registers as a new agent.
+// Handles the master's order to shut down. The agent kills all its tasks. It then registers as a
+// new agent, unless the master has marked it as permanently gone.
 void on_shutdown_agent(State& a, const ShutdownAgent& message, const Turn& turn);
-// The agent tells the master if it can, and kills all its tasks. This process registers no more;
-// the next one does so with the same id.
+// Notifies the master, if connected, that the agent is leaving, and kills all tasks. This process
+// does not register again. The next agent process registers with the same id.
 void leave_cluster(State& a, const Turn& turn);
-// Another machine acts as this agent, so the master knows only that one's tasks. The agent kills
-// its own tasks, keeps its id, and goes on trying to register.
+// Handles the case that another machine is registered under this agent's id, so that the master
+// knows only the other machine's tasks. The agent kills its own tasks, keeps its id, and keeps
+// trying to register.
 void yield_identity(State& a, const Turn& turn);
-// True: tasks or executors of the id given up still run, and no session is opened before they end.
+// Returns true if tasks or executors of the agent's previous id are still running. In that case the
+// agent does not connect to a master until they have ended.
 [[nodiscard]] bool await_last_tasks(State& a, const Turn& turn);
-// Opens a session again if the agent waited for this, and nothing runs.
+// Lets the agent connect to a master again if it was waiting for the tasks and executors of its
+// previous id, and all of them have ended.
 void register_if_empty(State& a, const Turn& turn);
 
 }  // namespace meseta::agent

@@ -9,7 +9,8 @@ namespace meseta::agent {
 
 namespace {
 
-// The launcher does not know a task that an earlier process of the agent wrote down.
+// Returns the terminal status for a task that an earlier agent process checkpointed, but that the
+// launcher does not know. `state` is the task's last known state.
 TaskStatus lost(TaskState state, Time now) {
   if (state == TaskState::Staging || state == TaskState::Starting) {
     return {.timestamp = now,
@@ -31,9 +32,9 @@ void on_task_started(State& a, const TaskStarted& report, const Turn& turn) {
   if (a.tasks[slot].muted) return;
   const HostedTask& task = a.tasks[slot];
   const Ref<Supervision> terms = task.info->supervision;
-  const bool late =
-      task.killed && reports_transitions(a, task.framework);  // TASK_KILLING was first.
-  // A recovered task was reported as running before.
+  // True if TASK_KILLING has already been reported, so that TASK_RUNNING must not follow.
+  const bool late = task.killed && reports_transitions(a, task.framework);
+  // Do not report TASK_RUNNING again for a recovered task that was already running.
   if (!late && (task.state == TaskState::Staging || task.state == TaskState::Starting)) {
     report_status(a, slot,
                   {.timestamp = turn.now,

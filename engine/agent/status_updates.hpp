@@ -1,22 +1,23 @@
-// StatusUpdates is the schedule by which an agent sends the status updates of its tasks.
+// StatusUpdates decides when an agent sends and resends the status updates of its tasks.
 //
-// Each update is delivered at least once. A task with updates has a stream, a queue in order of
-// arrival. Only its head is in flight, and it is sent again after 10 s, 20 s, ... 10 min, until it
-// is acknowledged:
+// Each update is delivered at least once. A task with pending updates has a stream, which is a
+// queue of these updates in order of arrival. Only the first update of a stream, its head, is in
+// flight. The head is resent after 10 s, 20 s and so on, up to 10 min, until it is acknowledged:
 //
 //     push RUNNING   send        send               send     acknowledge
 //     --+------------+--10 s-----+------20 s--------+---------+---------->
 //                      push FINISHED (waits)                  send FINISHED
 //
-// While it is paused (no master) nothing is sent or due. After resume() every head is due at once,
-// and the intervals start over.
+// While the schedule is paused because the agent has no master, no update is sent or due. After
+// resume(), every head is due immediately and the retry intervals start over.
 //
-// Heads that wait for the same interval are due in the order in which they were sent. So there is a
-// list per interval, and the earliest deadline is the least over the lists' first entries: each
-// call takes constant time, whatever the number of streams.
+// Heads that wait for the same interval become due in the order in which they were sent. So the
+// class keeps one list per interval, and the earliest deadline is the minimum over the first
+// entries of the lists. Each call therefore takes constant time, regardless of the number of
+// streams.
 //
-// The class itself sends nothing and reads no clock. A stream exists from its first push until its
-// queue is empty or it is dropped. Its number is then used again.
+// The class itself sends nothing and reads no clock. A stream exists from its first push() until
+// its queue is empty or it is dropped. Its number is then reused.
 #pragma once
 
 #include <cstddef>
@@ -31,7 +32,7 @@
 
 namespace meseta {
 
-// What a status update says of a task.
+// The part of a status update that describes the task's state.
 struct TaskStatus {
   Time timestamp;
   Text message;
@@ -58,9 +59,10 @@ class StatusUpdates {
   static constexpr Stream kNone = UINT32_MAX;
 
   struct Options {
-    Duration retry = seconds(10);  // Above 0.
+    Duration retry = seconds(10);  // The interval before the first retry. It must be positive.
     Duration retry_max = minutes(10);
-    std::uint64_t first_ordinal = 1;  // Ordinals count up from here over all streams.
+    // The sequence number (ordinal) of the first update. All streams share one counter.
+    std::uint64_t first_ordinal = 1;
     const ExternalFrameworks* externals = nullptr;
   };
 
@@ -68,25 +70,28 @@ class StatusUpdates {
 
   struct Pushed {
     Stream stream;
-    bool send;  // The caller must send the status now.
+    bool send;  // True if the caller must send the status immediately.
   };
-  // Queues a status. With `stream` kNone it opens a stream for the updates of `task`.
+  // Appends a status to `stream`. If `stream` is kNone, opens a new stream for the updates of
+  // `task`.
   Pushed push(Stream stream, std::uint32_t task, TaskStatus status, Time now) {
     return push(stream, task, std::move(status), draw(), now);
   }
-  // The same with an ordinal that was drawn before, or by an earlier process.
+  // Appends a status like the other overload, but with a given sequence number. `ordinal` comes
+  // from draw() or from an earlier agent process.
   Pushed push(Stream stream, std::uint32_t task, TaskStatus status, std::uint64_t ordinal,
               Time now);
   [[nodiscard]] std::uint64_t draw() { return next_ordinal_++; }
 
-  // The stream is of an external framework, and gets stretched intervals. Needs Options::externals.
+  // Switches the stream to the longer retry intervals for external frameworks, which run in real
+  // time against a simulated cluster. Options::externals must be set.
   void stretch(Stream stream, Time now);
 
   enum class Acknowledged : std::uint8_t {
-    Stale,   // The ordinal is not the head's. Nothing changes.
-    Send,    // The stream has a new head. The caller must send it now.
-    Queued,  // The stream has a new head, which waits for resume().
-    Empty,   // The stream had no other update and no longer exists.
+    Stale,   // The acknowledgement is not for the stream's head, and was ignored.
+    Send,    // The stream has a new head, which the caller must send immediately.
+    Queued,  // The stream has a new head, which is sent after resume().
+    Empty,   // The acknowledged update was the last one, and the stream was removed.
   };
   Acknowledged acknowledge(Stream stream, std::uint64_t ordinal, Time now);
 
@@ -96,19 +101,20 @@ class StatusUpdates {
   void pause();
   void resume() { paused_ = false; }
 
-  // The earliest instant at which a head must be sent again; kTimeMax if there is none. It is the
-  // least Time if some heads have waited since resume().
+  // Returns the earliest time at which the head of a stream must be sent, or kTimeMax if there is
+  // none. Returns the minimum Time if a head has not been sent since resume().
   [[nodiscard]] Time due() const;
-  // The next stream whose head must be sent by `now`, or kNone. The caller sends it.
+  // Returns the next stream whose head is due at `now`, or kNone if there is none. The caller must
+  // send that head.
   [[nodiscard]] Stream take_due(Time now);
 
   [[nodiscard]] const TaskStatus& head(Stream stream) const { return streams_[stream].head; }
   [[nodiscard]] std::uint64_t ordinal(Stream stream) const { return streams_[stream].ordinal; }
-  // The state that was pushed last, which may not have been sent yet.
+  // Returns the task state of the stream's newest update, which may not have been sent yet.
   [[nodiscard]] TaskState latest(Stream stream) const;
   [[nodiscard]] std::uint32_t task(Stream stream) const { return streams_[stream].task; }
 
-  // Prefetches what a push or an acknowledgement is likely to touch.
+  // Prefetches the memory that push() or acknowledge() is likely to access.
   void prefetch() const;
 
  private:
@@ -123,7 +129,7 @@ class StatusUpdates {
     std::vector<Later> later;
     std::uint32_t task = 0;
     Stream previous = kNone;
-    Stream next = kNone;  // In its list, or in the list of free entries.
+    Stream next = kNone;  // The next entry in the same retry list, or in the list of free entries.
     std::uint8_t list = 0;
     std::uint8_t first_list = 0;
   };
@@ -141,11 +147,14 @@ class StatusUpdates {
 
   std::vector<Entry> streams_;
   Stream free_ = kNone;
-  std::vector<List> lists_;  // By growing interval. Then the same again, stretched.
-  List unsent_;              // Heads that wait for resume() and then for take_due().
+  // One list per retry interval, shortest first. If there are external frameworks, a second set of
+  // lists with their longer intervals follows.
+  std::vector<List> lists_;
+  List unsent_;  // The streams whose heads will be sent by take_due() after resume().
   std::uint64_t next_ordinal_;
   bool paused_ = true;
-  std::uint8_t intervals_ = 0;  // So many lists are not stretched.
+  // The number of lists at the start of lists_ that have the normal retry intervals.
+  std::uint8_t intervals_ = 0;
 };
 
 }  // namespace meseta

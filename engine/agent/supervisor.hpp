@@ -1,17 +1,17 @@
-// Supervisor is the schedule of the checks of running tasks, and decides which results are
-// reported.
+// Supervisor schedules the checks and deadlines of running tasks, and decides which check results
+// are reported.
 //
-// As in Mesos it reports:
-//   - of the status check, each result that differs from the one before;
-//   - of the health check, the first success, each failure, and the success after a failure. During
-//     its grace period a task that was never healthy does not count as unhealthy.
+// As in Mesos, it reports:
+//   - for the status check, each result that differs from the previous result;
+//   - for the health check, the first success, each failure, and a success that follows a failure.
+//     During the grace period, failures of a task that has never been healthy are ignored.
 // A task that fails its health check `failures_max` times in a row must be killed.
 //
-// While a framework leaves kUnacknowledgedMax of these updates of a task unacknowledged, no more
-// are sent. After it has acknowledged them, the next result that differs is reported.
+// While kUnacknowledgedMax check updates of a task are unacknowledged, no more are sent. After the
+// framework has acknowledged them, the next result that differs is reported.
 //
-// Its state ends with the agent's process. The next process checks its tasks as if they had just
-// started, but counts their deadline from their real start.
+// The supervisor's state is not stored. After a restart, the agent checks its tasks as if they had
+// just started, but still counts each deadline from the task's real start.
 #pragma once
 
 #include <cstdint>
@@ -26,48 +26,56 @@ namespace meseta {
 
 class Supervisor {
  public:
-  using Task = std::uint32_t;  // The agent's slot of the task, and the owner of its alarms.
+  // A task's slot in the agent's table. It is also the owner of the task's alarms.
+  using Task = std::uint32_t;
 
-  static constexpr Duration kIntervalMin = milliseconds(100);  // Used if a task asks for less.
-  static constexpr std::uint32_t kUnacknowledgedMax = 100;     // Updates of one task.
+  // The shortest interval between checks. It is used if a task asks for a shorter interval.
+  static constexpr Duration kIntervalMin = milliseconds(100);
+  // The maximum number of unacknowledged check updates per task.
+  static constexpr std::uint32_t kUnacknowledgedMax = 100;
 
-  struct Alarms {  // The kinds of its alarms.
+  struct Alarms {  // The alarm kinds that the supervisor uses.
     std::uint32_t deadline;
     std::uint32_t status;
     std::uint32_t health;
   };
   explicit Supervisor(Alarms alarms) : alarms_(alarms) {}
 
-  // The task ran under an earlier process since `started`. If it still runs, begin() follows.
+  // Records that the task has been running since `started` under an earlier agent process. If the
+  // task is still running, begin() is called later.
   void recover(Task task, const RunTask& run, Time started);
-  // The task runs. Does nothing if it has no checks and no deadline.
+  // Starts to supervise a running task. Does nothing if the task has no checks and no deadline.
   void begin(Task task, const RunTask& run, Time now, Outbox& out);
-  // The task has ended, or is being killed. Does nothing if it is not supervised.
+  // Stops supervising a task that has ended or is being killed. Does nothing if the task is not
+  // supervised.
   void end(Task task, Outbox& out);
 
-  // The alarm of a check went off.
+  // Asks the launcher to run a check. It is called when the check's alarm fires.
   void check(Task task, CheckPurpose purpose, Outbox& out) const;
 
   struct News {
     StatusReason reason;
     Ref<StatusDetails> details;
-    bool hopeless = false;  // The task must be killed.
+    // True if the task has failed too many health checks and must be killed.
+    bool hopeless = false;
   };
-  // What must be reported of this result, if anything.
+  // Processes a check result and schedules the next check. Returns what must be reported to the
+  // framework, or nullopt if there is nothing to report.
   [[nodiscard]] std::optional<News> hear(Task task, const TaskChecked& report, Time now,
                                          Outbox& out);
-  // The framework has acknowledged all updates of the task.
+  // Records that the framework has acknowledged all updates of the task, which allows further check
+  // results to be reported.
   void acknowledged(Task task);
 
  private:
   struct Watched {
     RunTask run;
     Time started;
-    Time since;  // When the checks began.
+    Time since;  // The time at which this process began to check the task.
     std::uint32_t failures = 0;
     std::uint32_t unacknowledged = 0;
     bool was_healthy = false;
-    StatusDetails known;  // As reported last.
+    StatusDetails known;  // The check results that were last reported.
   };
 
   void arm(Task task, CheckPurpose purpose, Time at, Outbox& out) const;
@@ -78,7 +86,8 @@ class Supervisor {
   std::map<Task, Watched> watched_;
 };
 
-// The details in the first and last update of a supervised task; null if it has none.
+// Returns the status details for the first and the last update of a supervised task, or null if
+// there are no details to report.
 [[nodiscard]] Ref<StatusDetails> details_of(const Supervision& terms,
                                             std::optional<bool> healthy = {});
 

@@ -13,7 +13,8 @@ namespace meseta::agent {
 
 namespace {
 
-// Adds what only the agent knows of how the task ended.
+// Adjusts a terminal status with causes that only the agent knows: a drain, a failed health check
+// or an expired deadline.
 void explain(const HostedTask& task, TaskStatus& status) {
   if (task.drained && status.state == TaskState::Killed)
     status.reason = StatusReason::AgentDraining;
@@ -25,14 +26,16 @@ void explain(const HostedTask& task, TaskStatus& status) {
   status.reason = StatusReason::MaxCompletionTimeReached;
 }
 
-// A framework that knows the state learns that the agent will not come back.
+// If a drain has killed the task and will mark the agent as gone, changes the state to
+// TASK_GONE_BY_OPERATOR. Only partition-aware frameworks understand this state.
 void explain_departure(const State& a, const HostedTask& task, TaskStatus& status) {
   if (!task.drained || status.state != TaskState::Killed || !a.drain || !a.drain->mark_gone) return;
   const Ref<FrameworkInfo> owner = a.owners.find(task.framework);
   if (owner && owner->partition_aware) status.state = TaskState::GoneByOperator;
 }
 
-// Asks the launcher or the custom executor to end the task. False: it never reached its executor.
+// Asks the launcher or the custom executor to stop the task. Returns false if the task was never
+// sent to its custom executor.
 bool request_end(State& a, const HostedTask& task, std::optional<Duration> grace,
                  const Turn& turn) {
   const Duration own = task.info->kill_grace;
@@ -44,16 +47,17 @@ bool request_end(State& a, const HostedTask& task, std::optional<Duration> grace
   return true;
 }
 
-// The launcher keeps the earlier of two deadlines. A kill that names no grace leaves it as it is,
-// because masters and schedulers repeat kills in this form.
+// Handles another kill of a task that is already being killed. The launcher keeps the earlier of
+// the two deadlines. A kill without a grace period does not change the deadline, because masters
+// and schedulers retry kills in that form.
 void kill_again(State& a, const HostedTask& task, std::optional<Duration> grace, const Turn& turn) {
   if (task.muted || (!grace && !has_custom_executor(task))) return;
   request_end(a, task, grace, turn);
   handle_executor_reports(a, turn);
 }
 
-// The task runs no more, or never will. Releases what it had, and its executor with the last of its
-// tasks.
+// Releases the resources of a task that has ended or will never run. If it was the last task of its
+// executor, the executor's resources are released too.
 void release(State& a, Slot slot, const Turn& turn) {
   HostedTask& task = a.tasks[slot];
   task.phase = Phase::Ended;
@@ -78,14 +82,16 @@ void kill_task_silently(State& a, Slot slot, const Turn& turn) {
   if (task.killed) return;
   task.killed = true;
   a.supervisor.end(slot, turn.out);
-  if (has_custom_executor(task)) return;  // It ends with its executor.
+  // A task of a custom executor ends when the caller shuts the executor down.
+  if (has_custom_executor(task)) return;
   turn.out.kill(task.framework, task.name, task.info->kill_grace);
 }
 
 }  // namespace
 
 void on_kill_task(State& a, const KillTask& message, const Turn& turn) {
-  // Of an unknown task the master has an update, or it will miss the task when the agent registers.
+  // A kill for an unknown task is ignored. Either the master already has an update for the task, or
+  // it notices that the task is missing when the agent registers.
   const Slot slot = a.tasks.find(message.framework, message.task);
   if (slot == kNoSlot) return;
   if (message.preemption) return preempt_task(a, slot, message.preemption, turn);
@@ -139,7 +145,8 @@ void kill_task(State& a, Slot slot, std::optional<Duration> grace, const Turn& t
   const bool given = request_end(a, task, grace, turn);
   if (!custom) return;
   handle_executor_reports(a, turn);
-  if (!given) kill_group(a, slot, turn);  // Otherwise the executor does that.
+  // If the executor has received the group, the executor kills the group's other tasks.
+  if (!given) kill_group(a, slot, turn);
 }
 
 void kill_group(State& a, Slot ended, const Turn& turn) {
@@ -148,7 +155,7 @@ void kill_group(State& a, Slot ended, const Turn& turn) {
   if (!group) return;
   for (const Text& name : group->tasks) {
     const Slot slot = a.tasks.find(framework, name);
-    // A later task may have the name by now.
+    // Compare the group too, because a newer task may have reused the name.
     if (slot == kNoSlot || slot == ended || !(a.tasks[slot].info->group == group)) continue;
     kill_task(a, slot, {}, turn);
   }
@@ -180,7 +187,8 @@ void end_task(State& a, Slot slot, TaskStatus status, const Turn& turn) {
 
 void forget_task(State& a, Slot slot, const Turn& turn) {
   const HostedTask& task = a.tasks[slot];
-  // Recorded simulations do not list the tasks of frameworks that were shut down.
+  // A task that was killed by a shutdown is listed as completed only if the cluster has an id,
+  // because recorded simulations do not list such tasks.
   if (!task.muted || a.cluster.valid()) {
     const TaskState end = is_terminal(task.state) ? task.state : TaskState::Killed;
     a.completed.add({task.framework, task.info, end}, a.options.completed_tasks_max);

@@ -20,7 +20,8 @@ StatusUpdate update_of(AgentId agent, const HostedTask& task, const TaskStatus& 
   return update;
 }
 
-// No health is checked before a task runs, or once it is being killed.
+// Returns the details without the health result, because health is not checked while a task is
+// starting or being killed.
 Ref<StatusDetails> without_health(const Ref<StatusDetails>& details) {
   if (!details || !details->healthy) return details;
   StatusDetails rest = *details;

@@ -11,7 +11,8 @@ namespace meseta::agent {
 
 namespace {
 
-// The master's bound is unknown for a task of a group whose own kill was lost.
+// Limits the grace period of the other tasks in a victim's group. If the master's kill for such a
+// task is lost, the agent does not know the master's limit.
 constexpr Duration kFellowGraceMax = minutes(10);
 
 void mark_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn) {
@@ -26,7 +27,8 @@ void mark_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const T
                  turn.out);
 }
 
-// The end of one task of a group can end the others before their kills arrive.
+// Marks the other tasks in the victim's group as victims too. This is needed because the end of one
+// task can end the whole group before the master's other kills arrive.
 void mark_fellows(State& a, const HostedTask& victim, const PreemptionCause& cause,
                   const Turn& turn) {
   for (const Text& name : victim.info->group->tasks) {
@@ -61,7 +63,8 @@ void preempt_task(State& a, Slot slot, const Ref<PreemptionCause>& cause, const 
   if (known == a.victims->hosted.end() || !(*known->second.cause == *cause)) {
     mark_victim(a, slot, cause, turn);
     if (task.info->group) mark_fellows(a, task, *cause, turn);
-    // An earlier kill can have a longer grace period.
+    // If the task is already being killed, kill it again, because the earlier kill may have a
+    // longer grace period.
     if (task.killed && task.phase == Phase::Launched && !has_custom_executor(task))
       turn.out.kill(task.framework, task.name, cause->grace);
   }
@@ -87,7 +90,8 @@ void on_victim_alarm(State& a, Slot slot, const Turn& turn) {
     a.custom_executors.shut_down(ShutdownExecutor{task.framework, a.id, name}, turn.now, turn.out);
     return turn.arm(AlarmKind::Victim, slot, turn.now + a.options.executor_shutdown_grace);
   }
-  // The executor can have asked for any time to shut down.
+  // Kill the executor by force, because it may have requested an arbitrarily long shutdown grace
+  // period.
   turn.out.kill(task.framework, process_name(name), Duration{});
 }
 
@@ -119,7 +123,8 @@ void explain_victim(const State& a, Slot slot, TaskStatus& end) {
 std::vector<PreemptedTask> victims_to_report(const State& a) {
   std::vector<PreemptedTask> all = a.victims->past.list();
   for (const auto& [slot, victim] : a.victims->hosted) {
-    // To the master a task runs until its end is durable.
+    // Use the task's state and not its phase, because for the master a task is running until its
+    // terminal update is durable.
     const HostedTask& task = a.tasks[slot];
     if (!is_terminal(task.state)) all.push_back({task.framework, task.name, victim.cause});
   }

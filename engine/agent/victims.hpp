@@ -1,13 +1,14 @@
-// Victims is the tasks that a master has preempted on this agent.
+// Victims holds the tasks that a master has preempted on this agent.
 //
-// A victim is killed at once, and its cause is stored meanwhile, so a slow disk keeps no room. It
-// ends as TASK_GONE, unless the launcher says that it has finished or failed by itself. No end that
-// a custom executor reports counts as such: a program can exit with any status on SIGTERM.
+// A victim is killed immediately, and the cause of the preemption is stored in parallel, so that a
+// slow disk does not delay freeing the resources. A victim ends as TASK_GONE, unless the launcher
+// reports that it finished or failed on its own. That exception does not apply to tasks of custom
+// executors, because a program can exit with any status on SIGTERM.
 //
 //     kill --grace period, kVictimPatience--> its executor is shut down --shutdown grace--> killed
 //
-// The shutdown waits while the executor has tasks that are no victims: their priority may be
-// higher.
+// The executor is not shut down while it also has tasks that are not victims, because these tasks
+// may have a higher priority.
 #pragma once
 
 #include <map>
@@ -18,28 +19,35 @@
 
 namespace meseta::agent {
 
-// For a custom executor to report the end of a task that it has killed after the grace period.
+// The extra time, after a victim's grace period, that a custom executor has to kill the task and
+// report its end.
 inline constexpr Duration kVictimPatience = seconds(5);
 
 struct Victims {
   struct Victim {
     Ref<PreemptionCause> cause;
-    bool overdue = false;  // Its custom executor is being shut down.
+    // True if the task did not end in time, and its custom executor is being shut down.
+    bool overdue = false;
   };
 
-  std::map<Slot, Victim> hosted;  // Until the task is forgotten.
+  // The victims by slot. A victim stays here until it is removed from the agent's task table.
+  std::map<Slot, Victim> hosted;
   PastVictims past;
-  Time registered;  // When the agent has last found a master.
+  Time registered;  // The time at which the agent last registered with a master.
 };
 
-// The other tasks of its group become victims, too. Their own kills follow.
+// Marks the task as a victim of preemption and kills it. The other tasks of its group are marked
+// too, but the master sends a separate kill for each of them.
 void preempt_task(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn);
-// Of a task that an earlier process has stored. kill_victims() must follow.
+// Restores the preemption of a task that an earlier agent process checkpointed. The caller must
+// call kill_victims() afterwards.
 void recover_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn);
 void on_victim_alarm(State& a, Slot slot, const Turn& turn);
 
-// These need State::victims. The task need not be a victim.
-void kill_victims(State& a, const Turn& turn);  // Those whose kill was lost.
+// The remaining functions require that State::victims is not null. Those that take a slot do
+// nothing if the task is not a victim.
+// Kills all victims that are not being killed yet, in case the master's kill was lost.
+void kill_victims(State& a, const Turn& turn);
 void release_victim(State& a, Slot slot, const Turn& turn);
 void explain_victim(const State& a, Slot slot, TaskStatus& end);
 [[nodiscard]] std::vector<PreemptedTask> victims_to_report(const State& a);

@@ -1,11 +1,12 @@
-// VolumeWork is what an agent knows of persistent volumes beside its total.
+// VolumeWork holds an agent's state for persistent volumes that is not part of its total resources:
+// pending creations and removals, and the requests that wait for them.
 //
-// Two parts of it are stored, as entries among the outcomes of AgentResources. No true outcome has
-// their states.
+// The removals and `set_aside` are stored as extra entries in AgentResources::outcomes. They are
+// recognized by states that a real outcome never has:
 //
-//     state         `converted`
-//     Recovering    the volumes of a removal
-//     Unreachable   `set_aside`. It has no uuid, so earlier releases pass over it.
+//     state         content of `converted`
+//     Recovering    The volumes of a pending removal.
+//     Unreachable   `set_aside`. This entry has no uuid, so earlier releases ignore it.
 #pragma once
 
 #include <cstdint>
@@ -17,20 +18,23 @@
 namespace meseta::agent {
 
 struct VolumeWork {
-  using Request = std::uint64_t;  // To the VolumeStore. 0: none yet.
+  // The number of a request to the VolumeStore. 0 means that no request has been made yet.
+  using Request = std::uint64_t;
 
-  // A DESTROY whose data are still there.
+  // A DESTROY operation whose data has not been removed yet.
   struct Removal {
-    OperationStatus status;  // As it is stored.
+    // The entry that is stored for this removal. Its `converted` field lists the volumes.
+    OperationStatus status;
     bool durable = false;
     Request request = 0;
   };
-  // Volumes that the VolumeStore is making. Their CREATE may have been lost with its session.
+  // Volumes that the VolumeStore is creating. The CREATE request may already have been dropped, if
+  // the session with the master has ended.
   struct Creation {
     Resources volumes;
     Request request = 0;
   };
-  // An operation or a launch that waits (deferral.hpp).
+  // An operation or a launch that is waiting for a volume (see deferral.hpp).
   struct Deferred {
     Event event;
     Request request = 0;
@@ -38,20 +42,24 @@ struct VolumeWork {
 
   std::vector<Removal> removals;
   std::vector<Creation> creations;
-  std::vector<Deferred> deferred;  // In the order of their arrival.
-  Resources unstored;              // New volumes of the total that are not durable yet.
-  Resources set_aside;             // Volumes that do not fit the agent's resources.
+  std::vector<Deferred> deferred;  // The waiting requests, in the order of their arrival.
+  // New volumes that are already in the agent's total, but whose record is not durable yet.
+  Resources unstored;
+  // Volumes that are left out of the agent's total, because it was restarted with too little disk
+  // for them.
+  Resources set_aside;
   Request requests = 0;
 
-  // Takes the stored parts out of `record`. Its total becomes that of an agent with the resources
-  // `given`.
+  // Moves the stored removals and set-aside volumes from `record` into this object. Also adjusts
+  // `record.total` to `given`, the resources with which the agent was restarted.
   void recover(AgentResources& record, const Resources& given);
   void add_to(AgentResources& record) const;
-  // Whether data in the place of one of these volumes are being made or removed.
+  // Returns true if data is being created or removed at the location of one of these volumes.
   [[nodiscard]] bool changes(const Resources& volumes) const;
 };
 
-// What an agent without its id keeps of the record.
+// Returns the record without its operation outcomes, but with the entries of VolumeWork. This is
+// what an agent keeps when its id is discarded.
 [[nodiscard]] AgentResources without_outcomes(AgentResources record);
 
 }  // namespace meseta::agent

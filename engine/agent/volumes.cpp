@@ -31,7 +31,8 @@ void finish_removal(State& a, OperationStatus status, const OperationStatus& ans
 bool volumes_in_use(const State& a, const Resources& volumes) {
   for (const Slot slot : a.tasks.ordered()) {
     const HostedTask& task = a.tasks[slot];
-    // A recovered task that does not fit any more is killed, and holds nothing.
+    // A recovered task that does not fit the agent's resources is killed without being allocated,
+    // but it uses its volumes until it ends.
     if (!task.holds && !(task.killed && task.phase == Phase::Launched)) continue;
     if (share_a_volume(volumes, *task.info->resources)) return true;
     if (task.info->executor && share_a_volume(volumes, task.info->executor->resources)) return true;
