@@ -1,9 +1,10 @@
-// Acls is the access control lists of an operator: which principals may do what to which objects.
+// Acls holds the operator's access control lists, which say which principals may perform which
+// actions on which objects.
 //
 //     Acl       run_tasks   principals: foo, bar   users: alice
 //               action      subjects               objects
 //
-// See authorizer.hpp for the meaning.
+// authorizer.hpp explains how the lists are evaluated.
 #pragma once
 
 #include <cstddef>
@@ -17,15 +18,16 @@
 
 namespace meseta {
 
-// The role `eng/%` stands for all roles below `eng`, at any depth, but not for `eng` itself.
+// The suffix that makes a role in an ACL match its subroles. `eng/%` matches all roles below `eng`,
+// at any depth, but not `eng` itself.
 inline constexpr std::string_view kRolesBelow = "/%";
 
-// One side of an ACL: certain values, any or none.
+// The principals or the objects of an ACL: either a list of values, or ANY, or NONE.
 struct Entity {
   enum class Type : std::uint8_t { Some, Any, None };
 
   Type type = Type::Some;
-  std::vector<Text> values;  // Used only with Some.
+  std::vector<Text> values;  // The listed values. They are used only if `type` is Some.
 
   friend bool operator==(const Entity&, const Entity&) = default;
   template <class Self, class V>
@@ -50,8 +52,8 @@ struct Acl {
 };
 
 struct Acls {
-  bool permissive = true;  // The result if no ACL matches.
-  std::vector<Acl> list;   // For each action the first matching ACL decides.
+  bool permissive = true;  // Whether a request is allowed if no ACL matches it.
+  std::vector<Acl> list;  // The ACLs in order. For each action, the first ACL that matches decides.
 
   friend bool operator==(const Acls&, const Acls&) = default;
   template <class Self, class V>
@@ -61,8 +63,8 @@ struct Acls {
   }
 };
 
-// The name of a field in refusals, such as `acls.run_tasks[2].users`. The index counts the ACLs of
-// the action.
+// Returns the name of an ACL's field for use in error messages, such as `acls.run_tasks[2].users`.
+// `index` is the ACL's position among the ACLs of that action.
 [[nodiscard]] std::string acl_field(std::string_view action, std::size_t index,
                                     std::string_view field);
 

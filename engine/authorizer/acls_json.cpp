@@ -20,7 +20,8 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-// Reads until the first error. Later results are not valid.
+// Converts parsed JSON into Acls. It records only the first error, and the result is invalid after
+// an error.
 class AclsReader {
  public:
   Acls read(const JsonValue& json);
@@ -36,7 +37,9 @@ class AclsReader {
     return !problem_;
   }
 
-  // Whether the value is an object with known fields only. `list`: it is an ACL of this list.
+  // Returns true if `json` is an object that has only `known` fields, and records an error
+  // otherwise. If the object is an ACL, `list` is the name of its list, whose obsolete fields are
+  // accepted too.
   bool expect_object(const JsonValue& json, const std::string& field,
                      std::initializer_list<std::string_view> known, std::string_view list = {});
 

@@ -1,10 +1,11 @@
-// parse_acls_json() is the parser of ACLs in the JSON format of Mesos' flag --acls.
+// parse_acls_json() parses ACLs in the JSON format of the Mesos flag --acls.
 //
 //     {"permissive": false,
 //      "run_tasks": [{"principals": {"values": ["foo", "bar"]}, "users": {"type": "ANY"}}]}
 //
-// Unknown fields, values of a wrong type, and ACLs without one of their sides are errors. Mesos
-// ignores unknown fields, and so also misspelt ones. Call validate_acls() to check the result.
+// Unknown fields, values of the wrong type, and ACLs that lack their principals or objects are
+// errors. Mesos, in contrast, ignores unknown and therefore also misspelt fields. Call
+// validate_acls() to check the result.
 #pragma once
 
 #include <string_view>
@@ -14,11 +15,11 @@
 
 namespace meseta {
 
-// Errors have the position in bytes from 1 and the field, as in `column 17:
-// acls.run_tasks[0].users.type: ...`. The list has the order of the text.
+// Parses ACLs and returns them in the order of the text. An error names the byte position, counted
+// from 1, and the field, as in `column 17: acls.run_tasks[0].users.type: ...`.
 [[nodiscard]] Result<Acls> parse_acls_json(std::string_view text);
 
-// One line that parse_acls_json() reads as ACLs with the same meaning.
+// Formats the ACLs as one line of JSON, which parse_acls_json() parses into equivalent ACLs.
 [[nodiscard]] std::string acls_json(const Acls& acls);
 
 }  // namespace meseta

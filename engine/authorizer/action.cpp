@@ -22,7 +22,7 @@ constexpr auto kUser = ObjectKind::User;
 constexpr auto kPrincipal = ObjectKind::Principal;
 constexpr auto kWhole = ObjectKind::Whole;
 
-// The order is that of the enumerators.
+// The rows must be in the order of the enum Action, which is used as the index.
 constexpr std::array<Row, kActions> kRows = {{
     {Action::RegisterFrameworks, "register_frameworks", "roles", kRole},
     {Action::RunTasks, "run_tasks", "users", kUser},

@@ -1,11 +1,12 @@
-// Action is an operation that needs authorization. ObjectKind is the kind of object it applies to.
+// Action is an operation that needs authorization. ObjectKind is the kind of object to which an
+// action applies.
 //
-// Each action has the name of its list in the ACLs of Mesos 1.11: `run_tasks` has the ACLs for
-// RunTasks, with the allowed `users`. shutdown_frameworks, its name before Mesos 0.27, is accepted
-// for teardown_frameworks.
+// Each action is named after its list in the ACLs of Mesos 1.11. For example, the list `run_tasks`
+// holds the ACLs for RunTasks, and their objects are in the field `users`. `shutdown_frameworks`,
+// the name before Mesos 0.27, is accepted as an alias of `teardown_frameworks`.
 //
-// The launch of a nested container needs two permissions: one for the user of the parent container
-// and one for the user of the command, if it has its own.
+// Launching a nested container needs two permissions: one for the user of the parent container, and
+// one for the user of the command, if the command specifies a user.
 #pragma once
 
 #include <cstddef>
@@ -78,7 +79,7 @@ enum class Action : std::uint8_t {
   ViewResourceProviders,
   PruneImages,
 
-  // Mesos has neither. See Authorizer::grants().
+  // The following two actions do not exist in Mesos. See also Authorizer::grants().
   ViewNamespaces,
   ChangeNamespaces,
 };
@@ -86,21 +87,21 @@ enum class Action : std::uint8_t {
 inline constexpr std::size_t kActions = static_cast<std::size_t>(Action::ChangeNamespaces) + 1;
 
 enum class ObjectKind : std::uint8_t {
-  Role,       // A value that ends in `/%` means all roles below.
+  Role,       // A role. A value that ends in `/%` matches all roles below the named role.
   User,       // A user of the operating system.
   Principal,  // The principal of a framework, a reservation or a volume.
   Path,       // The path of an endpoint. See is_endpoint().
-  Whole,      // The action has no values. It is allowed for ANY or for NONE.
-  Namespace,  // Of services.
+  Whole,      // The action has no individual objects, so its ACLs can use only ANY or NONE.
+  Namespace,  // A namespace of services.
 };
 
 [[nodiscard]] std::string_view name_of(Action action);
 
-// The field with the objects, such as `users` for RunTasks.
+// Returns the name of the ACL field that lists the action's objects, such as `users` for RunTasks.
 [[nodiscard]] std::string_view object_field(Action action);
 [[nodiscard]] ObjectKind object_kind(Action action);
 
-// Finds an action by its name or an older name.
+// Returns the action whose ACL list has this name or former name, or nullopt if there is none.
 [[nodiscard]] std::optional<Action> action_named(std::string_view name);
 
 }  // namespace meseta

@@ -1,11 +1,11 @@
 // Approver is a prepared authorization check for one subject and one action.
 //
-// It is for repeated checks, such as for each task of a framework or each line of a page. It has
-// the ACLs that match the subject, up to the first that matches every object. A check takes time in
-// proportion to their number, and no memory.
+// Use it for repeated checks, such as one for each task of a framework or for each line of a page.
+// It keeps the ACLs that match the subject, up to the first ACL that matches every object. A check
+// takes time proportional to the number of these ACLs, and allocates no memory.
 //
-// It uses the ACLs from the time of its creation. Compare Authorizer::version() to find out whether
-// these have changed.
+// An Approver uses the ACLs that were set when it was created. Compare Authorizer::version() to
+// find out whether the ACLs have changed since then.
 #pragma once
 
 #include <utility>
@@ -22,16 +22,17 @@ namespace meseta {
 
 class Approver {
  public:
-  Approver() = default;  // Permits nothing.
+  Approver() = default;  // Creates an approver that permits nothing.
 
   [[nodiscard]] bool permits(const Object& object) const;
 
-  // Whether all of the values are permitted. If there are none, the result is that without a
-  // matching ACL.
+  // Returns true if the action is permitted for every object in `values`. For an empty list,
+  // returns the result that applies when no ACL matches.
   [[nodiscard]] bool permits_all(const std::vector<Text>& values) const;
 
-  // Whether the very same ACLs decide for both, and a policy is asked the same. Other approvers may
-  // permit the same nevertheless.
+  // Returns true if both approvers use the same ACL objects and ask the authorization policy the
+  // same question, so that they always decide alike. Approvers for which it returns false may still
+  // decide alike.
   [[nodiscard]] bool same_as(const Approver& other) const;
 
  private:
@@ -42,10 +43,11 @@ class Approver {
 
   [[nodiscard]] bool acls_permit(const Object& object) const;
 
-  ClaimScope scope_;  // Permits some objects independent of the rules.
+  ClaimScope scope_;  // The containers that the subject's claims permit, regardless of the rules.
   bool permissive_ = false;
-  Rules rules_;                   // The rules whose principals match.
-  Ref<PolicyQuestion> question_;  // Null without a policy.
+  Rules rules_;  // The action's rules whose principals match the subject.
+  // The question for the authorization policy, or null if there is no policy.
+  Ref<PolicyQuestion> question_;
 };
 
 }  // namespace meseta

@@ -1,10 +1,11 @@
-// AuthorizationPolicy is the interface of authorizers that a module adds.
+// AuthorizationPolicy is the interface through which a module adds its own authorization.
 //
-// A request is permitted if both the ACLs and the policy permit it. Without ACLs the policy decides
-// alone. It is not asked about executors, whose claims decide (claims.hpp).
+// A request is permitted only if both the ACLs and the policy permit it. If there are no ACLs, the
+// policy alone decides. The policy is not asked about requests from executors, which are authorized
+// by their claims (see claims.hpp).
 //
-// Answers are kept, and a simulation must be repeatable. So an answer must depend only on the
-// request. The master waits for it.
+// An answer must depend only on the request, because answers are cached and a simulation must be
+// repeatable. The master blocks until the policy has answered.
 #pragma once
 
 #include <optional>
@@ -15,9 +16,11 @@
 namespace meseta {
 
 struct AccessRequest {
-  std::optional<std::string_view> principal;  // None: the client has none.
-  std::string_view action;                    // The name of its list of ACLs, such as `run_tasks`.
-  // A role, user, principal or path, as in the ACLs of the action. None: any object.
+  // The caller's principal, or nullopt if the caller has none.
+  std::optional<std::string_view> principal;
+  std::string_view action;  // The action, given as the name of its ACL list, such as `run_tasks`.
+  // The role, user, principal or path to which the action applies, as in the action's ACLs. nullopt
+  // asks whether the action is permitted on all objects.
   std::optional<std::string_view> object;
 };
 
@@ -28,7 +31,8 @@ class AuthorizationPolicy {
   AuthorizationPolicy& operator=(const AuthorizationPolicy&) = delete;
   virtual ~AuthorizationPolicy() = default;
 
-  // A refusal is a failure of the policy. It denies the request.
+  // Returns whether the request is permitted. An error result means that the policy itself has
+  // failed, and the request is then denied.
   [[nodiscard]] virtual Result<bool> permits(const AccessRequest& request) const = 0;
 };
 

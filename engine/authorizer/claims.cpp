@@ -6,7 +6,8 @@ namespace meseta {
 
 namespace {
 
-// The actions of an executor on containers nested in its own. Attaching to their input is not one.
+// Returns true if an executor may perform this action on the containers nested in its own
+// container. Attaching to a container's input is not among these actions.
 bool is_of_executors(Action action) {
   switch (action) {
     case Action::LaunchNestedContainersAsUser:

@@ -1,8 +1,9 @@
-// ClaimScope is the set of containers that a subject with claims but without a principal may use.
+// ClaimScope is the set of containers that a subject may use if it has claims but no principal.
 //
-// An executor has the claim `cid`, the id of its container, and may use the containers nested in
-// it. A resource provider has the claim `cid_prefix`, and may use the containers whose ids begin
-// with it. All other actions are refused. ACLs have no effect.
+// An executor has the claim `cid`, which is the id of its container, and may use the containers
+// nested in that container. A resource provider has the claim `cid_prefix`, and may use the
+// containers whose ids begin with that prefix. All other actions are denied. ACLs do not apply to
+// these subjects.
 #pragma once
 
 #include <cstdint>
@@ -15,10 +16,10 @@ namespace meseta {
 
 class ClaimScope {
  public:
-  ClaimScope() = default;  // Contains nothing.
+  ClaimScope() = default;  // Creates an empty scope, which contains no container.
 
-  // If a claim occurs several times, the first one with a value counts. An empty value has no
-  // effect.
+  // Creates the scope that the subject's claims give it for `action`. If a claim occurs several
+  // times, the first occurrence with a value is used. An empty value gives an empty scope.
   ClaimScope(const Subject& subject, Action action);
 
   [[nodiscard]] bool contains(const Object& object) const;
@@ -32,7 +33,8 @@ class ClaimScope {
   Text claimed_;
 };
 
-// Whether the claims of the subject decide.
+// Returns true if the subject has claims but no principal, so that it is authorized by its claims
+// and not by ACLs.
 [[nodiscard]] inline bool has_claims_only(const Subject& subject) {
   return !subject.principal && !subject.claims.empty();
 }

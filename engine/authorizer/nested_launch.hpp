@@ -1,5 +1,5 @@
-// NestedLaunch is the launch of a container within another, such as a command in a task's
-// container.
+// NestedLaunch describes a request to launch a container inside another container, such as a
+// command in a task's container.
 #pragma once
 
 #include <optional>
@@ -9,13 +9,15 @@
 namespace meseta {
 
 struct NestedLaunch {
-  Text container;                    // The outermost parent container.
-  Text parent_user;                  // The user of the direct parent container.
-  std::optional<Text> command_user;  // The user of the command, if it is given.
-  bool session = false;              // It ends when the client disconnects.
+  Text container;    // The id of the outermost parent container.
+  Text parent_user;  // The user of the direct parent container.
+  // The user that runs the command, or nullopt if the request does not specify a user.
+  std::optional<Text> command_user;
+  bool session = false;  // True if the container ends when the client disconnects.
 };
 
-// Whether the subject has permission for both the parent's user and the command's user.
+// Returns true if the subject may launch under the parent container's user and, if the command has
+// a user, also as that user.
 [[nodiscard]] bool permits(const Authorizer& authorizer, const Subject& subject,
                            const NestedLaunch& launch);
 

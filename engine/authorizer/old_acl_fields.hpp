@@ -1,5 +1,5 @@
-// old_acl_fields() finds the fields of ACLs that Mesos has removed. They have no effect, as in
-// Mesos, so that ACLs for earlier releases can be used.
+// old_acl_fields() finds ACL fields that Mesos has removed. As in Mesos, these fields are accepted
+// but have no effect, so that ACLs written for earlier releases still load.
 #pragma once
 
 #include <string>
@@ -8,14 +8,18 @@
 
 namespace meseta {
 
-// What to write instead of this list of ACLs, such as `get_weights`. Empty: it is not an old one.
+// If `list` is an ACL list that Mesos has removed, such as `get_weights`, returns the name of the
+// list to use instead. Otherwise returns an empty string.
 [[nodiscard]] std::string_view replacement_of_acl_list(std::string_view list);
-// The same for a side of its ACLs, such as `resources` of `reserve_resources`.
+// If `side` is a field that Mesos has removed from the ACLs of `list`, such as `resources` in
+// `reserve_resources`, returns the name of the field to use instead. Otherwise returns an empty
+// string.
 [[nodiscard]] std::string_view replacement_of_acl_side(std::string_view list,
                                                        std::string_view side);
 
-// Each has the form `column 17: acls.get_weights: removed from Mesos and without effect; expected
-// view_roles`. Empty for invalid JSON.
+// Returns one warning for each removed field in the JSON text, in the form `column 17:
+// acls.get_weights: removed from Mesos and without effect; expected view_roles`. Returns an empty
+// list for invalid JSON.
 [[nodiscard]] std::vector<std::string> old_acl_fields(std::string_view json);
 
 }  // namespace meseta

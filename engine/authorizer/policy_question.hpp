@@ -1,4 +1,5 @@
-// PolicyQuestion is what an AuthorizationPolicy is asked for one subject and one action.
+// PolicyQuestion binds an AuthorizationPolicy to one principal and one action, so that it can be
+// asked about many objects.
 #pragma once
 
 #include <memory>
@@ -15,7 +16,8 @@ struct PolicyQuestion {
   std::optional<Text> principal;
   Action action = Action::RegisterFrameworks;
 
-  // True if there is no policy.
+  // Returns whether the policy permits the action on `object`. Returns true if there is no policy,
+  // and false if the policy fails.
   [[nodiscard]] bool permits(const std::optional<Text>& object) const {
     if (!policy) return true;
     AccessRequest request{.action = name_of(action)};

@@ -1,4 +1,5 @@
-// Rule is an ACL that is prepared for fast checks.
+// Rule is an ACL in a form that can be checked quickly. An ACL has two sides, its principals and
+// its objects. Each side has the type SOME, ANY or NONE, and is evaluated as follows:
 //
 //     check of one value    SOME               ANY    NONE
 //       matches             if it is listed    yes    yes
@@ -8,8 +9,8 @@
 //       matches             no                 yes    yes
 //       allows              no                 yes    no
 //
-// An ACL that matches on both sides decides. It permits if it allows on both. So a match permits
-// unless one side is NONE.
+// An ACL decides a request if both of its sides match. It permits the request if both sides also
+// allow it. So a matching ACL permits the request unless one of its sides is NONE.
 #pragma once
 
 #include <optional>
@@ -21,7 +22,7 @@
 
 namespace meseta {
 
-// One side of an ACL with its values sorted for binary search.
+// The principals or the objects of one ACL, sorted for binary search.
 class Names {
  public:
   Names(const Entity& entity, ObjectKind kind);
@@ -30,7 +31,8 @@ class Names {
     return type_ != Entity::Type::Some || (asked && contains(*asked));
   }
 
-  // Valid after a match.
+  // Returns true if this side permits the request. The result is meaningful only if match() has
+  // returned true.
   [[nodiscard]] bool allow() const { return type_ != Entity::Type::None; }
 
   [[nodiscard]] bool match_all() const { return type_ != Entity::Type::Some; }
@@ -39,8 +41,10 @@ class Names {
   [[nodiscard]] bool contains(const Text& name) const;
 
   Entity::Type type_;
-  std::vector<Text> names_;  // Sorted.
-  std::vector<Text> above_;  // The roles with `/%`. All roles below them match.
+  std::vector<Text> names_;  // The listed values, sorted.
+  // The roles that were listed with the suffix `/%`, without that suffix. All roles below these
+  // roles match.
+  std::vector<Text> above_;
 };
 
 struct Rule {

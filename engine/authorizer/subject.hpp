@@ -9,17 +9,20 @@
 
 namespace meseta {
 
-// An unauthenticated subject has neither a principal nor claims. If it has a principal, its claims
-// are ignored. See claims.hpp for subjects with claims only.
+// The caller whose request is authorized. An unauthenticated subject has neither a principal nor
+// claims. If a subject has a principal, its claims are ignored. See claims.hpp for subjects that
+// have only claims.
 struct Subject {
   std::optional<Text> principal;
   std::vector<Label> claims;
 };
 
-// Without a value it stands for all objects, or for an unknown one. Then no list of values matches.
+// The target of an action. An Object without a `value` stands for all objects or for an unknown
+// object, and matches only ACLs of the type ANY or NONE.
 struct Object {
-  std::optional<Text> value;  // A role, user, principal or path, by the action's ObjectKind.
-  Text container;             // The outermost container, for actions on containers.
+  // A role, user, principal or path, depending on the action's ObjectKind.
+  std::optional<Text> value;
+  Text container;  // For an action on a container, the id of the outermost container.
 };
 
 }  // namespace meseta

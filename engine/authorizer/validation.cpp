@@ -13,7 +13,7 @@ namespace meseta {
 
 namespace {
 
-// The valid values of `get_endpoints`.
+// The paths that a `get_endpoints` ACL may list.
 constexpr std::string_view kEndpoints[] = {
     "/logging/toggle", "/metrics/snapshot",    "/monitor/statistics",
     "/containers",     "/containerizer/debug", "/files/debug",
@@ -46,9 +46,10 @@ Result<void> validate_value(std::string_view value, ObjectKind kind, const AclLi
   return validate_role(value);
 }
 
-// The error begins with the rest of the field's name.
+// Checks the principals or the objects of one ACL. An error message begins with the last part of
+// the field's name, such as `.type`, and the caller prepends the first part.
 Result<void> validate_entity(const Entity& entity, ObjectKind kind, const AclLimits& limits) {
-  // A decoder can set types beyond the last.
+  // A decoded message can contain a number that is outside the enum's range.
   if (entity.type > Entity::Type::None) {
     return refuse(".type: unknown; expected SOME, ANY or NONE");
   }
@@ -83,13 +84,13 @@ Result<void> validate_acls(const Acls& acls, const AclLimits& limits) {
   if (acls.list.size() > limits.acls_max) {
     return refuse("acls: " + too_many(acls.list.size(), "ACLs", limits.acls_max));
   }
-  std::array<std::size_t, kActions> counts{};  // The number of ACLs so far for each action.
+  // For each action, the number of its ACLs seen so far.
+  std::array<std::size_t, kActions> counts{};
   std::size_t values = 0;
   for (const Acl& acl : acls.list) {
     const auto action = static_cast<std::size_t>(acl.action);
     if (action >= kActions) return refuse("acls: unknown action; expected one such as run_tasks");
     const std::size_t index = counts[action]++;
-    // Principals have the same rules as users.
     if (auto valid = validate_entity(acl.principals, ObjectKind::Principal, limits); !valid) {
       return refuse(acl_field(name_of(acl.action), index, "principals") + valid.error().message);
     }

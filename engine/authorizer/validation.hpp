@@ -1,13 +1,13 @@
-// validate_acls() is the check of access control lists before they are used. It refuses:
+// validate_acls() checks access control lists before they are used. It rejects:
 //
 //  1. ACLs that exceed the limits.
-//  2. A side of an unknown type, of type SOME without values, or of type ANY or NONE with values.
-//     Such an ACL could never match, which is probably a mistake.
+//  2. Principals or objects with an unknown type, with the type SOME but no values, or with the
+//     type ANY or NONE and also values. Such an ACL is probably a mistake.
 //  3. Empty values.
-//  4. Objects of type SOME for actions without values (ObjectKind::Whole).
+//  4. Objects of the type SOME for an action that has no individual objects (ObjectKind::Whole).
 //  5. Invalid roles, with or without `/%`, and paths that are not endpoints with authorization.
 //
-// Refusals begin with the field: `acls.run_tasks[2].users.values[0]: ...`.
+// An error message begins with the name of the field: `acls.run_tasks[2].users.values[0]: ...`.
 #pragma once
 
 #include <string_view>
@@ -20,7 +20,8 @@ namespace meseta {
 
 [[nodiscard]] Result<void> validate_acls(const Acls& acls, const AclLimits& limits = {});
 
-// Whether reading this path needs permission for get_endpoints.
+// Returns true if `path` is one of the endpoints whose access is controlled by the `get_endpoints`
+// ACLs.
 [[nodiscard]] bool is_endpoint(std::string_view path);
 
 }  // namespace meseta
