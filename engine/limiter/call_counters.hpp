@@ -1,6 +1,6 @@
-// CallCounters is the set of counters for the calls of one principal's frameworks.
+// CallCounters counts the calls made by the frameworks of one principal.
 //
-// At any time received = processed + dropped + forgotten + queued.
+// The counters always satisfy received = processed + dropped + forgotten + queued.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +10,10 @@ namespace meseta {
 struct CallCounters {
   std::uint64_t received = 0;
   std::uint64_t processed = 0;
-  std::uint64_t dropped = 0;    // Dropped because the queue was full.
-  std::uint64_t forgotten = 0;  // Dropped from the queue, as the framework resubscribed or ended.
-  std::uint64_t queued = 0;     // In the queue at present.
+  std::uint64_t dropped = 0;  // Calls that were dropped because the queue was full.
+  // Calls that were removed from the queue because their framework resubscribed or was removed.
+  std::uint64_t forgotten = 0;
+  std::uint64_t queued = 0;  // Calls that are currently in the queue.
 
   friend bool operator==(const CallCounters&, const CallCounters&) = default;
 };

@@ -63,7 +63,8 @@ bool CallLimiter::lets_through(Caller caller, Time now) const {
   return queue.calls.size == 0 && (!queue.rate || queue.rate->earliest(now) <= now);
 }
 
-// Appends a call to its queue. `due` is its due time if the queue is empty.
+// Appends a call to its principal's queue. If that queue is empty, `due` becomes the call's due
+// time.
 CallLimiter::Answer CallLimiter::wait(Caller caller, std::uint64_t call, Time due) {
   Framework& from = framework(caller);
   const Slot number = from.principal->second.queue;
@@ -131,8 +132,9 @@ CallLimiter::Turn CallLimiter::turn(Slot queue) const {
   return {of.due, waiting_[of.calls.first].arrival, queue};
 }
 
-// Removes a call from its lists. The next call in its queue is due from `due` on. The queue's entry
-// in turns_ is reused, as a new one would allocate memory for each call.
+// Removes a call from its queue and from its framework's list. `due` becomes the due time of the
+// next call in that queue. The queue's node in turns_ is reused, to avoid a memory allocation for
+// each call.
 void CallLimiter::remove(Slot slot, Time due) {
   const WaitingCall& gone = waiting_[slot];
   const Slot number = gone.queue;

@@ -1,21 +1,22 @@
-// CallLimiter is the rate limiter for calls of frameworks: a call is served, queued or dropped.
+// CallLimiter limits the rate of framework calls. It decides whether a call is served, queued or
+// dropped.
 //
 //     receive() --+-- the queue is empty, and a permit is available --> Served
 //                 +-- the queue has room --> Queued --+-- take() ----> served in order
 //                 |                                   +-- forget() --> dropped, as the framework
 //                 +-- otherwise --> Dropped                            resubscribed or ended
 //
-// Each limit has one queue, which is served in order of arrival at the rate of the limit
-// (rate_limiter.hpp). A call gets its permit when it is served, so dropping queued calls does not
-// delay later ones. Without a limit all calls are served at once. A call is a number that the
-// master chooses. The master keeps the call until it is taken or dropped, and has one alarm at
-// next().
+// Each rate limit has one queue, which is served in order of arrival at the rate of that limit (see
+// rate_limiter.hpp). A call takes its permit only when it is served, so dropping queued calls does
+// not delay later calls. Calls to which no limit applies are served immediately. The limiter knows
+// a call only by a number that the master chooses. The master keeps the call itself until it is
+// taken or dropped, and sets one alarm for the time next().
 //
-// A framework gets a warning when a call of it makes the queue reach the soft limit. There is one
-// warning for each framework until the queue was empty, its calls were dropped, or the limits were
-// set.
+// A framework gets a warning when one of its calls fills the queue to the soft limit. It is not
+// warned again until the queue has been empty, its calls have been dropped, or the limits have been
+// set again.
 //
-// Duties of the owner: `now` must never decrease. receive() must be called for all calls of a
+// The owner must ensure that `now` never decreases, and must call receive() for every call of a
 // framework except the first SUBSCRIBE of a session.
 #pragma once
 
@@ -39,43 +40,49 @@ namespace meseta {
 
 class CallLimiter {
  public:
-  using Caller = Slot;  // The number of a framework in this limiter.
+  using Caller = Slot;  // The handle that identifies a framework in this limiter.
 
   enum class Ruling : std::uint8_t { Served, Queued, Dropped };
   struct Answer {
     Ruling ruling = Ruling::Served;
-    bool warn = false;           // Warn the framework that its calls are queued.
-    Time turn;                   // When it will be served, as things are. kTimeMax if dropped.
+    bool warn = false;  // True if the framework should be warned that its calls are being queued.
+    // The time at which the call will be served if nothing changes, or kTimeMax if the call was
+    // dropped.
+    Time turn;
     std::uint32_t waiting = 0;   // The length of the queue, including this call.
-    std::uint32_t capacity = 0;  // The capacity of the queue. 0 without a limit.
+    std::uint32_t capacity = 0;  // The capacity of the queue, or 0 if no rate limit applies.
 
     friend bool operator==(const Answer&, const Answer&) = default;
   };
 
-  CallLimiter();  // Without limits.
+  CallLimiter();  // Creates a limiter that has no limits.
   CallLimiter(const CallLimiter&) = delete;
   CallLimiter& operator=(const CallLimiter&) = delete;
 
-  // Sets the limits, or refuses them as validate() does. Queued calls move to the queues of the new
-  // limits in order of arrival, even above their capacity. Calls without a limit are due at once. A
-  // changed limit counts from its latest permit on. A new limit has its first permit at once.
+  // Replaces the limits, or returns the error of validate(). Queued calls move to the queues of the
+  // new limits in order of arrival, even if this exceeds a queue's capacity. Calls to which no
+  // limit applies become due immediately. If a limit changes, its new interval is counted from its
+  // latest permit. The first permit of a new limit is available immediately.
   [[nodiscard]] Result<void> set(const RateLimits& limits, Time now);
-  [[nodiscard]] bool limits() const { return limits_; }  // Whether there are any.
+  // Returns true if at least one rate limit is set.
+  [[nodiscard]] bool limits() const { return limits_; }
 
-  // Adds a framework with this principal, which may be empty. The result is valid until leave().
-  // Call forget() before leave(). The counters of a principal exist while it has frameworks.
+  // enter() adds a framework with this principal, which may be empty, and returns a handle that is
+  // valid until leave(). Call forget() before leave(). A principal's counters exist as long as the
+  // principal has frameworks.
   [[nodiscard]] Caller enter(const Text& principal);
   void leave(Caller caller);
 
   [[nodiscard]] Answer receive(Caller caller, std::uint64_t call, Time now);
-  // Whether a call would be served at once now.
+  // Returns true if a call from this framework at `now` would be served without being queued.
   [[nodiscard]] bool lets_through(Caller caller, Time now) const;
 
-  // The time at which the next queued call is due, if there is one.
+  // Returns the time at which the next queued call is due, or nullopt if no call is queued.
   [[nodiscard]] std::optional<Time> next() const;
 
-  // Removes and returns the next call that is due. The call with the earliest due time comes first,
-  // then the one that arrived first. A queue returns at most one call for each instant.
+  // Removes and returns the next call that is due, or nullopt if none is due. Calls are ordered by
+  // due time and then by arrival. A rate-limited queue returns at most one call for each value of
+  // `now`.
   [[nodiscard]] std::optional<std::uint64_t> take(Time now);
 
   [[nodiscard]] std::uint32_t waiting(Caller caller) const {
@@ -87,7 +94,7 @@ class CallLimiter {
 
   [[nodiscard]] const CallCounters* counters(const Text& principal) const;
 
-  // Calls `visit(principal, counters)` for each, in order of names.
+  // Calls `visit(principal, counters)` for each principal, in order of name.
   template <class Visit>
   void for_each(Visit visit) const {
     for (const auto& [name, principal] : principals_) visit(name, principal.counters);
@@ -95,10 +102,13 @@ class CallLimiter {
 
  private:
   struct Queue {
-    std::optional<RateLimiter> rate;  // Absent if there is no limit.
+    // The queue's rate limit, or nullopt if the queue is unlimited.
+    std::optional<RateLimiter> rate;
     std::uint32_t capacity = 0;
-    std::uint32_t soft_limit = 0;  // 0 if there is none.
-    std::uint64_t jam = 0;         // A new number each time the queue stops being empty.
+    // The queue length at which frameworks are warned, or 0 for no warnings.
+    std::uint32_t soft_limit = 0;
+    // Identifies the current backlog. It gets a new value each time the queue becomes empty.
+    std::uint64_t jam = 0;
     CallList calls;
     Time due;  // The due time of the first call.
   };
@@ -110,14 +120,16 @@ class CallLimiter {
   struct Framework {
     std::pair<const Text, Principal>* principal = nullptr;
     CallList calls;
-    std::uint64_t warned_of = 0;  // The `jam` of the latest warning.
+    std::uint64_t warned_of = 0;  // The queue's `jam` value when this framework was last warned.
   };
-  using Turn = std::tuple<Time, std::uint64_t, Slot>;  // Due time, arrival, queue.
+  // The sort key of a queue: the due time and arrival number of its first call, then the queue's
+  // index.
+  using Turn = std::tuple<Time, std::uint64_t, Slot>;
 
   struct Queues {
     std::vector<Queue> all;
     std::map<Text, Slot> listed;
-    Slot others = 0;  // The queue for principals that are not listed.
+    Slot others = 0;  // The index of the queue for principals that are not in `listed`.
 
     [[nodiscard]] Slot of(const Text& principal) const;
   };
@@ -137,10 +149,10 @@ class CallLimiter {
   std::map<Text, Principal> principals_;
   Slots<Framework> frameworks_;
   WaitingCalls waiting_;
-  std::set<Turn> turns_;  // One for each queue that is not empty.
+  std::set<Turn> turns_;  // The non-empty queues, in the order in which they will be served.
   std::uint64_t arrivals_ = 0;
   std::uint64_t jams_ = 0;
-  Time seen_;  // The latest `now`.
+  Time seen_;  // The most recent value of `now`, kept to check that time never decreases.
 };
 
 }  // namespace meseta

@@ -1,7 +1,7 @@
-// CallList is a linked list of queued calls, from which each can be removed in constant time.
+// CallList is an intrusive linked list of queued calls. Any call can be removed in constant time.
 //
-// A queued call is in two lists: that of its queue and that of its caller. The links are in the
-// calls.
+// A queued call is in two lists: the list of its queue and the list of its framework. The links of
+// both lists are stored in the call.
 #pragma once
 
 #include <cstdint>
@@ -16,8 +16,8 @@ struct CallLink {
 };
 
 struct WaitingCall {
-  std::uint64_t call = 0;     // The number that the owner chose.
-  std::uint64_t arrival = 0;  // Grows with each queued call.
+  std::uint64_t call = 0;     // The number by which the limiter's owner identifies the call.
+  std::uint64_t arrival = 0;  // A sequence number that gives the order in which calls were queued.
   Slot queue = kNoSlot;
   Slot caller = kNoSlot;
   CallLink in_queue;

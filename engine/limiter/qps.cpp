@@ -40,7 +40,7 @@ Result<Duration> parse_qps(std::string_view text) {
   constexpr std::string_view kTooLarge = "is too large; at most 1000000000 calls per second";
   constexpr std::string_view kTooSmall =
       "is too small; at least 0.000277777777777778, a call per hour";
-  // With these bounds all products below fit: 10^9 * 10^21.
+  // These bounds keep all products below within 10^9 * 10^21, which fits into 128 bits.
   if (decimal->point > 10) return refuse_it(kTooLarge);
   if (decimal->point < -3) return refuse_it(kTooSmall);
   std::uint64_t mantissa = 0;

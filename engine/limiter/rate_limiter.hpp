@@ -1,4 +1,4 @@
-// RateLimiter is a source of permits with a minimum interval between them.
+// RateLimiter hands out permits with a minimum interval between them.
 //
 // The first permit is available at once. Idle time is not saved up for later bursts:
 //
@@ -6,11 +6,11 @@
 //     time     --+----+-+---------------------+--->        interval = |--------|
 //     permit     A        B        C          D
 //
-// So any window of length w has at most w / interval + 1 permits. The only state is the instant of
-// the latest permit. A queue should acquire each permit when it is due, at earliest(), as a permit
-// that was acquired in advance cannot be returned.
+// So any time window of length w contains at most w / interval + 1 permits. The only state is the
+// time of the latest permit. A queue should acquire each permit only when it is due, at earliest(),
+// because a permit that was acquired in advance cannot be returned.
 //
-// Duties of the owner: `now` must never decrease, and permits must not be acquired more than
+// The owner must ensure that `now` never decreases, and must not acquire permits more than
 // kPermitAheadMax in advance.
 #pragma once
 
@@ -23,27 +23,30 @@ namespace meseta {
 inline constexpr Duration kRateIntervalMin = nanoseconds(1);
 inline constexpr Duration kRateIntervalMax = hours(1);
 
-// The time of a million permits at the slowest rate.
+// How far in advance a permit may be acquired: the time that a million permits take at the slowest
+// rate.
 inline constexpr Duration kPermitAheadMax = kRateIntervalMax * 1'000'000;
 
 class RateLimiter {
  public:
-  // The interval is from kRateIntervalMin to kRateIntervalMax.
+  // `interval` must be between kRateIntervalMin and kRateIntervalMax, inclusive.
   explicit RateLimiter(Duration interval);
 
-  // The instant of the next permit, not before `now`. Does not acquire it.
+  // Returns the time of the next permit, which is `now` or later, without acquiring the permit.
   [[nodiscard]] Time earliest(Time now) const;
 
-  // Acquires that permit and returns its instant.
+  // Acquires the next permit and returns its time, which may be later than `now`.
   Time acquire(Time now);
 
-  // The new interval also applies between the latest permit and the next.
+  // Changes the interval. The new interval already applies between the latest permit and the next
+  // permit.
   void set_interval(Duration interval);
   [[nodiscard]] Duration interval() const { return interval_; }
 
  private:
   Duration interval_;
-  std::optional<Time> latest_;  // The latest permit.
+  // The time of the latest permit, or nullopt before the first permit.
+  std::optional<Time> latest_;
 };
 
 }  // namespace meseta

@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-// Returns the capacity to add to the sum, which is 0 without a limit.
+// Checks one rate limit and returns the capacity of its queue. Returns 0 if `interval` is empty,
+// because calls are then never queued.
 Result<std::uint64_t> validate_limit(const std::string& prefix,
                                      const std::optional<Duration>& interval,
                                      const std::optional<std::uint32_t>& capacity) {

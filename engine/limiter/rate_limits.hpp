@@ -1,4 +1,5 @@
-// validate() is the check of RateLimits. Their bounds and their JSON form are here, too.
+// This file defines the bounds of RateLimits, and the functions that validate rate limits and parse
+// them from JSON.
 #pragma once
 
 #include <cstddef>
@@ -10,22 +11,28 @@
 
 namespace meseta {
 
-inline constexpr std::uint32_t kCapacityDefault = 10'000;  // Calls.
+// The default number of calls that the queue of a rate limit can hold.
+inline constexpr std::uint32_t kCapacityDefault = 10'000;
 inline constexpr std::uint32_t kCapacityMax = 1'000'000;
-inline constexpr std::uint64_t kCapacitySumMax = 10'000'000;  // The sum of all capacities.
-inline constexpr std::size_t kRateLimitsMax = 10'000;         // The most listed principals.
+// The maximum sum of the capacities of all queues.
+inline constexpr std::uint64_t kCapacitySumMax = 10'000'000;
+// The maximum number of principals that can have their own limit.
+inline constexpr std::size_t kRateLimitsMax = 10'000;
 inline constexpr std::size_t kPrincipalBytesMax = 255;
 
-// Refusals begin with the field as in Mesos: `limits[1].qps: ...`.
+// Checks that the limits are within their bounds. An error message begins with the field's name in
+// Mesos, as in `limits[1].qps: ...`.
 [[nodiscard]] Result<void> validate(const RateLimits& limits);
 
-// Reads the JSON form of Mesos' flag `rate_limits`, with one more field, `soft_limit_percent`:
+// Parses the JSON format of the Mesos flag `rate_limits`, extended by the field
+// `soft_limit_percent`:
 //
 //     {"limits":[{"principal":"foo","qps":55.5,"capacity":100000},{"principal":"bar"}],
 //      "aggregate_default_qps":33.3,"aggregate_default_capacity":1000}
 //
-// Unknown fields, values of a wrong type and limits that validate() refuses are errors. They begin
-// with the field. Errors about a single value have `column N: ` before it.
+// Unknown fields, values of the wrong type, and limits that validate() rejects are errors. An error
+// message begins with the field's name, preceded by `column N: ` if the error is about a single
+// value.
 [[nodiscard]] Result<RateLimits> parse_rate_limits_json(std::string_view text);
 
 }  // namespace meseta

@@ -14,7 +14,8 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-// Reads field by field and keeps the first error. Values that are read after it are not used.
+// Converts parsed JSON into RateLimits. It records only the first error, and the result is invalid
+// after an error.
 class RateLimitsReader {
  public:
   RateLimits read(const JsonValue& json);
@@ -28,7 +29,8 @@ class RateLimitsReader {
         TextCursor::refuse_at(json.column, field.empty() ? what : field + ": " + what).value();
   }
 
-  // Whether the value is an object with known fields only.
+  // Returns true if `json` is an object that has only `known` fields, and records an error
+  // otherwise.
   bool expect_object(const JsonValue& json, const std::string& name,
                      std::initializer_list<std::string_view> known);
   RateLimit read_limit(const JsonValue& json, const std::string& name);
@@ -75,7 +77,8 @@ std::optional<Duration> RateLimitsReader::interval(const JsonValue& object,
   return std::nullopt;
 }
 
-// Refuses only numbers that do not fit. validate() checks the other bounds.
+// Reads the field `key` as a whole number. Only numbers that do not fit into 32 bits are out of
+// range here, because validate() checks the other bounds.
 std::optional<std::uint32_t> RateLimitsReader::count(const JsonValue& object,
                                                      const std::string& prefix,
                                                      std::string_view key) {

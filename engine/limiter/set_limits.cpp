@@ -8,9 +8,11 @@ namespace meseta {
 
 namespace {
 
-constexpr Slot kUnlimited = 0;  // The queue of all calls without a limit.
+// The index of the queue for all calls to which no rate limit applies.
+constexpr Slot kUnlimited = 0;
 
-// Rounded up, so that there is a warning for a capacity of 1, too.
+// Returns `percent` percent of `calls`. The result is rounded up, so that even a queue with a
+// capacity of 1 has a soft limit.
 std::uint32_t percent_of(std::uint32_t calls, std::uint32_t percent) {
   return static_cast<std::uint32_t>((std::uint64_t{calls} * percent + 99) / 100);
 }
@@ -22,7 +24,8 @@ Slot CallLimiter::Queues::of(const Text& principal) const {
   return found == listed.end() ? others : found->second;
 }
 
-// A new limit keeps the latest permit of `old`, if that had a limit.
+// Creates an empty queue. If it replaces the rate-limited queue `old`, it inherits the time of that
+// queue's latest permit.
 CallLimiter::Queue CallLimiter::make_queue(std::optional<Duration> interval,
                                            std::optional<std::uint32_t> capacity, const Queue* old,
                                            std::uint32_t soft_limit_percent) {
