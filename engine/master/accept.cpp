@@ -20,7 +20,7 @@ bool launches(const Operation& operation) {
          std::holds_alternative<Operation::LaunchGroup>(operation.content);
 }
 
-// Launches without tasks do not count.
+// Returns true if the call has any operation other than a launch without tasks.
 bool asks_for_something(const Accept& call) {
   return std::any_of(call.operations.begin(), call.operations.end(), [](const Operation& o) {
     const auto* launch = std::get_if<Operation::Launch>(&o.content);
@@ -56,7 +56,8 @@ Bundle take_offers(State& m, const Accept& call, Slot framework) {
   return bundle;
 }
 
-// Gives back the unused resources that operations have changed, without a filter.
+// Returns to the allocator, without a filter, the resources that operations have changed and that
+// no task uses.
 void give_back_converted(State& m, Bundle& bundle, const Turn& turn) {
   Resources gone = bundle.converted;
   gone.subtract_saturating(bundle.remainder);
@@ -87,8 +88,9 @@ void take_offer(State& m, OfferTable::Number offer, Bundle& bundle) {
   ++m.stats.offers_accepted;
 }
 
-// Updates the allocator once for all tasks of the call: their resources change from offered to
-// used. A shared volume can have more uses than offers.
+// The allocator is updated once for all tasks of the call, whose resources change from offered to
+// used. Shared volumes are handled separately, because tasks can use a shared volume more often
+// than it was offered.
 void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn& turn) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   const Text& role = framework.roles[bundle.role];

@@ -1,12 +1,12 @@
-// on(Accept) is the handler of ACCEPT calls, in which a framework uses offers.
+// on(Accept) handles ACCEPT calls, in which a framework uses offers.
 //
-//     invalid offers  all offers are given back and every task is DROPPED
-//     LAUNCH          each task is sent to the agent, or is an ERROR (launch.hpp)
-//     LAUNCH_GROUP    all tasks are sent to the agent, or none
-//     RESERVE, ...    change the resources for the next operations (apply_operation.hpp)
+//     invalid offers  All offers are returned to the allocator, and every task gets TASK_DROPPED.
+//     LAUNCH          Each task is sent to the agent or gets TASK_ERROR (see launch.hpp).
+//     LAUNCH_GROUP    Either all tasks are sent to the agent, or none.
+//     RESERVE, ...    Later operations see the changed resources (see apply_operation.hpp).
 //
-// In the end the unused resources are declined. Those that operations have changed are given back
-// without a filter, so that any framework can be offered them at once.
+// Finally, the unused resources are declined. Unused resources that an operation has changed are
+// returned without a filter, so that they can be offered to any framework immediately.
 #pragma once
 
 #include <optional>
@@ -19,8 +19,9 @@ namespace meseta::master {
 
 void on(State& m, const Accept& call, Slot framework, const Turn& turn);
 
-// The first and the last step of a call that uses offers. The offer must be of the bundle's
-// framework, agent and role.
+// take_offer() moves an offer into the bundle, which is the first step of a call that uses offers.
+// The offer must have the bundle's framework, agent and role. settle() is the last step: it tells
+// the allocator which resources were used, and declines the rest.
 void take_offer(State& m, OfferTable::Number offer, Bundle& bundle);
 void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn& turn);
 

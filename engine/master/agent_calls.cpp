@@ -15,7 +15,7 @@ namespace meseta::master {
 
 namespace {
 
-// Refuses unknown agents.
+// Returns an error if the agent is not in the registry.
 Result<void> check_agent(const State& m, AgentId agent) {
   if (m.registry.agent(agent) != nullptr) return {};
   if (!agent.valid()) return refuse("agent: missing; expected the id of an agent");
@@ -32,13 +32,15 @@ void stage_agent_call(State& m, const Call& call, Fact record, const Turn& turn)
 }
 
 void withhold(State& m, Slot slot, const Turn& turn) {
-  if (m.agents[slot].state != AgentState::Registered) return;  // It is not offered anyway.
+  // An agent that is not registered gets no offers anyway.
+  if (m.agents[slot].state != AgentState::Registered) return;
   rescind_offers_of_agents(m, {&slot, 1}, turn);
   rescind_inverse_offers_of_agents(m, {&slot, 1}, turn);
   m.allocator->deactivate_agent(m.agents[slot].id);
 }
 
-// The clock of an earlier leader may have been ahead.
+// Returns the time at which the agent's drain began. The result is capped at `now`, because the
+// clock of an earlier leader may have been ahead.
 Time start_of_drain(const Registry::Agent& known, Time now) {
   return known.draining_since == Time{} ? now : std::min(known.draining_since, now);
 }
@@ -79,7 +81,8 @@ void on_durable(State& m, const AgentReactivated& record, const Turn& turn) {
   disarm_drain(m, slot, turn);
   rescind_drain_offers(m, slot, turn);
   if (agent.state != AgentState::Registered) return;
-  // A drained agent refuses tasks, too, until it gets this message.
+  // Send this even if the drain has finished, because a drained agent refuses tasks until it gets
+  // this message.
   turn.out.send(agent.session, Drain{.over = true});
   m.allocator->activate_agent(agent.id, turn.now);
 }
@@ -92,14 +95,15 @@ void on_durable(State& m, const AgentDraining& record, const Turn& turn) {
   if (!std::exchange(m.agents[slot].draining, true)) {
     m.agents[slot].draining_since = start_of_drain(*known, turn.now);
   }
-  ask_to_leave(m, slot, turn);  // Before the inverse offers for maintenance are rescinded.
+  // This must happen before withhold() rescinds the inverse offers for maintenance.
+  ask_to_leave(m, slot, turn);
   withhold(m, slot, turn);
   if (m.agents[slot].state != AgentState::Registered) return;
   drain_again(m, slot, turn);
 }
 
 void on_durable(State& m, const AgentDrained& record, const Turn& turn) {
-  // The agent may have been reactivated in the meantime.
+  // The agent may have been reactivated while the record was being stored.
   const Registry::Agent* const known = m.registry.agent(record.agent);
   if (known == nullptr || !known->drained) return;
   if (known->drain->mark_gone) persist(m, AgentGone{record.agent}, turn);
@@ -110,7 +114,7 @@ void recover_wishes(State& m, Slot slot, const Turn& turn) {
   const Registry::Agent& known = *m.registry.agent(agent.id);
   agent.draining = known.drain && !known.drained;
   agent.draining_since = start_of_drain(known, turn.now);
-  // The previous master did not complete this.
+  // The previous leader finished the drain, but did not get to mark the agent as gone.
   if (known.drained && known.drain->mark_gone) persist(m, AgentGone{agent.id}, turn);
 }
 

@@ -1,4 +1,5 @@
-// on(DrainAgent) is one of the handlers of operator calls about a single agent.
+// The functions in this file handle the operator calls that deactivate, reactivate or drain a
+// single agent, or mark it as gone.
 //
 //     active <--reactivate-- deactivated <--deactivate-- active     not offered, its tasks continue
 //        ^                                                  |
@@ -6,8 +7,9 @@
 //                           |
 //                           +--mark_gone--> gone                     it may never register again
 //
-// Each state is stored before it takes effect, so it survives failovers and restarts of the agent.
-// An agent is drained when its frameworks have acknowledged the final updates of all its tasks.
+// Each state is stored before it takes effect, so it survives master failovers and agent restarts.
+// An agent counts as drained when the frameworks have acknowledged the terminal updates of all its
+// tasks.
 #pragma once
 
 #include "engine/event/operator_calls.hpp"
@@ -26,11 +28,14 @@ void on_durable(State& m, const AgentReactivated& record, const Turn& turn);
 void on_durable(State& m, const AgentDraining& record, const Turn& turn);
 void on_durable(State& m, const AgentDrained& record, const Turn& turn);
 
-// Called on election for each agent in the registry.
+// Restores an agent's drain state from the registry. It is called after an election for each agent
+// in the registry.
 void recover_wishes(State& m, Slot agent, const Turn& turn);
-// Called when the agent has registered. Repeats the order to drain, if there is one.
+// Sends the drain request again if the agent is draining. It is called when the agent has
+// registered.
 void drain_again(State& m, Slot agent, const Turn& turn);
-// Called when the agent may have lost its last task.
+// Marks a draining agent as drained if it has no tasks and no operations left. It is called
+// whenever the agent's last task may have been removed.
 void check_drained(State& m, Slot agent, const Turn& turn);
 
 }  // namespace meseta::master

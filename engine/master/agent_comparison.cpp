@@ -30,8 +30,9 @@ namespace {
 
 using Running = RegisterAgent::Running;
 
-// The agent waits for the acknowledgement of this update. Until then the framework gets no newer
-// one.
+// Copies into `record` the update, if any, for which the agent is still waiting for an
+// acknowledgement. The framework gets no newer update of the task until it has acknowledged that
+// update.
 void note_waiting(TaskRecord& record, const Running& running) {
   if (!running.status_uuid.valid()) return;
   record.status_uuid = running.status_uuid;
@@ -62,7 +63,8 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
   if (running.details) m.details[task] = running.details;
   if (owner.is_namespace() && is_terminal(running.state)) {
     keep_room_of(m, task);
-    // An executor that has ended is not reported, so its last task stands for it.
+    // Agents do not report executors that have ended. So keep the executor's resources when the
+    // last task of its group is added.
     if (info.group && info.group->tasks.back() == info.name) {
       keep_room_of(m, {.info = info.executor,
                        .agent = agent,
@@ -70,9 +72,10 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
                        .role = m.tasks[task].role});
     }
   }
-  // If earlier updates of an ended task still wait, the agent tells them and the end in order.
+  // Tell the framework that the task is reachable again. Skip this if the task has ended but
+  // earlier updates are still pending, because the agent then sends all of them in order.
   if (was_given_up && is_terminal(running.state) == is_terminal(m.tasks[task].told())) {
-    // Many recorded histories have this text, and another one would change their digests.
+    // Do not change this text. Many recorded histories contain it, and their digests would change.
     tell_of(m, task, m.tasks[task].told(), StatusReason::AgentReregistered, Text("Agent is back"),
             turn);
   }
@@ -85,7 +88,9 @@ void repeat_kill(State& m, Slot task, const Turn& turn) {
   turn.out.send(m.agents[record.agent].session, std::move(kill));
 }
 
-// The end of a listed executor may be on its way. It would free the resources of a new one.
+// Returns true if the task has an executor that the agent's registration does not list, so that the
+// launch must start it. A listed executor is never started again, because a report of its exit may
+// be in flight and would release the resources of the new executor.
 bool starts_executor(const RegisterAgent& message, FrameworkId framework, const TaskInfo& task) {
   const auto is_its = [&](const RegisterAgent::Hosted& one) {
     return one.framework == framework && one.executor->name == task.executor->name;
@@ -93,8 +98,9 @@ bool starts_executor(const RegisterAgent& message, FrameworkId framework, const 
   return task.executor && std::none_of(message.executors.begin(), message.executors.end(), is_its);
 }
 
-// Handles a task that the agent did not report. The agent itself sends the final update, as it
-// repeats updates until they are acknowledged.
+// Handles a task that the master knows but the agent did not report. If the task is neither
+// launched again nor terminal, it is added to `missed`. The agent then sends the terminal update,
+// because only the agent resends updates until they are acknowledged.
 void handle_unreported(State& m, Slot task, const RegisterAgent& message, MissedTasks& missed,
                        const Turn& turn) {
   TaskRecord& record = m.tasks[task];
@@ -121,8 +127,9 @@ void handle_unreported(State& m, Slot task, const RegisterAgent& message, Missed
   remove_task(m, task, turn.now);
 }
 
-// Adds tasks that ended before this master's election. The master knows later ones itself. Their
-// order is unknown, so the first ones are kept.
+// Adds the tasks that an agent reports as completed before this master's election. The master
+// already knows tasks that ended later. If a framework has too many, the first ones reported are
+// kept, because the order in which they ended is unknown.
 void add_completed_tasks(State& m, const std::vector<CompletedTask>& completed) {
   const std::uint32_t most = m.options.completed_tasks_per_framework_max;
   for (const CompletedTask& task : completed) {
@@ -145,7 +152,7 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
     }
     const Slot task = m.tasks.find(framework, running.task->name);
     if (task == kNoSlot) {
-      // The task has ended, and all its updates are acknowledged.
+      // Skip a task that has ended and whose updates are all acknowledged.
       if (is_terminal(running.state) && !running.status_uuid.valid()) continue;
       if (was_given_up) PROBE("master: a task of an unreachable agent returns");
       add_reported_task(m, agent, framework, running, was_given_up, turn);
@@ -153,7 +160,8 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
     }
     if (m.tasks[task].agent != agent) {
       PROBE("master: a task returns whose id is in use on another agent");
-      // The agent was unreachable, and a new task with this name runs on another agent.
+      // While this agent was unreachable, a new task with the same name was launched on another
+      // agent. Kill the old task.
       turn.out.send(m.agents[agent].session, KillTask{running.framework, running.task->name});
       continue;
     }

@@ -46,7 +46,8 @@ constexpr Fate kGone{TaskState::GoneByOperator, StatusReason::AgentRemovedByOper
 void remove_work(State& m, Slot agent, const Fate& fate, const Turn& turn) {
   const Text message(fate.message);
   m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) {
-    // For an ended task the framework got the update, or gets it when the agent reregisters.
+    // A task that has already ended needs no further update. Its framework has the terminal update,
+    // or gets it when the agent reregisters.
     if (!is_terminal(m.tasks[task].state)) {
       tell_of(m, task, fate.state, fate.reason, message, turn);
     }
@@ -58,7 +59,8 @@ void remove_work(State& m, Slot agent, const Fate& fate, const Turn& turn) {
   give_up_operations(m, agent, fate.operations, message, turn);
 }
 
-// Removes the agent from the allocator and tells all frameworks.
+// Removes the agent's tasks, removes the agent from the allocator, and notifies all connected
+// frameworks.
 void remove_agent(State& m, Slot slot, const Fate& fate, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   if (agent.watched) turn.out.unwatch(agent.node);
@@ -94,7 +96,8 @@ void tell_unreachable_tasks_gone(State& m, AgentId agent, const Turn& turn) {
   }
 }
 
-// Later messages from the agent's process do not count for this agent.
+// Unlinks the agent from its process, so that later events from that process are not attributed to
+// this agent.
 void forget_process(State& m, Slot slot) {
   const NodeId node = std::exchange(m.agents[slot].node, {});
   if (node.valid()) m.agents.by_node.erase(node);
@@ -108,7 +111,8 @@ void release(State& m, Slot slot) {
   m.agents.release(slot);
 }
 
-// Messages from the agent are ignored until the record is durable. It will repeat them.
+// Disconnects the agent and stores the record that marks it unreachable. Messages from the agent
+// are ignored until the record is durable, and the agent will resend them.
 void store_unreachable(State& m, const AgentUnreachable& record, const Turn& turn) {
   const Slot slot = m.agents.find(record.agent);
   end_session(m, slot, turn);
@@ -117,8 +121,8 @@ void store_unreachable(State& m, const AgentUnreachable& record, const Turn& tur
   persist(m, record, turn);
 }
 
-// Removes the oldest unreachable agent if there are too many. If it reregisters now, it must repeat
-// the message.
+// Removes the agent that has been unreachable for the longest time, if there are too many
+// unreachable agents. If that agent tries to reregister during the removal, it has to retry.
 void forget_oldest(State& m, const Turn& turn) {
   const auto& unreachable = m.registry.unreachable();
   if (unreachable.size() <= m.options.unreachable_agents_max) return;
@@ -154,7 +158,8 @@ void enter(State& m, Slot slot, AgentState state) {
 void disconnect_agent(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   agent.session = SessionId{};
-  if (agent.state != AgentState::Registered) return;  // Records are completed without a session.
+  // A registry write that is in progress for the agent completes even without a session.
+  if (agent.state != AgentState::Registered) return;
   enter(m, slot, AgentState::Disconnected);
   rescind_offers_of_agents(m, {&slot, 1}, turn);
   rescind_inverse_offers_of_agents(m, {&slot, 1}, turn);
@@ -192,11 +197,13 @@ void replace_agent_at(State& m, const AgentInfo& fresh, const Turn& turn) {
   for (const AgentId id : m.disconnected) {
     const Slot slot = m.agents.find(id);
     const AgentInfo& old = *m.agents[slot].info;
-    // Agents on different machines can have the same private address.
+    // Compare the hostname too, because agents on different machines can have the same private
+    // address.
     if (old.ip == fresh.ip && old.port == fresh.port && old.hostname == fresh.hostname)
       there.push_back(slot);
   }
-  // The agents of one process share its address, but each has its own ports.
+  // Several agents in one process share an address, but have different port resources. So the match
+  // must be unique, and the resources must be equal.
   if (there.size() != 1 || m.agents[there[0]].info->resources != fresh.resources) return;
   const AgentId id = m.agents[there[0]].id;
   disarm_agent(m, there[0], turn);
@@ -252,7 +259,7 @@ void on_durable(State& m, const AgentGone& record, const Turn& turn) {
   if (agent.session.valid()) turn.out.send(agent.session, ShutdownAgent{Text(kAgentIsGone), true});
   end_session(m, slot, turn);
   disarm_agent(m, slot, turn);
-  // If the agent was unreachable, frameworks have been told of its failure before.
+  // If the agent was unreachable, the frameworks have already been notified of its failure.
   const bool given_up = agent.state == AgentState::Unreachable;
   ++m.stats.agents_gone;
   tell_unreachable_tasks_gone(m, agent.id, turn);

@@ -13,7 +13,8 @@ void arm_run(State& m, const Turn& turn) {
   const Time next = m.kept_room.empty() ? m.allocator->next_run(turn.now).value_or(kTimeMax)
                                         : m.elected + kDeclarationWait;
   if (next == m.run_armed) return;
-  // The run is due, and its alarm is set already.
+  // The allocation run is due and its alarm is already due too, so there is no need to set it
+  // again.
   if (next <= turn.now && m.run_armed <= turn.now) return;
   m.run_armed = next;
   if (next == kTimeMax) return turn.disarm(AlarmKind::Run, 0);

@@ -19,7 +19,7 @@ class NoMatchers final : public TextMatchers {
 }  // namespace
 
 TextMatchers& matchers_of(const MasterOptions& options) {
-  static NoMatchers none;  // It has no state.
+  static NoMatchers none;  // All masters can share this object, because it has no state.
   return options.text_matchers ? *options.text_matchers : none;
 }
 

@@ -1,5 +1,5 @@
-// compile_constraints() is one of the functions that prepare the descriptions of frameworks and
-// agents for the allocator.
+// The functions in this file convert the descriptions of frameworks and agents into the form that
+// the allocator needs.
 #pragma once
 
 #include <memory>
@@ -12,11 +12,13 @@
 
 namespace meseta::master {
 
-// Those of the options, or some that refuse each regex.
+// Returns the regex compiler that is set in `options`. If none is set, returns a compiler that
+// rejects every regex.
 [[nodiscard]] TextMatchers& matchers_of(const MasterOptions& options);
 
-// Null if the framework has no constraints. Refuses invalid constraints, invalid regexes, and
-// constraints for roles that the framework does not have.
+// Compiles the framework's offer constraints into a filter, or returns null if it has no
+// constraints. Returns an error for invalid constraints, invalid regexes, and constraints for roles
+// that the framework does not have.
 [[nodiscard]] Result<std::shared_ptr<ConstraintFilter>> compile_constraints(
     const FrameworkInfo& info, const MasterOptions& options);
 

@@ -19,8 +19,8 @@ namespace {
 constexpr std::uint32_t kTasksOfJobPartMax = 1U << 20U;
 
 struct Pool {
-  std::vector<Bundle> bundles;  // One for each agent.
-  bool whole = true;            // Each offer was valid.
+  std::vector<Bundle> bundles;  // The call's offers, combined into one bundle per agent.
+  bool whole = true;            // True if every offer in the call was valid.
 };
 
 Pool pool_offers(State& m, const Allot& call, Slot framework) {
@@ -44,7 +44,8 @@ Pool pool_offers(State& m, const Allot& call, Slot framework) {
   return pool;
 }
 
-// The tasks of a part on one agent, as one task. Null if the part is not valid.
+// Returns one task description whose resources are the sum of the tasks that `asked` puts on each
+// agent. Returns null if `asked` is invalid.
 Ref<TaskInfo> joined_tasks(const AllotmentPart& asked) {
   if (!asked.task || asked.task->executor || asked.task->group ||
       asked.tasks > kTasksOfJobPartMax ||
@@ -87,7 +88,8 @@ bool hold_part(State& m, Pool& pool, const AllotmentPart& asked, std::uint32_t n
   return true;
 }
 
-// Returns false if the framework has none of these tasks there.
+// Ends the tasks that `asked` names on its `nth` agent. Returns false if the framework has none of
+// these tasks on that agent.
 bool end_part(State& m, Slot framework, const EndAllotment& call, const AllotmentPart& asked,
               std::size_t nth, Time now) {
   const Slot agent = m.agents.find(asked.agents[nth]);

@@ -44,7 +44,8 @@ void announce_update(State& m, Slot task, const StatusUpdate& status) {
   StatusUpdate& kept = add_task_news(m, MasterNews::Kind::TaskUpdated, task, status.state).status;
   kept = status;
   kept.latest_state = m.tasks[task].state;
-  kept.details = lasting(status.details);  // The data are for the framework alone.
+  // Strip the update's data, which only the framework may see.
+  kept.details = lasting(status.details);
 }
 
 void announce_state(State& m, Slot task, TaskState state, StatusReason reason, Time now) {

@@ -61,7 +61,8 @@ Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Oper
   return conversion;
 }
 
-// Returns `from` with all uses of its shared volumes, after rescinding the other offers of these.
+// Rescinds all other offers of the shared volumes in `from`. Returns `from` with the use count of
+// each shared volume set to the number of copies in the bundle.
 Resources all_of(State& m, const Bundle& bundle, const Resources& from, const Turn& turn) {
   Resources all = from.non_shared();
   for (Resource volume : from.shared().list()) {
@@ -112,7 +113,8 @@ void drop_operation(State& m, Slot framework, AgentId agent, const Operation& op
                          .message = Text(why)};
   if (!operation.id.empty()) return tell_outcome(m, framework, status, turn);
   if (!m.keeps_news) return;
-  // The framework expects no answer. On no session the status reaches only observers.
+  // The operation has no id, so the framework expects no answer. Send the status without a session,
+  // so that only observers of the master see it.
   status.message =
       Text(std::string(kOperationTypes[operation.content.index()]) + ": " + std::string(why));
   turn.out.send(SessionId{}, OperationUpdateForward{std::move(status)});

@@ -1,8 +1,9 @@
-// apply_operation() is the handler of RESERVE, CREATE and similar operations in an ACCEPT call.
+// apply_operation() handles RESERVE, CREATE and the other operations on resources in an ACCEPT
+// call.
 //
-// The next operations of the call can use the result at once. The master does not wait for the
-// agent, which receives operations and tasks in their order. An invalid operation changes nothing,
-// and the next one is still applied.
+// Later operations of the same call can use the result immediately. The master does not wait for
+// the agent, because the agent receives operations and tasks in order. An invalid operation changes
+// nothing, and the following operations are still applied.
 #pragma once
 
 #include <string_view>
@@ -14,7 +15,8 @@ namespace meseta::master {
 
 void apply_operation(State& m, Bundle& bundle, const Operation& operation, const Turn& turn);
 
-// Refuses an operation. The framework is told why if the operation has an id.
+// Rejects an operation. If the operation has an id, the framework gets an error status with the
+// reason `why`.
 void drop_operation(State& m, Slot framework, AgentId agent, const Operation& operation,
                     std::string_view why, const Turn& turn);
 

@@ -10,13 +10,14 @@ namespace meseta::master {
 
 namespace {
 
-// Checks an action on all objects of its kind.
+// Checks that the principal may perform `action` on all objects. `what` describes the action in the
+// error message.
 Result<void> authorize(const State& m, const Text& principal, Action action, const char* what) {
   if (m.authorizer.permits(subject_of(principal), action, {})) return {};
   return refuse("Not authorized to " + std::string(what));
 }
 
-// Checks an action on the `role` of each entry.
+// Checks that the principal may perform `action` on the `role` of each entry in `list`.
 template <class List>
 Result<void> authorize_each(const State& m, const Text& principal, Action action, const char* what,
                             const List& list) {
@@ -28,7 +29,8 @@ Result<void> authorize_each(const State& m, const Text& principal, Action action
   return {};
 }
 
-// The object is the framework's principal. An unknown framework has none.
+// Returns true if `principal` may tear down the framework. The ACL's object is the framework's own
+// principal, and has no value if the framework is unknown or has no principal.
 bool may_tear_down(const State& m, FrameworkId id, const Text& principal) {
   const Slot slot = m.frameworks.find(id);
   Object object;

@@ -1,12 +1,13 @@
-// authorize() is the check whether the principal of a call may make it.
+// The functions in this file check whether the principal of a call is allowed to make that call.
 //
 // A framework needs permission for each of its roles when it subscribes, and for the user of each
-// task. The calls of an operator are authorized before they are validated, so that a refusal
-// reveals nothing. Each operator call has an overload here. Without one the code does not compile.
+// task. An operator's call is authorized before it is validated, so that an error reveals nothing
+// to an unauthorized caller. Every operator call must have an overload of authorize(), or the code
+// does not compile.
 //
-// Mesos has no actions for two of these calls. Updating the whitelist deactivates some agents and
-// reactivates others, so it needs both permissions. Updating the rate limits needs permission to
-// update the quotas of all roles.
+// Two of these calls have no action in Mesos. Updating the whitelist deactivates some agents and
+// reactivates others, so it needs both of these permissions. Updating the rate limits needs
+// permission to update the quotas of all roles.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -23,12 +24,14 @@ namespace meseta::master {
 
 [[nodiscard]] Result<void> authorize_roles(const State& m, const FrameworkInfo& info);
 
-// The executor's user, or that of the framework.
+// Returns the executor's user, or the framework's user if the executor specifies none.
 [[nodiscard]] const Text& user_of(const FrameworkInfo& framework, const ExecutorInfo& executor);
-// The task's user, or that of its executor, or that of the framework.
+// Returns the user that the task runs as: the task's own user if it has one, otherwise its
+// executor's user, otherwise the framework's user.
 [[nodiscard]] const Text& user_of(const FrameworkInfo& framework, const TaskInfo& task);
 
-// Checks the user of the task and that of its executor, if it has one of its own or from its group.
+// Checks that the framework may run tasks as the task's user and as the user of `executor`.
+// `executor` is the executor of the task or of its group, or null if there is none.
 [[nodiscard]] Result<void> authorize_launch(State& m, Slot framework, const TaskInfo& task,
                                             const Ref<ExecutorInfo>& executor);
 
@@ -42,7 +45,7 @@ namespace meseta::master {
 [[nodiscard]] Result<void> authorize(const State& m, const StartMaintenance& call);
 [[nodiscard]] Result<void> authorize(const State& m, const StopMaintenance& call);
 [[nodiscard]] Result<void> authorize(const State& m, const TeardownFramework& call);
-// Requires permission to tear down the framework.
+// Killing a framework's task requires the permission to tear down that framework.
 [[nodiscard]] Result<void> authorize(const State& m, const KillFrameworkTask& call);
 [[nodiscard]] Result<void> authorize(const State& m, const OperateOnAgent& call);
 [[nodiscard]] Result<void> authorize(const State& m, const DeactivateAgent& call);

@@ -1,4 +1,4 @@
-// Batches is a collection of offers for many frameworks, sent as one message to each.
+// Batches collects offers for many frameworks, and sends each framework its offers in one message.
 #pragma once
 
 #include <cstdint>
@@ -9,19 +9,22 @@
 
 namespace meseta::master {
 
-// `Message` has a list `offers`. Messages are sent in the order in which frameworks were added.
+// `Message` must have a list member `offers`. The messages are sent in the order in which their
+// frameworks were first added.
 template <class Message>
 class Batches {
  public:
   explicit Batches(State& m) : m_(m) {}
 
-  // Announces more offers, so that the memory for a message is allocated only once.
+  // Declares that `count` more offers will be added for the framework, so that the memory for its
+  // message is allocated only once.
   void expect(Slot framework, std::uint32_t count = 1) { batch(framework).expected += count; }
 
   void add(Slot framework, typename decltype(Message::offers)::value_type offer) {
     list(framework).push_back(std::move(offer));
   }
-  // Valid until another framework is added.
+  // Returns the list of offers in the framework's message. The reference is valid until another
+  // framework is added.
   decltype(Message::offers)& list(Slot framework) {
     Batch& to = batch(framework);
     if (to.message.offers.empty()) to.message.offers.reserve(to.expected);

@@ -25,7 +25,8 @@ Check valid_field(std::string_view field, const Resources& resources) {
   return refuse(name + ": " + to_string(lent) + " is revocable; expected non-revocable resources");
 }
 
-// Calls `check(const Resource&)` for each entry. The first refusal is returned with the field.
+// Calls `check(const Resource&)` for each entry of `resources`. Returns the first error, prefixed
+// with `field` and the entry.
 template <class EntryCheck>
 Check each_entry(std::string_view field, const Resources& resources, EntryCheck&& check) {
   for (const Resource& entry : resources.list()) {
@@ -36,7 +37,8 @@ Check each_entry(std::string_view field, const Resources& resources, EntryCheck&
   return {};
 }
 
-// Adds cards to an entry of gpus, if `held` has cards.
+// For a `gpus` entry, returns the entry with specific cards assigned from `held`, if `held` has
+// cards. Any other entry is returned unchanged.
 Result<Resource> entry_named(const Resource& entry, const Resources& held) {
   if (!entry.name.is(KnownName::Gpus)) return entry;
   auto assigned = Resources(entry).assign_cards(held);
@@ -55,7 +57,8 @@ bool is_dynamic(const Resource& entry) {
   return entry.reserved() && entry.reservations->back().type == ReservationType::Dynamic;
 }
 
-// Converts each entry. `before` returns its present form without cards, `after` the new form.
+// Builds a conversion from each entry of `resources`. `before(entry)` returns the entry's current
+// form, to which GPU cards are then assigned. `after(entry, current)` returns its new form.
 template <class Before, class After>
 Result<Conversion> entry_by_entry(std::string_view field, const Resources& resources,
                                   const Resources& held, Before&& before, After&& after) {
@@ -111,7 +114,7 @@ Check may_reserve(const Resource& entry, const OperationCaller& by) {
   return {};
 }
 
-// The number of equal reservations at the beginning of two stacks.
+// Returns the length of the common prefix of two reservation stacks.
 std::size_t in_common(const ReservationStack& a, const ReservationStack& b) {
   const auto [end, other] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
   return static_cast<std::size_t>(end - a.begin());
@@ -121,7 +124,8 @@ ReservationStack stack_of(const Resource& entry) {
   return entry.reserved() ? *entry.reservations : ReservationStack{};
 }
 
-// Checks a RESERVE with a source. All entries before must have one stack, and so must those after.
+// Checks a RESERVE that has a `source`, and so replaces existing reservations. All entries of
+// `source` must have the same reservation stack, and so must all entries of `resources`.
 Check replaces(const Operation::Reserve& wanted) {
   const ReservationStack before = stack_of(wanted.source.list().front());
   const ReservationStack after = stack_of(wanted.resources.list().front());
@@ -250,7 +254,7 @@ Result<Conversion> convert(const Operation::Destroy& wanted, const OperationCall
   return conversion;
 }
 
-// A single volume whose size can change.
+// Checks that `volume` is a single persistent volume that can be resized.
 Check resizable(std::string_view field, const Resources& volume) {
   TRY(valid_field(field, volume));
   if (volume.entries() != 1) {

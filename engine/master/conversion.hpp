@@ -1,4 +1,4 @@
-// Conversion is the change of resources by an operation such as RESERVE or CREATE.
+// Conversion describes how an operation such as RESERVE or CREATE changes resources.
 //
 //     RESERVE        cpus:2            -->  cpus(eng):2    adds or replaces reservations
 //     UNRESERVE      cpus(eng):2       -->  cpus:2         removes the last reservation
@@ -7,11 +7,13 @@
 //     GROW_VOLUME    disk(eng)[v]:100, disk(eng):20  -->  disk(eng)[v]:120
 //     SHRINK_VOLUME  disk(eng)[v]:120  -->  disk(eng)[v]:100, disk(eng):20
 //
-//  1. `from` and `to` differ only in reservations and volumes.
-//  2. Only dynamic reservations change. Static ones belong to the agent.
+// Every conversion follows these rules:
+//  1. `from` and `to` differ only in their reservations and volumes.
+//  2. Only dynamic reservations change. Static reservations are part of the agent's configuration.
 //  3. Revocable resources are never converted.
 //
-// The caller must check that `from` is available. A refusal begins with the name of the field.
+// The caller must check that `from` is available. An error message begins with the name of the
+// invalid field.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -25,21 +27,28 @@ struct Conversion {
   Resources to;
 };
 
-// The caller of the operation. An operator may use any role and any principal.
+// The framework or operator that requests an operation. An operator may use any role and any
+// principal.
 struct OperationCaller {
   bool is_operator = false;
-  Text role;       // The role of the offers. Reservations must be for it or a role below it.
-  Text principal;  // The required principal of reservations and volumes.
+  // The role to which the resources were offered. A new reservation must be for this role or a role
+  // below it.
+  Text role;
+  Text principal;  // The principal that new reservations and volumes must name.
   Capabilities capabilities;
 };
 
 // The resources to which the operation is applied.
 struct OperationTarget {
-  const Resources& held;   // The available resources. `gpus` without cards get cards from these.
-  const Resources& total;  // The agent's total. A new volume needs an id that is not in use there.
+  // The resources that are available to the operation. If the operation names `gpus` without
+  // specific cards, the cards are taken from here.
+  const Resources& held;
+  // The agent's total resources. A new volume must have an id that is not used in them.
+  const Resources& total;
 };
 
-// Also refuses launches.
+// Validates an operation and returns the change of resources that it makes. Returns an error for
+// LAUNCH and LAUNCH_GROUP, which convert nothing.
 [[nodiscard]] Result<Conversion> conversion_of(const Operation& operation,
                                                const OperationCaller& caller,
                                                const OperationTarget& target);

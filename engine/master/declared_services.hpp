@@ -1,13 +1,15 @@
-// Declared services are what a master knows of the services of a namespace.
+// A namespace's scheduler declares its services to the master, which uses two of their settings:
 //
-//     at_least     limits preemption (preemption/agent_victims.hpp) and drains (spared_tasks.hpp)
-//     keeps_room   task ends --> its resources are offered to its framework, before the next run
+//     at_least     Limits preemption (preemption/agent_victims.hpp) and drains (spared_tasks.hpp).
+//     keeps_room   When a task ends, its resources are offered to its own framework before the next
+//                  allocation run.
 //
-// The framework holds such an offer until it launches the successor. Preemption can rescind it only
-// for a higher priority than the task had.
+// The framework holds such an offer until it launches the task's replacement. Preemption can
+// rescind the offer only for a priority higher than that of the ended task.
 //
-// A new leader has no declarations. For kDeclarationWait it makes no offers while it knows of ended
-// tasks of a namespace that has not declared yet, and lets none of its drains end.
+// A new leader starts without declarations, and waits up to kDeclarationWait for them. During that
+// time it makes no offers if it knows of ended tasks of a namespace that has not declared its
+// services yet, and it does not let a drain stop that namespace's tasks.
 #pragma once
 
 #include <string_view>
@@ -21,16 +23,20 @@ inline constexpr Duration kDeclarationWait = seconds(10);
 
 void on(State& m, const DeclareServices& call, Slot framework, const Turn& turn);
 
-// The service of a task or of an executor. Null if it has none.
+// Returns the declared service to which the task or executor with this name belongs, or null if
+// there is none.
 [[nodiscard]] const DeclaredService* declared_service(const FrameworkRecord& framework,
                                                       std::string_view task);
-// Whether the task is an instance that serves, and is not being killed.
+// Returns true if the task is a running service instance on a registered agent, is not being
+// killed, and passes its health check if it has one.
 [[nodiscard]] bool is_healthy_instance(const State& m, Slot task);
 
-// For a task or an executor of a namespace that has ended.
+// Sets aside the resources of a namespace's task or executor that has ended, so that they are
+// offered to the same framework first. This applies only to services with `keeps_room`.
 void keep_room_of(State& m, Slot task);
 void keep_room_of(State& m, const ExecutorRecord& executor);
-// Called after each event while there is kept room.
+// Offers the resources in State::kept_room to their frameworks. It is called after each event while
+// that list is not empty.
 void offer_kept_room(State& m, const Turn& turn);
 
 }  // namespace meseta::master

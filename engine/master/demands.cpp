@@ -22,7 +22,8 @@ std::array<Quantity, 4> part_of(const Resources& all, std::uint32_t parts) {
           Quantity{all.disk().milli / parts}, Quantity{all.gpus().milli / parts}};
 }
 
-// Null if no copy is left.
+// Marks one offered copy as launched and returns its shape, or null if no copy is left. It prefers
+// the shape whose size is `launched` divided by `parts`.
 const BundledCopies* taken_copy(Bundle& bundle, const Resources& launched,
                                 std::uint32_t parts = 1) {
   BundledCopies* taken = nullptr;

@@ -1,7 +1,9 @@
-// RequestOffers is the call that sets a demand. Here, too, launches are counted against it.
+// The functions in this file handle the RequestOffers call, which sets a framework's demand, and
+// count launches against that demand.
 //
-// Each task and each task group that is launched takes one copy of its offers, whatever its size.
-// If these have several shapes, it takes one of its own size if there is one.
+// An offer for a demand contains a number of copies of a shape. Each launched task or task group
+// uses up one copy, whatever its size. If the offers contain several shapes, it uses a copy of its
+// own size if there is one.
 #pragma once
 
 #include <span>
@@ -12,7 +14,8 @@
 
 namespace meseta::master {
 
-// What the master would refuse of this framework. Refusals begin with the field.
+// Checks a demand of this framework as the master would check it. An error message begins with the
+// name of the invalid field.
 [[nodiscard]] Result<void> validate_request(const RoleDemand& demand, const FrameworkInfo& info,
                                             const MasterOptions& options);
 
@@ -20,13 +23,15 @@ void on(State& m, const RequestOffers& call, Slot framework, const Turn& turn);
 
 void add_copies(Bundle& bundle, const OfferRecord& offer);
 void take_copy(Bundle& bundle, const Resources& launched);
-// The same for so many equal launches, which take `all` together.
+// Uses up one of the bundle's offered copies for each of `copies` equal launches. `all` is the sum
+// of their resources.
 void take_copies(Bundle& bundle, const Resources& all, std::uint32_t copies);
-// The same, and tasks without a priority get that of the shape. In room that preemption has made
-// they get at least that, or the demand could end its own tasks again and again.
+// Uses up one of the bundle's offered copies for a launch, and gives the shape's priority to each
+// of `tasks` that has no priority. If preemption freed the resources, a lower priority is raised to
+// the shape's priority too. Otherwise the demand could preempt its own tasks again and again.
 void take_copy(const State& m, Bundle& bundle, const Resources& launched,
                std::span<Ref<TaskInfo>> tasks);
-// The copies that were not taken return to the demand.
+// Returns the offered copies that were not launched to the framework's demand in the allocator.
 void settle_copies(State& m, const Bundle& bundle);
 
 }  // namespace meseta::master

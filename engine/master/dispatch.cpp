@@ -42,7 +42,8 @@ void on_next_call(State& m, const Turn& turn) {
   const std::optional<HeldCall> call = take_call(m, turn.now);
   if (!call) return;
   dispatch(m, {call->event, turn.now, turn.out, call->framework});
-  // If the framework is leaving, this may have been its last queued call.
+  // If the framework's session has ended and this was its last queued call, the disconnect takes
+  // effect here.
   if (m.frameworks[call->framework].state == FrameworkState::Leaving) {
     disconnect_framework(m, call->framework, turn);
   }
@@ -86,7 +87,8 @@ void on(State& m, const SessionClosed& report, const Turn& turn) {
   disconnect_framework(m, peer.slot, turn);
 }
 
-// The framework that made the call, if it is served now.
+// Returns the framework that made the current call if the call must be served immediately. Returns
+// kNoSlot if the call was refused, queued or dropped.
 Slot served_caller(State& m, const Turn& turn) {
   if (turn.caller != kNoSlot) return turn.caller;
   const Peer* const peer = m.sessions.find(turn.event.session);
@@ -102,7 +104,8 @@ Slot served_caller(State& m, const Turn& turn) {
   return admit(m, framework, turn) ? framework : kNoSlot;
 }
 
-// Handles a call if its framework is subscribed.
+// Handles a framework's call, provided that the framework is subscribed and its rate limit allows
+// the call.
 template <class Call>
 void on_call(State& m, const Turn& turn) {
   const Slot framework = served_caller(m, turn);
@@ -114,8 +117,8 @@ void on_call(State& m, const Turn& turn) {
   on(m, turn.event.as<Call>(), framework, turn);
 }
 
-// On an existing session SUBSCRIBE is limited like other calls. A queued one is dropped if its
-// session has ended.
+// Handles SUBSCRIBE. On a session that is already subscribed, it is rate-limited like any other
+// call. A queued SUBSCRIBE is dropped if its session has ended.
 void on_subscribe(State& m, const Turn& turn) {
   const Peer* const peer = m.sessions.find(turn.event.session);
   if (turn.caller != kNoSlot) {
@@ -127,8 +130,9 @@ void on_subscribe(State& m, const Turn& turn) {
   on(m, turn.event.as<Subscribe>(), turn);
 }
 
-// A v0 driver's repeated registration begins with this call, and should cost one call, not two.
-// Only a limited call undoes it, so it is free unless it has to keep its place behind queued calls.
+// Handles DeactivateFramework. A v0 driver sends this call before it registers again, and the pair
+// should count as one call against the rate limit. So this call bypasses the limit, unless it must
+// stay in order behind queued calls. That is safe, because only a rate-limited call can undo it.
 void on_deactivate(State& m, const Turn& turn) {
   const Peer* const peer = m.sessions.find(turn.event.session);
   if (peer == nullptr || peer->side != Peer::Side::Framework ||
@@ -138,7 +142,7 @@ void on_deactivate(State& m, const Turn& turn) {
   on(m, turn.event.as<DeactivateFramework>(), peer->slot, turn);
 }
 
-// Handles a message if it comes from a registered agent's session.
+// Handles a message from an agent. The message is ignored unless it arrives on an agent's session.
 template <class Message>
 void on_agent_message(State& m, const Turn& turn) {
   const Peer* const peer = m.sessions.find(turn.event.session);
@@ -149,8 +153,9 @@ void on_agent_message(State& m, const Turn& turn) {
   on(m, turn.event.as<Message>(), peer->slot, turn);
 }
 
-// Handles a call of an operator, who needs a separate session. A call without session and principal
-// comes from the master's own process and needs no authorization.
+// Authorizes and handles an operator's call, which must not use the session of an agent or a
+// framework. A call with neither a session nor a principal comes from the master's own process and
+// needs no authorization.
 template <class Call>
 void on_operator(State& m, const Turn& turn) {
   const Call& call = turn.event.as<Call>();
@@ -196,7 +201,8 @@ void dispatch_operator(State& m, const Turn& turn) {
     case kind_of<MarkAgentGone>:
       return on_operator<MarkAgentGone>(m, turn);
     default:
-      if (turn.event.session.valid()) ++m.stats.ignored;  // Masters get no such messages.
+      // This kind of message is not meant for a master.
+      if (turn.event.session.valid()) ++m.stats.ignored;
   }
 }
 

@@ -1,4 +1,4 @@
-// dispatch() is the function that calls the handler of each event.
+// dispatch() routes each event of a master to the function that handles it.
 #pragma once
 
 #include "engine/master/state.hpp"
@@ -7,8 +7,8 @@ namespace meseta::master {
 
 void dispatch(State& m, const Turn& turn);
 
-// Called after each event. Sets the alarms for the next allocation run, for the oldest offer and
-// for the next queued call.
+// Sets the alarms for the next allocation run, the next offer timeout, the next queued call and the
+// next round of preemption. It is called after each event.
 void arm_alarms(State& m, const Turn& turn);
 
 }  // namespace meseta::master

@@ -10,12 +10,13 @@ namespace meseta::master {
 
 namespace {
 
-// Shared volumes are not consumed.
+// Returns the quantities that the executor consumes. Shared volumes do not count.
 Quantities taken_by_executor(const ExecutorRecord& executor) {
   return executor.info->resources.non_shared().quantities();
 }
 
-// The role of its tasks.
+// Returns the role of a reported executor, which is the role of its reported tasks, or else the
+// framework's default role.
 Text role_of_executor(const RegisterAgent& message, const RegisterAgent::Hosted& hosted,
                       const FrameworkRecord& owner) {
   for (const RegisterAgent::Running& running : message.tasks) {
@@ -26,7 +27,8 @@ Text role_of_executor(const RegisterAgent& message, const RegisterAgent::Hosted&
   return owner.default_role();
 }
 
-// Adds its resources as used without an offer.
+// Adds an executor that was not launched from an offer, and marks its resources as used in the
+// allocator.
 void occupy(State& m, ExecutorRecord record, Time now) {
   const FrameworkRecord& framework = m.frameworks[record.framework];
   m.allocator->occupy(framework.id, framework.roles[record.role], m.agents[record.agent].id,
@@ -34,7 +36,8 @@ void occupy(State& m, ExecutorRecord record, Time now) {
   add_executor(m, std::move(record), now);
 }
 
-// A task that the agent has reported is not launched again, although it may still be staging.
+// Returns true if one of the executor's tasks will be launched again. A task that the agent has
+// reported (`seen`) is never launched again, even if it is still staging.
 bool is_needed(const State& m, const ExecutorRecord& executor) {
   bool needed = false;
   m.tasks.for_each(m.agents[executor.agent].tasks, [&](Slot task) {
@@ -47,7 +50,7 @@ bool is_needed(const State& m, const ExecutorRecord& executor) {
   return needed;
 }
 
-// Tells the framework, if it is connected.
+// Removes an executor that has ended, and notifies its framework if the framework is connected.
 void give_up_executor(State& m, Slot executor, std::optional<std::int32_t> status,
                       const Turn& turn) {
   const ExecutorRecord& record = m.executors[executor];
@@ -176,7 +179,8 @@ void compare_executors(State& m, Slot agent, const RegisterAgent& message, const
 }
 
 void on(State& m, const ExitedExecutor& message, Slot agent, const Turn& turn) {
-  // An agent that is not registered reports its executors in RegisterAgent.
+  // Ignore the message if the agent is not registered. Its RegisterAgent message lists its
+  // executors.
   const bool heard = m.agents[agent].state == AgentState::Registered;
   const Slot framework = heard ? m.frameworks.find(message.framework) : kNoSlot;
   const Slot executor =

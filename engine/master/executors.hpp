@@ -1,10 +1,12 @@
-// add_executor() is one of the functions for the executors that run tasks on agents.
+// The functions in this file maintain the master's records of the executors that run tasks on
+// agents.
 //
 //     first task launched --> running --ExitedExecutor--> removed, and its resources are free
 //
-// An executor is identified by name, agent and framework. The agent reports its end and drops the
-// tasks that were sent to it in the meantime. The framework is told how each task ended, and that
-// the executor ended, unless the whole agent is lost.
+// An executor is identified by its name, its agent and its framework. When an executor ends, the
+// agent reports this and drops any tasks that were still sent to that executor. The framework is
+// told how each task ended. It is also told that the executor ended, unless the whole agent is
+// lost.
 #pragma once
 
 #include "engine/event/operation_messages.hpp"
@@ -13,35 +15,39 @@
 
 namespace meseta::master {
 
-// Returns kNoSlot if there is none.
+// Returns the slot of the framework's executor with this name on the agent, or kNoSlot if there is
+// none.
 [[nodiscard]] Slot find_executor(const State& m, Slot agent, Slot framework, const Text& name);
 
-// The allocator must count its resources as used.
+// Adds an executor to the master's tables. The caller is responsible for marking the executor's
+// resources as used in the allocator.
 void add_executor(State& m, ExecutorRecord record, Time now);
 void remove_executor(State& m, Slot executor, Time now);
 void remove_executors_of_agent(State& m, Slot agent, Time now);
 void remove_executors_of_framework(State& m, Slot framework, Time now);
 
-// Tells the allocator whether the agent has reached `executors_per_agent_max`. Offers that were
-// made before stay valid, so one ACCEPT can take an agent beyond the limit.
+// Tells the allocator whether the agent has reached `executors_per_agent_max`. Existing offers stay
+// valid, so an ACCEPT can still take the agent beyond the limit.
 void apply_executor_limit(State& m, Slot agent, Time now);
 
-// Whether a task that is unknown to its reregistered agent is launched again. This is unsafe if an
-// earlier process of the agent may have launched it without a checkpoint, and for task groups, of
-// which a part may have been launched. If its executor has ended, the executor's resources must
-// still be free.
+// Returns true if the master should resend the launch of a staging task that its reregistered agent
+// does not know. This is unsafe, and so not done, if an earlier agent process may have launched the
+// task without a checkpoint, or if the task is in a group, which may have been launched in part. If
+// the task's executor has ended, the executor's resources must still be free.
 [[nodiscard]] bool is_launched_again(const State& m, const TaskRecord& task);
-// Prepares to launch a task again, as the first message was lost. Adds its executor again if that
-// has ended in the meantime.
+// Prepares to resend a launch that was lost. If the task's executor has ended in the meantime, the
+// executor is added again.
 void start_again(State& m, Slot task, Time now);
 
-// Called when the agent has reregistered. Adds executors that only the agent knows. Removes those
-// that it does not know, unless a task that needs them is launched again.
+// Reconciles the master's executors with those that a reregistering agent reports. Executors that
+// only the agent knows are added. Executors that only the master knows are removed, unless one of
+// their tasks is launched again.
 void compare_executors(State& m, Slot agent, const RegisterAgent& message, const Turn& turn);
 
 void on(State& m, const ExitedExecutor& message, Slot agent, const Turn& turn);
 
-// Messages between frameworks and their executors. They are lost if one of them is disconnected.
+// These handlers forward messages between frameworks and their executors. A message is dropped if
+// the receiving agent or framework is disconnected.
 void on(State& m, const ShutdownExecutor& call, Slot framework, const Turn& turn);
 void on(State& m, const MessageToExecutor& call, Slot framework, const Turn& turn);
 void on(State& m, const MessageToFramework& message, Slot agent, const Turn& turn);

@@ -18,7 +18,8 @@ std::string why_foreign(const State& m, const RegisterAgent& message) {
   }
   const Slot slot = m.agents.find(message.agent);
   if (slot == kNoSlot) return {};
-  // An agent that has left its address takes its id along.
+  // An agent of this cluster may move to another address and keep its id, if no agent with that id
+  // is connected.
   if (its.valid() && !m.agents[slot].session.valid()) return {};
   const AgentInfo& known = *m.agents[slot].info;
   const AgentInfo& info = *message.info;

@@ -1,8 +1,9 @@
-// why_foreign() is the check that an agent belongs to the master's cluster.
+// why_foreign() checks that an agent belongs to this master's cluster.
 //
-// An agent knows its cluster since it registered there. An agent of an earlier release does not,
-// and its id can exist in several clusters: then hostname and port must be those that are known
-// here. They must be, too, while an agent with this id is connected: this may be a copy of it.
+// An agent learns its cluster's id when it first registers. An agent of an earlier release does not
+// know its cluster, and the same agent id can exist in several clusters. So such an agent must have
+// the hostname and port that this master has on record. The same check applies while an agent with
+// this id is connected, because the newcomer may be a copy of that agent.
 #pragma once
 
 #include <string>
@@ -13,10 +14,12 @@
 
 namespace meseta::master {
 
-// Empty if the agent belongs here, or is new.
+// Returns why the agent does not belong to this cluster, or an empty string if the agent belongs
+// here or is new.
 [[nodiscard]] std::string why_foreign(const State& m, const RegisterAgent& message);
 
-// Refuses an agent that keeps its id and its tasks, and retries.
+// Refuses an agent that does not belong to this cluster and closes its session. The agent keeps its
+// id and its tasks, and retries.
 void refuse_foreign(State& m, SessionId session, std::string_view reason, const Turn& turn);
 
 }  // namespace meseta::master

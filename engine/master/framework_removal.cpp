@@ -22,7 +22,7 @@ namespace meseta::master {
 
 namespace {
 
-// The agents with tasks or executors of the framework, sorted by id.
+// Returns the ids of the agents that have tasks or executors of the framework, sorted.
 std::vector<AgentId> agents_of(const State& m, const FrameworkRecord& framework) {
   std::vector<AgentId> agents;
   m.tasks.for_each(framework.tasks,
@@ -60,7 +60,9 @@ void remove_framework(State& m, Slot slot, const Turn& turn) {
   deactivate_framework(m, slot, turn);
   disarm_framework(m, slot, turn);
   framework.state = FrameworkState::Removing;
-  framework.subscription = Body{};  // From now on, that of a session that waits for the answer.
+  // From here on, this field is set only if a session subscribes during the removal and waits for
+  // the answer.
+  framework.subscription = Body{};
   persist(m, FrameworkRemoved{framework.id}, turn);
 }
 
@@ -77,7 +79,8 @@ void on_durable(State& m, const FrameworkRemoved& record, const Turn& turn) {
   const FrameworkRecord& framework = m.frameworks[slot];
   const std::vector<AgentId> agents = agents_of(m, framework);
   for (const AgentId id : agents) {
-    // A disconnected agent is told when it reregisters with the tasks.
+    // A disconnected agent gets this message later, when it reregisters with tasks of the
+    // framework.
     const AgentRecord& agent = m.agents[m.agents.find(id)];
     if (agent.state == AgentState::Registered) {
       turn.out.send(agent.session, ShutdownFramework{framework.id});

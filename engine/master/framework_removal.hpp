@@ -1,11 +1,11 @@
-// remove_framework() is the function that removes a framework after a teardown or its timeout.
+// remove_framework() removes a framework after a teardown, or when its failover timeout expires.
 //
 //     removed --> no offers, no calls
 //             --FrameworkRemoved is durable--> agents kill its tasks, its record is deleted
 //
-// The master deletes the tasks with the framework, without status updates. It offers their
-// resources at once, though the tasks may still be running. An agent refuses tasks that do not fit
-// yet.
+// The master deletes the framework's tasks without sending status updates. It offers their
+// resources again immediately, although the tasks may still be running. An agent refuses new tasks
+// that do not fit yet.
 #pragma once
 
 #include "engine/event/calls.hpp"
@@ -17,12 +17,13 @@ namespace meseta::master {
 
 void on(State& m, const Teardown& call, Slot framework, const Turn& turn);
 
-// Teardown by an operator, with a reply when it is durable.
+// Handles an operator's request to tear down a framework. The reply is sent when the removal is
+// durable.
 void on(State& m, const TeardownFramework& call, const Turn& turn);
 
 void remove_framework(State& m, Slot framework, const Turn& turn);
 
-// Called when the framework's failover timeout has passed.
+// Removes a framework whose failover timeout has expired.
 void framework_overdue(State& m, FrameworkId id, const Turn& turn);
 
 void on_durable(State& m, const FrameworkRemoved& record, const Turn& turn);

@@ -23,7 +23,8 @@ namespace meseta::master {
 
 namespace {
 
-// The info after a new subscription. Changes of user and checkpointing are ignored.
+// Returns the FrameworkInfo to use when a framework resubscribes with `wanted`. Changes to its user
+// and to its checkpoint setting are ignored.
 Ref<FrameworkInfo> changed(const Ref<FrameworkInfo>& old, const Ref<FrameworkInfo>& wanted) {
   if (!old || is_guessed(*old)) return wanted;
   if (*old == *wanted) return old;
@@ -36,7 +37,8 @@ Ref<FrameworkInfo> changed(const Ref<FrameworkInfo>& old, const Ref<FrameworkInf
 
 void arm(State& m, Slot slot, Duration timeout, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
-  // The master's own frameworks ask for more than it grants, and must never time out.
+  // The frameworks that the master itself runs must never time out. They are recognized by a drain
+  // delay together with a failover timeout above the maximum.
   if (timeout > m.options.failover_timeout_max && framework.next->drain_delay > Duration{}) return;
   framework.armed = true;
   turn.arm(AlarmKind::Framework, framework.id.word(),
@@ -73,8 +75,8 @@ Allocator::Subscription terms(const FrameworkRecord& framework, std::span<const 
 
 void replace_info(State& m, FrameworkRecord& framework) {
   if (!framework.info || framework.info->constraints != framework.next->constraints) {
-    // They can be invalid only in a registry of another version. Then the framework has none until
-    // it subscribes, which is refused.
+    // Constraints can fail to compile here only if another version of Meseta wrote the registry.
+    // The framework then has no constraints, and is refused when it subscribes with them.
     framework.constraints = compile_constraints(*framework.next, m.options).value_or(nullptr);
   }
   const bool reranked = framework.info && framework.info->priority != framework.next->priority;
@@ -82,7 +84,8 @@ void replace_info(State& m, FrameworkRecord& framework) {
   if (m.preemption && reranked) rank_occupants(m, m.frameworks.find(framework.id));
 }
 
-// Tasks that name no role belong to the framework's first one, which was unknown until now.
+// Moves the tasks that name no role to the framework's first role. It is called when the real
+// FrameworkInfo replaces one that the master had guessed.
 void correct_roles(State& m, Slot slot, Time now) {
   FrameworkRecord& framework = m.frameworks[slot];
   const std::uint16_t role = framework.place_of(framework.default_role());
@@ -99,7 +102,8 @@ void correct_roles(State& m, Slot slot, Time now) {
   if (m.preemption) rank_occupants(m, slot);
 }
 
-// Called when the framework's record is durable. Updates the allocator, but does not activate it.
+// Applies the framework's new FrameworkInfo once it is durable. The framework is added to or
+// updated in the allocator, but is not activated.
 void adopt(State& m, Slot slot, std::span<const Text> suppressed, Time now) {
   FrameworkRecord& framework = m.frameworks[slot];
   const bool fresh = !framework.info;
@@ -116,8 +120,9 @@ void adopt(State& m, Slot slot, std::span<const Text> suppressed, Time now) {
   if (guessed) correct_roles(m, slot, now);
 }
 
-// The framework subscribed while it was being readmitted. The tasks that an agent reports need this
-// description until the next one is durable.
+// Applies `info`, which has just become durable, although a newer FrameworkInfo is still being
+// stored. This happens if a framework subscribes while the master is readmitting it from an agent's
+// report. The reported tasks need a FrameworkInfo in the meantime.
 void adopt_early(State& m, Slot slot, const Ref<FrameworkInfo>& info, Time now) {
   FrameworkRecord& framework = m.frameworks[slot];
   const Ref<FrameworkInfo> next = std::exchange(framework.next, info);
@@ -144,9 +149,11 @@ void stage_framework(State& m, Slot slot, const Turn& turn) {
   persist(m, FrameworkAdmitted{framework.id, framework.next}, turn);
 }
 
-// Whether the id was removed, or could not have been assigned yet.
+// Returns true if the id, which is not in the framework table, was removed or cannot have been
+// assigned yet.
 bool is_removed(const State& m, FrameworkId id) {
-  // All ids of this epoch are known. The registry may have deleted older ones.
+  // The master knows all frameworks of its own epoch, so an unknown id of this or a later epoch is
+  // not valid. For an older id only the registry can tell, and it may have discarded the entry.
   const bool assigned_here =
       id.epoch <= kEpochMax.value && id.same_cluster({m.epoch.value, 0, m.cluster});
   return (assigned_here && id.epoch >= m.epoch.value) || m.registry.removed(id);
@@ -163,7 +170,8 @@ void rescind_offers_of_left_roles(State& m, Slot slot, const Turn& turn) {
   rescind_offers(m, left, turn);
 }
 
-// The new info of a connected framework is durable. Its other offers stay valid.
+// Applies the new FrameworkInfo of a connected framework once it is durable. Only the offers for
+// roles that the framework has left are rescinded.
 void complete_update(State& m, Slot slot, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
   const Body subscription = std::exchange(framework.subscription, Body{});
@@ -184,7 +192,7 @@ void subscribe_new(State& m, FrameworkId id, const Subscribe& call, const Turn& 
   stage_framework(m, slot, turn);
 }
 
-// The framework was known only by its tasks. From now on the limit of its principal applies to it.
+// Moves a framework that was known only from its tasks to the rate limit of its real principal.
 void learn_principal(State& m, Slot slot, const Text& principal) {
   forget_calls(m, slot);
   FrameworkRecord& framework = m.frameworks[slot];
@@ -200,11 +208,12 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
   const bool storing = framework.storing();
   const bool repeated = framework.session == turn.event.session && !framework.deactivated;
   if (repeated && !storing && next.same(framework.info)) {
-    // The suppressed roles may have changed.
+    // Nothing has to be stored, but the suppressed roles may have changed.
     m.allocator->update_framework(terms(framework, call.suppressed_roles));
     return turn.out.send(framework.session, Subscribed{framework.id});
   }
-  if (repeated && framework.served()) {  // Its calls are served with the old info until then.
+  // The framework's calls are served with its old info until the new info is durable.
+  if (repeated && framework.served()) {
     framework.subscription = turn.event.body;
     if (storing && *framework.next == *next) return;
     framework.next = next;
@@ -215,7 +224,7 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
   disarm_framework(m, slot, turn);
   attach_framework(m, slot, turn);
   framework.subscription = turn.event.body;
-  // If a record is being stored, the call is answered when the latest record is durable.
+  // If the same info is already being stored, the call is answered when that record is durable.
   if (storing && *framework.next == *next) {
     framework.state = FrameworkState::Subscribing;
     return;
@@ -225,15 +234,16 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
   connect(m, slot, turn);
 }
 
-// The framework is told that it was removed when that is durable. If the record is lost, the next
-// leader accepts it.
+// Handles a subscription from a framework that is being removed. The framework is refused only once
+// the removal is durable, because the next leader would accept it if the record were lost.
 void await_removal(State& m, Slot slot, const Turn& turn) {
   if (m.frameworks[slot].session == turn.event.session) return;
   attach_framework(m, slot, turn);
   m.frameworks[slot].subscription = turn.event.body;
 }
 
-// A call with a role that the framework does not have is refused completely.
+// Returns true if the framework has all of `roles`. A call that names any other role is refused as
+// a whole.
 bool has_roles(const FrameworkRecord& framework, std::span<const Text> roles) {
   const auto& own = framework.info->roles;
   return std::all_of(roles.begin(), roles.end(), [&](const Text& role) {
@@ -256,7 +266,8 @@ void on(State& m, const Subscribe& call, const Turn& turn) {
   if (const auto allowed = authorize_roles(m, *call.info); !allowed) {
     return refuse_framework(m, session, allowed.error().message, turn);
   }
-  // A SUBSCRIBE that is repeated before the first answer does not have the id yet.
+  // A SUBSCRIBE that is repeated before the first answer arrives has no id yet, so use the id of
+  // the session's framework.
   FrameworkId id = call.framework;
   if (!id.valid() && peer != nullptr) id = m.frameworks[peer->slot].id;
   if (!id.valid()) {
@@ -280,15 +291,17 @@ void on(State& m, const Subscribe& call, const Turn& turn) {
   }
   const FrameworkRecord& framework = m.frameworks[slot];
   const bool removing = framework.state == FrameworkState::Removing;
-  if (removing && !m.cluster.valid()) {  // Recorded simulations have this answer.
+  // Without a cluster id, just close the session, because recorded simulations expect that.
+  if (removing && !m.cluster.valid()) {
     if (peer == nullptr) turn.out.close(session);
     return;
   }
-  // A late SUBSCRIBE from an earlier process of the framework.
+  // Refuse a late SUBSCRIBE from an earlier process of the framework, which has an older session.
   if (session < framework.session) return refuse_framework(m, session, kFailedOver, turn);
   const Ref<FrameworkInfo>& known = framework.info ? framework.info : framework.next;
   if (known->principal != call.info->principal) {
-    // The known principal is not named: the caller may be another framework that only knows the id.
+    // The error does not name the stored principal, because the caller may be another framework
+    // that only knows the id.
     if (!is_guessed(*known)) {
       return refuse_framework(m, session,
                               "Framework's principal cannot change to '" +
@@ -307,7 +320,8 @@ void on_durable(State& m, const FrameworkAdmitted& record, const Turn& turn) {
   if (slot == kNoSlot) return;
   FrameworkRecord& framework = m.frameworks[slot];
   if (!framework.storing() || framework.state == FrameworkState::Removing) return;
-  if (*framework.next != *record.info) {  // It has subscribed again with another info.
+  // The framework has subscribed again with a different info since this record was written.
+  if (*framework.next != *record.info) {
     if (m.cluster.valid() && !framework.info) adopt_early(m, slot, record.info, turn.now);
     return;
   }
@@ -315,7 +329,8 @@ void on_durable(State& m, const FrameworkAdmitted& record, const Turn& turn) {
   if (framework.session.valid()) return connect(m, slot, turn);
 
   PROBE("master: a framework disconnected before its record was durable");
-  // It disconnected before the answer. A new framework does not know its id, so it is removed.
+  // The framework disconnected before it got the answer. A new framework does not know its id and
+  // so cannot resubscribe, which is why it is removed.
   const Body subscription = std::exchange(framework.subscription, Body{});
   const bool readmitted = !subscription;
   const bool told = framework.info || readmitted || subscription.as<Subscribe>().framework.valid();
@@ -330,8 +345,8 @@ void recover_frameworks(State& m, const Turn& turn) {
     const Slot slot =
         m.frameworks.make({.id = id, .caller = m.limiter->enter(info->principal), .next = info});
     adopt(m, slot, {}, turn.now);
-    // This also holds for frameworks with a failover timeout of 0, as the master caused the
-    // failover.
+    // Wait at least as long as for agents, even if the framework's failover timeout is 0, because
+    // the master caused this disconnection.
     arm(m, slot, std::max(info->failover_timeout, m.options.agent_reregister_timeout), turn);
   }
 }
@@ -348,7 +363,8 @@ void deactivate_framework(State& m, Slot slot, const Turn& turn) {
 void disconnect_framework(State& m, Slot slot, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
   framework.session = SessionId{};
-  if (!framework.served()) return forget_calls(m, slot);  // Records are completed anyway.
+  // A registry write that is in progress for the framework completes even without a session.
+  if (!framework.served()) return forget_calls(m, slot);
   if (m.limiter->waiting(framework.caller) > 0) {
     if (framework.state == FrameworkState::Connected)
       m.allocator->deactivate_framework(framework.id);
@@ -375,7 +391,7 @@ void refuse_framework(State& m, SessionId session, std::string_view reason, cons
   if (peer == nullptr) return;
   const Slot slot = peer->slot;
   m.sessions.erase(session);
-  forget_calls(m, slot);  // They came after the refused call.
+  forget_calls(m, slot);  // Drop the queued calls, because they arrived after the refused call.
   disconnect_framework(m, slot, turn);
 }
 

@@ -34,7 +34,8 @@ std::optional<Handover::Reason> Handover::decide(const MasterFitness& leader,
     if (leader.agents > agents_known / 2) terms_ = 1;
     return std::nullopt;
   }
-  // Agents that are still coming back do not count against the leader.
+  // Restart the wait whenever the leader reaches more agents, so that it does not resign while
+  // agents are still reregistering.
   if (!rival_since_ || leader.agents > reached_) {
     rival_since_ = now;
     reached_ = leader.agents;

@@ -1,17 +1,21 @@
-// Handover decides whether the leader gives way to a standby master that would do better.
+// Handover decides whether the leader should resign in favor of a standby master that is in a
+// better condition.
 //
-// Masters tell each other through the store how they are. One is fitter than another if only it can
-// write, or else if only its certificate is valid. The leader hands over
+// Masters publish their condition (MasterFitness) in the store. A master that can write to the
+// store is fitter than one that cannot. If they are equal in that, a master with a valid
+// certificate is fitter than one whose certificate has expired. The leader hands over:
 //   - to a fitter standby;
-//   - to one that is as fit, if more agents ask there for a leader than the leader reaches, and
-//     both together are most agents.
+//   - to an equally fit standby, if more agents ask that standby for a leader than the leader can
+//     reach, and these two groups together are a majority of all agents.
 //
-// Leadership does not go back and forth, as each step leads to a fitter master or to more agents.
-// Reports can mislead, as with agents that every leader refuses. So a master leads twice as long
-// after each handover for agents, until it has once led most agents without a rival.
+// Leadership does not go back and forth, because each handover leads to a fitter master or to more
+// reachable agents. The reports can be misleading, for example if every leader refuses some agents.
+// So each handover because of agents doubles the minimum time for which this master leads. That
+// time is reset once the master leads a majority of the agents and no standby has a better claim.
 //
-// The caller asks several times in a session timeout, gives only reports of masters that are still
-// in the store, and resigns for the master. MasterOptions::handover_grace gives it the time.
+// The caller must call decide() several times per session timeout, pass only the reports of masters
+// that are still in the store, and resign on the master's behalf. MasterOptions::handover_grace
+// gives the caller time to do so.
 #pragma once
 
 #include <cstdint>
@@ -26,38 +30,45 @@ namespace meseta {
 struct MasterFitness {
   bool can_write = true;
   bool certificate_ended = false;
-  // The leader: Master::agents_reached(). A standby: the agents that have lately asked it for a
-  // leader, as none answers them.
+  // For the leader, the number of agents that it reaches (Master::agents_reached()). For a standby,
+  // the number of agents that have recently asked it for the leader because no leader answers them.
   std::uint32_t agents = 0;
 };
 
 class Handover {
  public:
   enum class Reason : std::uint8_t { CannotWrite, CertificateEnded, AgentsLost };
-  static constexpr std::uint32_t kTermsMax = 32;  // In session timeouts.
+  // The upper bound, in session timeouts, of the time that a leader waits before it hands over
+  // because of agents.
+  static constexpr std::uint32_t kTermsMax = 32;
 
-  // One object serves all terms of a process.
+  // Use one object for all leadership terms of a process, because it remembers earlier handovers.
   explicit Handover(Duration session_timeout) : timeout_(session_timeout) {}
 
   void elected(Time now);
-  // Why the leader must resign now, if it must. `agents_known` is Master::agents_known().
+  // Returns the reason why the leader must resign, or nullopt if it should keep leading.
+  // `agents_known` is the value of Master::agents_known().
   [[nodiscard]] std::optional<Reason> decide(const MasterFitness& leader,
                                              std::uint32_t agents_known,
                                              std::span<const MasterFitness> standbys, Time now);
 
-  // Whether a standby whose turn it is lets another go first. Of masters that see the same reports
-  // at least one does not. `others` may include its own.
+  // Returns true if a standby that is next in line to lead should let one of `others` go first.
+  // Among masters that see the same reports, it returns false for at least one. `others` may
+  // include the standby's own report.
   [[nodiscard]] static bool defers(const MasterFitness& own, std::span<const MasterFitness> others);
 
  private:
   Duration timeout_;
   Time elected_at_;
   std::optional<Time> rival_since_;
-  std::uint32_t reached_ = 0;  // The most agents since then.
-  std::uint32_t terms_ = 1;    // For so many session timeouts it waits for agents to come.
+  // The highest number of agents that the leader has reached since rival_since_.
+  std::uint32_t reached_ = 0;
+  // How many session timeouts after its election the leader waits for agents to reregister before
+  // it may hand over.
+  std::uint32_t terms_ = 1;
 };
 
-// For a log: "it cannot write to the store".
+// Returns the reason as a phrase for a log message, such as "it cannot write to the store".
 [[nodiscard]] std::string_view describe(Handover::Reason reason);
 
 }  // namespace meseta

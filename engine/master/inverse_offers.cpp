@@ -27,7 +27,8 @@ void release_inverse_offer(State& m, Slot offer) {
   m.inverse_offers.release(offer);
 }
 
-// Returns the number of inverse offers that belong to the framework.
+// Handles a framework's acceptance or refusal of inverse offers. `counter` is incremented for each
+// valid inverse offer in the call.
 template <class Call>
 void answer(State& m, const Call& call, Slot framework, std::uint64_t& counter, const Turn& turn) {
   if (call.offers.size() > m.options.offers_per_call_max) {
@@ -125,7 +126,8 @@ void make_drain_offer(State& m, Slot agent, Slot framework, Time deadline, const
                            .unavailability = {deadline, span},
                            .drains = true};
   turn.out.send(m.frameworks[framework].session, InverseOffers{.offers = {offer}});
-  // Only now, so that the framework never believes that it can stay.
+  // Rescind the earlier drain offers only after sending the new one, so that the framework never
+  // concludes that the drain was cancelled.
   const auto replaced = [&](const InverseOfferRecord& other) {
     return other.framework == framework && other.drain_deadline && other.id != offer.id;
   };

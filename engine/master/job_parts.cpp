@@ -29,7 +29,8 @@ JobPart cut_from_job_part(JobPart part, std::uint32_t from, std::uint32_t tasks)
   return part;
 }
 
-// It keeps its `first` tasks, and each further job part gets `each` of the rest.
+// Splits a job part. It keeps its first `first` tasks, and the remaining tasks go into new job
+// parts of `each` tasks.
 void divide_job_part(State& m, Slot part, std::uint32_t first, std::uint32_t each) {
   const JobPart all = std::move(m.allotments->parts[part]);
   m.allotments->parts[part] = cut_from_job_part(all, 0, first);
@@ -49,7 +50,8 @@ JobAllocations::OnAgent& job_allocations_on(State& m, Slot agent) {
 }
 
 void add_job_part(State& m, JobPart part, Time now) {
-  if (m.preemption && part.one->away && part.tasks > 1) {  // The limit counts single tasks.
+  // An AwayLimit counts individual tasks, so give each task its own job part.
+  if (m.preemption && part.one->away && part.tasks > 1) {
     for (std::uint32_t i = 0; i < part.tasks; ++i)
       add_job_part(m, cut_from_job_part(part, i, 1), now);
     return;

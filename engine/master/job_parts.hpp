@@ -1,8 +1,8 @@
-// A JobPart is the equal tasks of one job on one agent, in room that is allotted. See
-// allotments.hpp.
+// A JobPart is a group of identical tasks of one job on one agent, which use the resources of an
+// allotment (see allotments.hpp).
 //
-// Preemption takes a job part for one large task, until it chooses victims on that agent. Only then
-// does each task get a job part of its own.
+// Preemption treats a job part as one large task until it chooses victims on that agent. Only then
+// is the job part split into one part per task.
 #pragma once
 
 #include <cstdint>
@@ -13,28 +13,35 @@
 namespace meseta::master {
 
 struct JobPart {
-  TaskRecord record;  // With the resources of all its tasks. It is in no TaskTable.
-  Ref<TaskInfo> one;  // What each of them is like.
+  // A task record that has the combined resources of all tasks of this part. It is not in any
+  // TaskTable.
+  TaskRecord record;
+  Ref<TaskInfo> one;  // The description of a single task of this part.
   std::uint32_t job = 0;
-  std::uint32_t first = 0;  // Index in the job.
+  std::uint32_t first = 0;  // The index within the job of this part's first task.
   std::uint32_t tasks = 1;
 };
 
 struct JobAllocations {
   struct OnAgent {
     std::vector<Slot> parts;
-    Slot bundle = kNoSlot;  // During a call: where its offers are.
+    // While an Allot call is being handled, the index of the bundle with this agent's offers.
+    // Otherwise kNoSlot.
+    Slot bundle = kNoSlot;
   };
   struct Untold {
     Slot framework = kNoSlot;
     AllotmentPreempted::Victim victim;
   };
   Slots<JobPart> parts;
-  std::vector<OnAgent> agents;  // By slot.
-  std::vector<Untold> untold;   // Empty between rounds of preemption.
+  std::vector<OnAgent> agents;  // The job parts on each agent, indexed by the agent's slot.
+  // The victims whose frameworks have not been notified yet. It is empty between rounds of
+  // preemption.
+  std::vector<Untold> untold;
 };
 
-// The slot of an occupant has this bit if it is that of a job part.
+// Preemption identifies both tasks and job parts ("occupants") by a slot. This bit is set in the
+// slot of a job part.
 inline constexpr Slot kJobPartBit = Slot{1} << 31U;
 
 [[nodiscard]] inline bool is_job_part(Slot occupant) { return (occupant & kJobPartBit) != 0; }
@@ -45,17 +52,20 @@ inline constexpr Slot kJobPartBit = Slot{1} << 31U;
 }
 
 JobAllocations::OnAgent& job_allocations_on(State& m, Slot agent);
-// Its room must be used already.
+// Adds a job part. The caller is responsible for marking its resources as used in the allocator.
 void add_job_part(State& m, JobPart part, Time now);
-// Releases its room. The caller takes it from the list of its agent.
+// Removes a job part and releases its resources. The caller must remove it from its agent's list of
+// parts.
 void end_job_part(State& m, Slot part, TaskState state, Time now);
-// It keeps so many of its tasks, and the others get a new job part. Both must have some.
+// Splits a job part in two. It keeps its first `tasks` tasks, and a new job part gets the rest.
+// Neither part may be empty.
 void cut_job_part(State& m, Slot part, std::uint32_t tasks);
-// Gives each task on the agent a job part of its own.
+// Splits all job parts on the agent, so that each has exactly one task.
 void single_out(State& m, Slot agent);
 [[nodiscard]] std::vector<Slot> job_parts_of(const State& m, Slot framework);
 
-// The job part has one task. Its framework hears of it in the next call of the second function.
+// Records that a job part, which must have exactly one task, is preempted. The next call of
+// tell_of_victims() notifies its framework.
 void note_victim(State& m, Slot part, Ref<PreemptionCause> cause);
 void tell_of_victims(State& m, const Turn& turn);
 

@@ -27,8 +27,9 @@ namespace {
 constexpr std::string_view kLaunchHasNoId =
     "Launches cannot have an operation id; expected it unset";
 
-// Fills in the role and the GPU cards, if the task does not name them. The cards are chosen so that
-// as many as possible stay whole, and those on which a task has failed come last.
+// Returns the task with its role and its GPU cards filled in, if it does not specify them. Cards
+// are chosen so that as many as possible stay completely free. Cards on which a task has failed are
+// chosen last.
 Result<Ref<TaskInfo>> add_defaults(const State& m, const Bundle& bundle, const Resources& remainder,
                                    const Ref<TaskInfo>& task) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
@@ -41,7 +42,8 @@ Result<Ref<TaskInfo>> add_defaults(const State& m, const Bundle& bundle, const R
   if (needs_cards && !remainder.cards().empty()) {
     const auto assign = [&](const Resources& from) -> Result<Resources> {
       auto named = taken.assign_cards(from);
-      // assign_cards() passes over an entry, such as a reserved one, whose cards are all avoided.
+      // If all cards of an entry, such as a reserved one, are being avoided, assign_cards() skips
+      // that entry without an error. So check that the task got all its GPUs.
       if (named && &from != &remainder && named->cards().total() != taken.gpus()) return refuse("");
       return named;
     };
@@ -53,8 +55,8 @@ Result<Ref<TaskInfo>> add_defaults(const State& m, const Bundle& bundle, const R
   return make_ref(std::move(info));
 }
 
-// Checks the task without its executor and the available resources. Without resources its payload
-// says why the framework's description could not be read.
+// Validates the task on its own, without regard to its executor or the available resources. A task
+// without resources could not be parsed, and its payload then holds the error message.
 Result<void> validate_itself(const State& m, Bundle& bundle, const TaskInfo& wanted) {
   if (!wanted.resources && !wanted.payload.empty()) {
     return refuse("Task is invalid: " + wanted.payload.str());
@@ -75,7 +77,8 @@ Result<void> check_described(const State& m, const Bundle& bundle, std::uint64_t
                 std::to_string(m.options.described_bytes_per_agent_max));
 }
 
-// `left` is the available resources.
+// Returns the task with its defaults filled in, or an error if it does not fit into the available
+// resources `left`.
 Result<Ref<TaskInfo>> check_fit(const State& m, const Bundle& bundle, const Resources& left,
                                 const Ref<TaskInfo>& wanted) {
   auto task = add_defaults(m, bundle, left, wanted);
@@ -88,7 +91,9 @@ Result<Ref<TaskInfo>> check_fit(const State& m, const Bundle& bundle, const Reso
   return task;
 }
 
-// The resources for tasks, without those of an executor that must be started for them.
+// Returns the bundle's resources that are left for tasks, after subtracting the executor's
+// resources if the executor is not running yet. Returns an error if the executor is invalid or does
+// not fit.
 Result<Resources> subtract_executor(const State& m, const Bundle& bundle,
                                     const ExecutorInfo& executor) {
   const Slot known = find_executor(m, bundle.agent, bundle.framework, executor.name);
@@ -113,7 +118,8 @@ void take(Bundle& bundle, const Resources& resources) {
   bundle.volumes.add(resources.shared());
 }
 
-// Adds the executor if it is not on the agent. Returns true if the agent must start it.
+// Adds the executor, and takes its resources from the bundle, if it is not running on the agent
+// yet. Returns true if the agent must start the executor.
 bool start(State& m, Bundle& bundle, const Ref<ExecutorInfo>& executor, Time now) {
   if (!executor) return false;
   if (find_executor(m, bundle.agent, bundle.framework, executor->name) != kNoSlot) return false;
@@ -125,7 +131,9 @@ bool start(State& m, Bundle& bundle, const Ref<ExecutorInfo>& executor, Time now
   return true;
 }
 
-// For custom executors, and for a later master that lacks the framework.
+// Returns the FrameworkInfo to send with a launch, or null if it is not needed. Custom executors
+// need it. In a cluster with an id, the agent also keeps it for a later master that does not know
+// the framework.
 Ref<FrameworkInfo> owner_for(const State& m, const FrameworkRecord& framework,
                              const Ref<ExecutorInfo>& executor) {
   return m.cluster.valid() || (executor && executor->custom) ? framework.info : nullptr;
@@ -143,7 +151,8 @@ void launched(State& m, Bundle& bundle, Ref<TaskInfo> task, Time now) {
   if (m.preemption) add_occupant(m, slot, now);
 }
 
-// Returns the first error: in the task, in its executor, or that both do not fit.
+// Validates a task and its executor, and checks that both fit into the bundle. Returns the task
+// with its defaults filled in, or the first error.
 Result<Ref<TaskInfo>> checked(const State& m, Bundle& bundle, const Ref<TaskInfo>& wanted) {
   if (auto valid = validate_itself(m, bundle, *wanted); !valid) {
     return tl::unexpected(std::move(valid.error()));
@@ -205,7 +214,8 @@ Result<void> validate_itself(const State& m, Bundle& bundle, const Operation::La
   return {};
 }
 
-// The tasks of a group with its executor, or the first error.
+// Validates a task group and checks that it fits into the bundle. Returns its tasks with their
+// executor and group filled in, or the first error.
 Result<Tasks> checked(const State& m, Bundle& bundle, const Operation::LaunchGroup& group) {
   if (auto valid = validate_itself(m, bundle, group); !valid) {
     return tl::unexpected(std::move(valid.error()));
@@ -265,7 +275,8 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
   const auto turn_down_for = [&](StatusReason reason, std::string_view why) {
     turn_down(m, bundle.framework, group, reason, why, turn);
   };
-  // A built-in executor has no process whose user would matter.
+  // Authorize the executor's user only for a custom executor, because a built-in executor has no
+  // process of its own.
   const Ref<ExecutorInfo> program =
       group.executor && group.executor->custom ? group.executor : nullptr;
   for (const Ref<TaskInfo>& wanted : group.tasks) {

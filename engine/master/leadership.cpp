@@ -23,7 +23,7 @@ namespace meseta::master {
 
 namespace {
 
-// Records in the stores of agents and frameworks.
+// This overload catches the record types of agents and frameworks, which a master never writes.
 template <class Fact>
 void on_durable(State&, const Fact&, const Turn&) {
   CHECK(false);
@@ -108,7 +108,8 @@ std::uint64_t persist(State& m, Record record, const Turn& turn) {
 }
 
 void on(State& m, const Stored& report, const Turn& turn) {
-  // A ticket from before the latest election is not staged.
+  // Apply all staged records up to this ticket. A confirmation from before the latest election
+  // matches no staged record, and so has no effect.
   while (!m.staged.empty() && m.staged.begin()->first <= report.ticket) {
     const auto staged = m.staged.extract(m.staged.begin());
     const Record& record = staged.mapped();

@@ -1,5 +1,5 @@
-// on(Elected) is the handler with which a master becomes the leader. Resigning and writing to the
-// registry are here, too.
+// The functions in this file handle a master's election and its loss of leadership, and write
+// records to the registry.
 #pragma once
 
 #include "engine/event/kind.hpp"
@@ -12,11 +12,11 @@ void on(State& m, const Deposed& report, const Turn& turn);
 void on(State& m, const Stored& report, const Turn& turn);
 void on(State& m, const StoreFailed& report, const Turn& turn);
 
-// Gives up leadership.
+// Steps down as the leader, closes all sessions, and resets the master's state.
 void resign(State& m, const Turn& turn);
 
-// Writes a record to the registry. Returns its ticket. The record takes effect in the on_durable()
-// of its type, when it is stored.
+// Starts to write a record to the registry, and returns the ticket that identifies the write. The
+// record takes effect when it is durable, in the on_durable() overload for its type.
 std::uint64_t persist(State& m, Record record, const Turn& turn);
 
 }  // namespace meseta::master

@@ -11,10 +11,11 @@ namespace meseta {
 
 namespace {
 
-// Divides an amount in proportion to weights, without a remainder.
+// Splits an amount in proportion to weights, without a rounding remainder. Call take() once for
+// each weight.
 struct Apportionment {
-  Quantities amount;   // At most `weights`.
-  Quantities weights;  // Their sum.
+  Quantities amount;   // The amount that is still to be split. It must not exceed `weights`.
+  Quantities weights;  // The sum of the weights that have not been passed to take() yet.
 
   Quantities take(const Quantities& weight) {
     Quantities part;
@@ -47,11 +48,16 @@ class LoanTree {
     Node* parent = nullptr;
     std::vector<Node*> children;
     Quota quota;
-    Quantities running;     // In this role alone, and not yet counted as borrowed.
-    Quantities above;       // The use beyond the guarantee, likewise, but with the roles below.
-    Quantities idle;        // The unused part of the guarantee that no role below needs.
-    Quantities overdrawn;   // What the roles below need beyond the unused part.
-    Quantities returnable;  // To the lenders at hand.
+    // The resources used by this role itself that have not been counted as borrowed yet.
+    Quantities running;
+    // The usage of this role and its subroles above the guarantee that has not been counted as
+    // borrowed yet.
+    Quantities above;
+    Quantities idle;  // The part of the guarantee that is unused and that no subrole needs.
+    // How much the subroles need beyond the unused part of this role's guarantee.
+    Quantities overdrawn;
+    // How much this subtree would have to return to the lenders that measure() was last called for.
+    Quantities returnable;
   };
 
   Node& node_of(const Text& role) {
@@ -64,7 +70,8 @@ class LoanTree {
     return node;
   }
 
-  // Returns the need of the role, as Quotas defines it.
+  // Fills in `above`, `idle` and `overdrawn` for the node's subtree. Returns the role's need, which
+  // is its unsatisfied guarantee as Quotas defines it.
   Quantities add_up(Node& node) {
     Quantities below;
     for (Node* const child : node.children) below += add_up(*child);
@@ -76,7 +83,9 @@ class LoanTree {
     return unused.max(below);
   }
 
-  // A guarantee does not protect against the lenders below it.
+  // Computes `returnable` for the node's subtree: what it would have to return to the lending
+  // children of the role `lenders`. A role returns only its usage above its guarantee, unless these
+  // lenders are below that role.
   static const Quantities& measure(Node& node, const Text& lenders) {
     node.returnable = node.running;
     for (Node* const child : node.children) node.returnable += measure(*child, lenders);
@@ -102,7 +111,8 @@ class LoanTree {
       lend_below(*child);
       if (child->quota.lend) parts.weights += child->idle;
     }
-    // A guarantee that is not lent keeps the loans below it among its own roles.
+    // Find the nearest ancestor with a guarantee that it does not lend. Only roles within that
+    // ancestor can be the borrowers.
     Node* scope = &node;
     while (scope != &root_ &&
            (scope->quota.lend || scope->quota.guarantee.min(parts.weights).empty())) {
@@ -122,7 +132,9 @@ class LoanTree {
   const LoanFacts& facts_;
   Node root_;
   std::map<Text, Node> nodes_;
-  Quantities lacking_;  // For all guarantees, and not yet counted as lent.
+  // The shortfall of the free resources against all guarantees that has not been counted as lent
+  // yet.
+  Quantities lacking_;
   Loans loans_;
 };
 

@@ -1,12 +1,14 @@
-// Loans is what each role has lent and borrowed. It is for observers: no decision depends on it.
+// Loans shows how much of its guarantee each role has lent, and how much each role has borrowed. It
+// is only for reporting, and no decision depends on it.
 //
-// No task is marked as a borrower, so the amounts are computed on request, for each resource:
-//  1. Offers and holds count as free.
-//  2. Lent is what the free resources lack to meet all guarantees, as far as lenders leave theirs
-//     unused and other roles would have to return it. Lenders with the same parent share it in
-//     proportion to what they leave. Those further down the tree come before those above them.
-//  3. Borrowers share it in proportion to their use above their guarantees.
-//  4. No amount includes those of lower roles. So the sums of lent and borrowed are equal.
+// No task is marked as borrowing, so the amounts are computed on request, for each resource:
+//  1. Resources that are offered, or held for a demand, count as free.
+//  2. The total lent amount is the shortfall of the free resources against all guarantees. It is
+//     capped by what lenders leave unused of their guarantees, and by what other roles would
+//     have to return. Lenders with the same parent split it in proportion to their unused
+//     guarantees. Lenders lower in the role tree are counted before the lenders above them.
+//  3. Borrowers split the total in proportion to their usage above their guarantees.
+//  4. A role's amounts do not include its subroles. So total lent equals total borrowed.
 #pragma once
 
 #include <map>
@@ -23,15 +25,23 @@ class Master;
 struct RoleLoans {
   Quantities lent;
   Quantities borrowed;
-  std::set<FrameworkId> paused_by;  // They take offers without a demand.
+  // The frameworks because of which the role's lending is paused. They take offers without
+  // declaring a demand.
+  std::set<FrameworkId> paused_by;
 };
-using Loans = std::map<Text, RoleLoans>;  // Of all lenders, and of the roles that have borrowed.
+// The loans by role. It has an entry for each role that may lend, and for each role that has
+// borrowed.
+using Loans = std::map<Text, RoleLoans>;
 
 struct LoanFacts {
-  std::map<Text, Quantities> running;  // Of the tasks and executors in exactly this role.
-  RoleSums unused;                     // Offers and holds, which quotas count as consumed.
-  RoleSums reserved;                   // Consumed, too, but never borrowed.
-  Quantities free;                     // With what is offered, or collected for holds.
+  // For each role, the resources of its own tasks and executors, without those of its subroles.
+  std::map<Text, Quantities> running;
+  // The resources that are offered or held for a demand. Quotas count them as consumed.
+  RoleSums unused;
+  // The reserved resources. Quotas count them as consumed, but they never count as borrowed.
+  RoleSums reserved;
+  // The free resources, including those that are offered or already collected for holds.
+  Quantities free;
 };
 
 [[nodiscard]] Loans loans_of(const Quotas& quotas, const LoanFacts& facts);

@@ -21,7 +21,9 @@ void give_up(State& m, Slot slot, Time since, const Turn& turn) {
   if (m.lost.queue.size() == 1) removal_due(m, turn);
 }
 
-// A single master would give the agent up at `due`. This one looks at the other agents at `look`.
+// Marks the agent as suspect, or directly as lost if `handover_grace` is 0. `due` is when the agent
+// would be lost without that grace period. `look` is when the master checks whether most other
+// agents are lost too.
 void suspect(State& m, Slot slot, Time since, Time due, Time look, const Turn& turn) {
   if (m.options.handover_grace == Duration{}) return give_up(m, slot, since, turn);
   const AgentRecord& agent = m.agents[slot];
@@ -78,7 +80,7 @@ void on(State& m, const PeerSilent& report, const Turn& turn) {
 void on(State& m, const PeerBack& report, const Turn& turn) {
   const Slot* const found = m.agents.by_node.find(report.peer);
   if (found == nullptr) return;
-  // If it is disconnected and its alarm has fired, it is still overdue.
+  // An agent whose reregistration timeout has expired stays lost, even if it answers pings again.
   const AgentRecord& agent = m.agents[*found];
   if (agent.session.valid() || agent.armed) spare(m, *found, turn);
 }
@@ -94,7 +96,7 @@ void election_overdue(State& m, const Turn& turn) {
   m.election_armed = false;
   std::vector<Slot> missing;
   for (const Slot slot : m.agents.ordered()) {
-    // Agents that registered after the election have their own alarms.
+    // Skip agents that have contacted this leader, because they have their own alarms.
     const AgentRecord& agent = m.agents[slot];
     if (agent.state == AgentState::Awaited && !agent.armed) missing.push_back(slot);
   }

@@ -1,15 +1,20 @@
-// A lost agent is one that will be marked unreachable, unless it answers before its turn.
+// The functions in this file decide when an agent is marked unreachable. An agent is lost in the
+// three cases below. It then waits in a queue, and is marked unreachable unless it answers before
+// its turn.
 //
 //     silent    has missed too many pings             --+
 //     overdue   has had no session for too long       --+--> queue --> marked unreachable
 //     missing   has not reregistered since election   --+              (agents.hpp)
 //
-// `agent_removal_interval` is the time between two removals, for all three cases together. If too
-// many agents are missing after an election, none is removed and the master resigns.
+// `agent_removal_interval` is the minimum time between two removals, over all three cases. If too
+// many agents are missing after an election, none of them is removed and the master resigns
+// instead.
 //
-// With `handover_grace` an agent is suspect before it enters the queue, and stays so for that time
-// if most agents are lost. Agents are pinged at different instants, so suspicion begins one ping
-// early: when the first agent is due, the master knows of all that fell silent together with it.
+// If `handover_grace` is set, an agent first becomes suspect before it enters the queue. If most
+// agents are lost, it stays suspect for that grace period, so that a standby master can take over.
+// Agents are pinged at different times, so an agent becomes suspect one ping early. When the first
+// agent is due, the master then already knows of all agents that stopped answering at the same
+// time.
 #pragma once
 
 #include "engine/event/reports.hpp"
@@ -18,29 +23,35 @@
 namespace meseta::master {
 
 [[nodiscard]] std::uint32_t agents_known(const State& m);
-// Updates LostAgents::reached after a change of the agent.
+// Updates LostAgents::reached, the number of registered agents that are neither suspect nor lost.
+// Must be called after each change to the agent that can affect this.
 void count_reached(State& m, Slot agent);
-// The number of missed pings at which the master wants PeerSilent.
+// Returns the number of missed pings after which the transport must send PeerSilent. It is one less
+// than the configured maximum if agents become suspect early.
 [[nodiscard]] std::uint32_t pings_until_silent(const MasterOptions& options);
 
 void on(State& m, const PeerSilent& report, const Turn& turn);
 void on(State& m, const PeerBack& report, const Turn& turn);
 
-// Called when the agent has had no session for too long.
+// Treats an agent as lost because it has had no session for too long.
 void agent_overdue(State& m, AgentId id, const Turn& turn);
-// Called when the time for reregistration after an election has passed.
+// Handles the end of the time for reregistration after an election. The missing agents are treated
+// as lost, or the master resigns if there are too many.
 void election_overdue(State& m, const Turn& turn);
-// Cancels that timeout if all agents have reregistered.
+// Cancels the timeout for reregistration after an election, if no agent is awaited any longer.
 void stop_awaiting(State& m, const Turn& turn);
 
-// Called when the alarm of a suspect agent fires.
+// Handles the alarm of a suspect agent. The agent is treated as lost, unless most agents are lost
+// and its grace period has not ended.
 void suspect_due(State& m, AgentId id, const Turn& turn);
 [[deprecated("use suspect_due")]] inline void doubt_due(State& m, AgentId id, const Turn& turn) {
   suspect_due(m, id, turn);
 }
-// Called when the next agent in the queue is to be marked unreachable.
+// Marks the agents at the front of the queue as unreachable, as far as `agent_removal_interval`
+// allows.
 void removal_due(State& m, const Turn& turn);
-// Removes the agent from the queue, and ends any suspicion.
+// Removes the agent from the queue of lost agents and from the suspect agents, so that it is not
+// marked unreachable.
 void spare(State& m, Slot agent, const Turn& turn);
 
 }  // namespace meseta::master

@@ -60,7 +60,8 @@ std::vector<AgentUse> uses_of_agent(const State& m, Slot agent) {
   return list;
 }
 
-// Rescinds the offers of agents whose planned downtime has changed. New offers have the new one.
+// Applies a changed maintenance schedule. The offers of each agent whose planned downtime has
+// changed are rescinded, so that new offers show the new downtime.
 void schedule_agents(State& m, const Turn& turn) {
   index_schedule(m);
   std::vector<Slot> changed;
@@ -75,7 +76,8 @@ void schedule_agents(State& m, const Turn& turn) {
   for (const Slot agent : changed) schedule_agent(m, agent);
 }
 
-// Agents whose record is being stored are checked when it is durable.
+// Shuts down the agents on machines that are down. An agent whose record is still being stored is
+// checked later, when the record is durable.
 void remove_agents_that_are_down(State& m, const Turn& turn) {
   index_down(m);
   const std::vector<Slot> agents(m.agents.ordered().begin(), m.agents.ordered().end());

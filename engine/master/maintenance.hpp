@@ -1,4 +1,5 @@
-// on(StartMaintenance) is one of the handlers for the maintenance of machines.
+// The functions in this file handle the operator calls for the maintenance of machines. A machine
+// goes through these states:
 //
 //     up --UpdateMaintenance--> draining --StartMaintenance--> down --StopMaintenance--> up
 //           offers tell the time of           its agents are      its agents may register
@@ -24,13 +25,16 @@ void on_durable(State& m, const MaintenanceScheduled& record, const Turn& turn);
 void on_durable(State& m, const MachinesDown& record, const Turn& turn);
 void on_durable(State& m, const MachinesUp& record, const Turn& turn);
 
-// Called on election, after the agents of the registry were restored.
+// Restores the maintenance schedule, and removes the agents on machines that are down. It is called
+// after an election, once the agents have been restored from the registry.
 void recover_maintenance(State& m, const Turn& turn);
 
-// Whether the agent is on a machine that is down, so that it may not register.
+// Returns true if the agent's machine is down for maintenance, in which case the agent may not
+// register.
 [[nodiscard]] bool machine_is_down(const State& m, const AgentInfo& agent);
 
-// Updates the planned downtime of an agent. It must be in the allocator and have no offers.
+// Updates an agent's planned downtime from the maintenance schedule. The agent must be in the
+// allocator and must have no offers.
 void schedule_agent(State& m, Slot agent);
 
 }  // namespace meseta::master

@@ -22,7 +22,7 @@ std::string at(const std::string& list, std::size_t i) {
   return list + "[" + std::to_string(i) + "]";
 }
 
-// A machine and its field in the call.
+// A machine, with the name of the call's field that lists it, for error messages.
 struct Named {
   Machine machine;
   std::string field;
@@ -44,7 +44,9 @@ Result<Machine> check_machine(const Machine& machine, const std::string& field,
   return Machine{lower_case(machine.hostname.view()), machine.ip};
 }
 
-// Two entries can be the same machine if hostname or ip are equal and the other does not differ.
+// Returns an entry that may name the same machine as another entry, or null. That is the case if
+// their `first` fields are equal, and their `second` fields are equal or one is empty. `first` and
+// `second` are the hostname and the ip, in either order.
 template <class First, class Second>
 const Named* find_twice(std::vector<Named>& named, First first, Second second) {
   std::sort(named.begin(), named.end(), [&](const Named& a, const Named& b) {
@@ -55,7 +57,7 @@ const Named* find_twice(std::vector<Named>& named, First first, Second second) {
     const Machine& a = named[i - 1].machine;
     const Machine& b = named[i].machine;
     if ((a.*first).empty() || a.*first != b.*first) continue;
-    // Entries with an empty second field are sorted first.
+    // Only `a` has to be checked for emptiness, because an empty second field sorts first.
     if (a.*second == b.*second || (a.*second).empty()) return &named[i];
   }
   return nullptr;
@@ -101,7 +103,8 @@ std::vector<Machine> machines_of(const std::vector<Named>& named) {
   return machines;
 }
 
-// Checks the machines of a call. `fault` returns the error of a machine or null.
+// Validates the machines of a call that starts or stops maintenance. `fault(machine)` returns an
+// error text for a machine, or null if the machine is acceptable.
 template <class Fault>
 Result<std::vector<Machine>> check_moved(const std::vector<Machine>& machines,
                                          const MasterOptions& options, Fault fault) {

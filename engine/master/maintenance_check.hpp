@@ -1,7 +1,8 @@
-// check() is the validation of operator calls about maintenance.
+// The check() functions validate the operator calls for maintenance.
 //
-// `plan` includes the records that are still being stored. A valid call is returned as the record
-// to store, with hostnames in lower case. A refusal begins with the name of the field.
+// `plan` must include the records that are still being stored. For a valid call, check() returns
+// the record to store, with hostnames in lower case. An error message begins with the name of the
+// invalid field.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -12,17 +13,18 @@
 
 namespace meseta::master {
 
-// Refuses empty windows, a machine that is listed twice, and a schedule without a machine that is
-// down.
+// Validates a new maintenance schedule. It rejects a window without machines, a machine that is
+// listed twice, and a schedule that omits a machine that is currently down.
 [[nodiscard]] Result<MaintenanceScheduled> check(const UpdateMaintenance& call,
                                                  const MaintenancePlan& plan,
                                                  const MasterOptions& options);
 
-// The machines must be in the schedule and not down.
+// Validates a call that takes machines down. Each machine must be in the schedule and must not be
+// down yet.
 [[nodiscard]] Result<MachinesDown> check(const StartMaintenance& call, const MaintenancePlan& plan,
                                          const MasterOptions& options);
 
-// The machines must be down.
+// Validates a call that ends the maintenance of machines. Each machine must currently be down.
 [[nodiscard]] Result<MachinesUp> check(const StopMaintenance& call, const MaintenancePlan& plan,
                                        const MasterOptions& options);
 

@@ -3,15 +3,16 @@
 //     agents --RegisterAgent, Update--> Master <--Subscribe, Accept, Ack, ...-- frameworks
 //            <--RunTask, AckForward----        ---Offers, UpdateForward, ...-->
 //
-// It has tables of agents, frameworks, offers and tasks, and policies that are independent of each
-// other: the Allocator decides who is offered what, the Registry has the facts that survive a
-// restart. Only the leading master acts. After its election it knows the records of the registry,
-// and learns about tasks when agents reregister.
+// The master has tables of agents, frameworks, offers and tasks. It delegates to policy objects
+// that do not know each other: the Allocator decides which framework is offered what, and the
+// Registry holds the state that survives a restart. Only the leading master acts. After its
+// election it knows the registry's records, and it learns about tasks when agents reregister.
 //
-// A fact that must survive the master is stored first. It takes effect while the Stored event is
-// handled. Until then its record is staged. If the store fails, the master resigns.
+// A change that must survive the master is written to the store first. Its record is "staged" until
+// the Stored event arrives, and only then does the change take effect. If the store fails, the
+// master resigns.
 //
-// The data is in State (state.hpp). The handlers are in one file for each concern:
+// The master's data is in State (state.hpp). The handlers are split into one file per topic:
 //
 //     dispatch             calls the handlers       frameworks         subscription, failover
 //     leadership           election, registry       framework_removal  teardown, timeout
@@ -44,31 +45,34 @@ class Master : public Component {
   void handle(const Event& event, Time now, Outbox& out) override;
   void prefetch(const Event& event, int step) const override;
 
-  // These are for observers. Statistics continue over elections. Everything else is reset by them.
+  // The following functions give read-only access to the master's state. The statistics are kept
+  // across elections, but the tables are reset.
   [[nodiscard]] bool leading() const { return state_.leading; }
   [[nodiscard]] Epoch epoch() const { return state_.epoch; }
   [[nodiscard]] const MasterOptions& options() const { return state_.options; }
   [[nodiscard]] const Authorizer& authorizer() const { return state_.authorizer; }
   [[nodiscard]] const MasterStats& stats() const { return state_.stats; }
-  // The resources of all tasks and executors that have not ended.
+  // Returns the sum of the resources of all tasks and executors that have not ended.
   [[nodiscard]] const Quantities& allocated() const { return state_.allocated; }
-  [[nodiscard]] const Allocator* allocator() const {  // Null if this is not the leader.
-    return state_.allocator.get();
-  }
-  // Null if this is not the leader.
+  // Returns the allocator, or null if this master is not the leader.
+  [[nodiscard]] const Allocator* allocator() const { return state_.allocator.get(); }
+  // Returns the rate limiter for framework calls, or null if this master is not the leader.
   [[nodiscard]] const CallLimiter* limiter() const { return state_.limiter.get(); }
-  // Whether a message on this session would be queued or dropped now.
+  // Returns true if the rate limit would queue or drop a call that arrives on this session at
+  // `now`.
   [[nodiscard]] bool holds_back(SessionId session, Time now) const;
-  // The kind of the latest call taken from the queue. stats().calls_taken counts them.
+  // Returns the kind of the call that was most recently served from the rate limiter's queue.
+  // stats().calls_taken counts such calls.
   [[nodiscard]] Kind call_taken() const { return state_.taken; }
   [[nodiscard]] const Registry& registry() const { return state_.registry; }
   [[nodiscard]] const AgentTable& agents() const { return state_.agents; }
   [[nodiscard]] const FrameworkTable& frameworks() const { return state_.frameworks; }
-  // The number of agents in the registry that have not reregistered since the election.
+  // Returns the number of agents in the registry that have not reregistered since the election.
   [[nodiscard]] std::uint32_t agents_awaited() const { return state_.agents_awaited; }
-  // The number of agents that wait for their turn to be marked unreachable.
+  // Returns the number of agents that are queued to be marked unreachable.
   [[nodiscard]] std::size_t agents_lost() const { return state_.lost.queue.size(); }
-  // The agents that the registry has as reachable, and those that are connected and answer pings.
+  // agents_known() returns the number of agents that the registry lists as reachable.
+  // agents_reached() returns the number of agents that are connected and answer pings.
   [[nodiscard]] std::uint32_t agents_known() const;
   [[nodiscard]] std::uint32_t agents_reached() const { return state_.lost.reached; }
   [[nodiscard]] std::size_t offers() const { return state_.offers.size(); }
@@ -83,23 +87,27 @@ class Master : public Component {
     return state_.inverse_offers;
   }
   [[nodiscard]] const MaintenanceTable& maintenance_table() const { return state_.maintenance; }
-  // For each shape of a demand, the highest priority first. This must be the leader.
+  // Returns what preemption is doing for each shape of the framework's demand in `role`, highest
+  // priority first. This master must be the leader.
   [[nodiscard]] std::vector<ShapeOutlook> outlook(FrameworkId framework, const Text& role,
                                                   Time now) const;
-  // Returns the teams that have a limit. Returns none if this is not the leader.
+  // Returns the usage of each team that has a limit, or an empty list if this master is not the
+  // leader.
   [[nodiscard]] std::vector<TeamUse> team_use() const;
-  // Null unless the task is a victim.
+  // Returns why the task is being preempted, or null if it is not being preempted.
   [[nodiscard]] Ref<PreemptionCause> preemption_of(Slot task) const;
 
-  // The caller must take the news regularly while they are kept. That ends with the leadership.
+  // Turns the recording of news (see news.hpp) on or off. While it is on, the caller must call
+  // take_news() regularly. It is turned off when the master stops leading.
   void keep_news(bool wanted) { state_.keeps_news = wanted; }
   [[nodiscard]] std::vector<MasterNews> take_news() { return std::exchange(state_.news, {}); }
 
-  // Replaces the ACLs of the options, or refuses and changes nothing. This is no event, so a
-  // history does not have it.
+  // Replaces the master's ACLs, or returns an error and changes nothing. The change is not an
+  // event, so a recorded history does not contain it.
   [[nodiscard]] Result<void> set_acls(Acls acls);
 
-  // For a simulator that handles some events in its own way. A history has none of its changes.
+  // Gives write access to the state, for a simulator that handles some events itself. A recorded
+  // history does not contain changes that are made in this way.
   [[nodiscard]] master::State& state() { return state_; }
 
  private:

@@ -1,7 +1,9 @@
-// MasterNews is one change of a master's agents, frameworks or tasks, for observers.
+// MasterNews describes one change to a master's agents, frameworks or tasks, for observers of the
+// master.
 //
-// Messages do not show all changes: nothing is sent to a framework that is disconnected. News are
-// kept only on request (Master::keep_news), and no decision depends on them.
+// Observers cannot derive all changes from the master's messages, because nothing is sent to a
+// disconnected framework. News is recorded only on request (Master::keep_news), and no decision
+// depends on it.
 #pragma once
 
 #include <cstdint>
@@ -21,11 +23,15 @@ struct MasterNews {
     FrameworkRemoved,
   };
   Kind kind = Kind::TaskAdded;
-  bool connected = false;                  // The framework has a session.
-  Ref<AgentInfo> agent = nullptr;          // Null unless it is about an agent.
-  Ref<FrameworkInfo> framework = nullptr;  // Null if it is about an agent.
-  Ref<TaskInfo> task = nullptr;            // Null unless it is about a task.
-  StatusUpdate status;                     // Only the ids are set unless it is about a task.
+  bool connected = false;  // For news about a framework, true if the framework has a session.
+  // The agent's description for news about an agent, and null otherwise.
+  Ref<AgentInfo> agent = nullptr;
+  // The framework's description for news about a framework or a task, and null otherwise.
+  Ref<FrameworkInfo> framework = nullptr;
+  // The task's description for news about a task, and null otherwise.
+  Ref<TaskInfo> task = nullptr;
+  // The task's status. For news about an agent or a framework, only the id fields are set.
+  StatusUpdate status;
 };
 
 }  // namespace meseta

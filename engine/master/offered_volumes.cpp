@@ -7,7 +7,8 @@ namespace meseta::master {
 
 namespace {
 
-// None: nothing differs.
+// Returns `named` with the container_path of each volume taken from `total`, or nullopt if no path
+// differs.
 std::optional<Resources> with_offered_paths(const Resources& named, const Resources& total) {
   std::optional<Resources> changed;
   if (named.simple()) return changed;

@@ -15,7 +15,8 @@ namespace meseta::master {
 
 namespace {
 
-// The number of grants at the front that are for the same client.
+// Returns the number of consecutive grants at the start of `grants` that have the same framework
+// and role.
 std::size_t series_size(std::span<const Grant> grants) {
   const Grant& first = grants.front();
   std::size_t size = 1;
@@ -26,7 +27,8 @@ std::size_t series_size(std::span<const Grant> grants) {
   return size;
 }
 
-// A few grants are of agents all over the table. Many are in its order, which needs no help.
+// Prefetches the agents of a small number of grants, which are scattered over the agent table. A
+// large number of grants follows the table's order and needs no prefetching.
 void prefetch_agents(const State& m) {
   constexpr std::size_t kFewMax = 64;
   if (m.grants.size() < 2 || m.grants.size() > kFewMax) return;
@@ -36,7 +38,8 @@ void prefetch_agents(const State& m) {
   for (const Grant& grant : m.grants) m.agents[m.agents.find(grant.agent)].info.prefetch();
 }
 
-// The grants before `held_end` are of held room.
+// Turns grants for one framework and role into offers. The grants before `held_end` are for
+// resources that preemption has freed and held.
 void add_offers(State& m, std::span<Grant> grants, const Grant* held_end, Batches<Offers>& batches,
                 Time now) {
   const Slot framework = m.frameworks.find(grants.front().framework);
@@ -77,7 +80,8 @@ void add_offers(State& m, std::span<Grant> grants, const Grant* held_end, Batche
   m.stats.offers_made += grants.size();
 }
 
-// The copies of an offer that is not accepted return to the demand.
+// Returns the copies in an offer that was not accepted to the framework's demand, so that they are
+// offered again.
 void return_copies(State& m, const OfferRecord& record, Time now) {
   if (record.copies == 0) return;
   const FrameworkRecord& framework = m.frameworks[record.framework];
@@ -127,7 +131,8 @@ void on(State& m, const Decline& call, Slot framework, const Turn& turn) {
   }
   ++m.stats.declines;
   const FrameworkRecord& owner = m.frameworks[framework];
-  // The allocator takes back all offers of a role at once. They are released after that.
+  // Consecutive offers of the same role are returned to the allocator in one call. Their records
+  // are released only afterwards, because m.declined points into them.
   std::uint16_t role = 0;
   const auto give_back = [&] {
     if (m.declined.empty()) return;

@@ -1,4 +1,5 @@
-// make_offers() is the function that runs the allocator and sends its grants as offers.
+// The functions in this file run the allocator, send its grants to frameworks as offers, and take
+// offers back.
 //
 //     run --Offers--> framework --Accept, Decline--> removed
 //         or rescinded, if the agent disconnects or the offer times out
@@ -13,16 +14,19 @@
 
 namespace meseta::master {
 
-// Sends one message to each framework that gets offers, and one to each that gets inverse offers.
+// Runs the allocator. Each framework gets one message with its new offers, and one with its new
+// inverse offers.
 void make_offers(State& m, const Turn& turn);
 
 void on(State& m, const Decline& call, Slot framework, const Turn& turn);
 
-// Declines those of the offers that belong to the framework, with a filter for the time `refuse`.
+// Declines the listed offers, and ignores any that do not belong to the framework. `refuse` is how
+// long the declined resources are not offered to the framework again.
 void decline(State& m, Slot framework, std::span<const OfferId> offers,
              std::optional<Duration> refuse, const Turn& turn);
 
-// Removes an offer from the table. The caller must account for its resources.
+// Removes an offer from the master's tables. The caller must update the allocator for the offer's
+// resources.
 void release_offer(State& m, OfferTable::Number offer);
 
 // Removes an offer and gives its resources back to the allocator, without a filter.
@@ -32,24 +36,29 @@ void recover_offer(State& m, OfferTable::Number offer, Time now);
 void rescind_offers(State& m, std::span<const OfferTable::Number> offers, const Turn& turn);
 void rescind_offers_of_agents(State& m, std::span<const Slot> agents, const Turn& turn);
 void rescind_old_offers(State& m, const Turn& turn);
-// Rescinds all offers, as the order of clients has changed. The same offers can be made again.
+// Rescinds all offers, because the order in which frameworks get offers has changed. The same
+// resources can be offered to the same frameworks again immediately.
 void recall_offers(State& m, const Turn& turn);
 
-// The time after which an unanswered offer is rescinded. Absent if there is no limit.
+// Returns the time after which an unanswered offer is rescinded, or nullopt if offers do not time
+// out.
 [[nodiscard]] std::optional<Duration> offer_timeout(const State& m);
 
 struct OfferDeadline {
   OfferTable::Number offer = kNoSlot;
   Time at = kTimeMax;
 };
-// The offer that times out first, if there is any.
+// Returns the offer that times out first, and when it does. If there are no offers, the result has
+// kNoSlot and kTimeMax.
 [[nodiscard]] OfferDeadline first_deadline(const State& m, Duration timeout);
 
-// The duration of a filter that the framework has asked for, on the master's clock.
+// Converts the filter duration `refuse`, which a framework has requested, to the master's clock.
+// The two differ only for a framework that runs in real time against a simulated cluster.
 [[nodiscard]] std::optional<Duration> filter_span(const State& m, FrameworkId framework,
                                                   std::optional<Duration> refuse);
 
-// Called when the framework's session has ended. Removes all its offers.
+// Takes back all offers of a framework without notifying it. It is called when the framework's
+// session has ended.
 void withdraw_offers(State& m, Slot framework, const Turn& turn);
 
 }  // namespace meseta::master

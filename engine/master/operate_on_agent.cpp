@@ -19,7 +19,7 @@ namespace meseta::master {
 
 namespace {
 
-// The free and the offered resources.
+// Returns the agent's resources that are free or offered.
 Resources unused(State& m, Slot agent) {
   Resources all = m.allocator->free(m.agents[agent].id);
   for_each<&OfferRecord::of_agent>(m.offers, m.agents[agent].offers, [&](OfferTable::Number offer) {
@@ -28,7 +28,8 @@ Resources unused(State& m, Slot agent) {
   return all;
 }
 
-// The agent's own entry for a volume, which may have another path in containers.
+// Returns the volume as it appears in the agent's `total`, where its container_path may differ.
+// Returns `volume` unchanged if there is no such entry.
 Resource as_created(const Resource& volume, const Resources& total) {
   if (!volume.persistent_volume()) return volume;
   for (const Resource& own : total.list()) {
@@ -73,7 +74,7 @@ Result<Conversion> checked_for_agent(State& m, Slot agent, const Operation& oper
   return conversion;
 }
 
-// Rescinds offers, oldest first, until all of `wanted` is free.
+// Rescinds offers of the agent, oldest first, until all of `wanted` is free.
 void make_room_on_agent(State& m, Slot agent, const Resources& wanted, const Turn& turn) {
   std::vector<OfferTable::Number> offers;
   Resources lacking = wanted;
@@ -81,7 +82,7 @@ void make_room_on_agent(State& m, Slot agent, const Resources& wanted, const Tur
   for_each<&OfferRecord::of_agent>(m.offers, m.agents[agent].offers, [&](OfferTable::Number offer) {
     Resources rest = lacking;
     rest.subtract_saturating(m.offers[offer].resources);
-    // For a shared volume all offers of it must be rescinded.
+    // A shared volume is free only when all offers that contain it have been rescinded.
     const bool shares = !wanted.shared().empty() && !m.offers[offer].resources.shared().empty();
     if (rest == lacking && !shares) return;
     lacking = std::move(rest);

@@ -1,10 +1,11 @@
-// on(OperateOnAgent) is the handler of operations that an operator applies to an agent.
+// on(OperateOnAgent) handles an operator's request to apply an operation, such as RESERVE, to an
+// agent.
 //
 //     operate_on_agent --> offers that hold the resources are rescinded
 //                      --> ApplyOperation; reply when the agent has stored the result
 //
-// Operations apply to resources that no task uses. A refused call rescinds nothing. If the agent is
-// lost before it answers, the reply says that the outcome is unknown.
+// An operation can apply only to resources that no task uses. A rejected call rescinds no offers.
+// If the agent is lost before it answers, the reply says that the outcome is unknown.
 #pragma once
 
 #include "engine/event/operator_calls.hpp"

@@ -15,7 +15,8 @@ using Value = std::optional<Text>;
 
 Value role_of(const Resource& entry) { return Text(entry.role()); }
 
-// An empty principal stands for any.
+// Converts a principal into an ACL object. An empty principal becomes nullopt, which stands for any
+// principal.
 Value named(const Text& principal) { return principal.empty() ? Value{} : principal; }
 
 Value reserver_of(const Resource& entry) {
@@ -26,7 +27,7 @@ Value creator_of(const Resource& entry) {
   return entry.persistent_volume() ? named(entry.disk->persistence_principal) : Value{};
 }
 
-// That of the first entry.
+// Returns the reservation stack of the first entry in `resources`.
 ReservationStack stack_of(const Resources& resources) {
   const Resource first = resources.list().front();
   return first.reserved() ? *first.reservations : ReservationStack{};
@@ -46,7 +47,8 @@ class Rights {
   Result<void> operator()(const Operation::LaunchGroup&) const { return {}; }
   Result<void> operator()(const Operation::Reserve& wanted) const {
     if (!wanted.source.empty() && !wanted.resources.empty()) {
-      // An operation whose entries differ in their reservations is invalid.
+      // Checking the first entry is enough, because validation rejects an operation whose entries
+      // have different reservations.
       TRY(may_replace(stack_of(wanted.source), stack_of(wanted.resources)));
     }
     return ask(Action::ReserveResources, wanted.resources, role_of);
@@ -68,7 +70,8 @@ class Rights {
   }
 
  private:
-  // Asks for each reservation that goes or comes.
+  // Checks the permission to unreserve each reservation that is removed, and to reserve each
+  // reservation that is added.
   [[nodiscard]] Result<void> may_replace(const ReservationStack& before,
                                          const ReservationStack& after) const {
     auto [lost, added] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());

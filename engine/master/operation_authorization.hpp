@@ -1,10 +1,11 @@
-// authorize_operation() is the check whether a subject may apply an operation to resources.
+// authorize_operation() checks whether a subject may apply an operation to resources. The subject
+// needs the permission for these objects:
 //
-//     RESERVE                     needs permission for the role of each reservation; to replace a
-//                                 reservation, also that of UNRESERVE
-//     UNRESERVE                   for the principal of each reservation
-//     CREATE, GROW and SHRINK     for the role of each volume
-//     DESTROY                     for the principal of each volume
+//     RESERVE                     The role of each reservation. Replacing a reservation also needs
+//                                 the permission for UNRESERVE.
+//     UNRESERVE                   The principal of each reservation.
+//     CREATE, GROW and SHRINK     The role of each volume.
+//     DESTROY                     The principal of each volume.
 #pragma once
 
 #include "engine/authorizer/authorizer.hpp"
@@ -13,11 +14,13 @@
 
 namespace meseta::master {
 
-// Launches are always permitted here, as each task is authorized separately.
+// Returns an error if the subject may not apply the operation. Launches always pass this check,
+// because each task is authorized separately.
 [[nodiscard]] Result<void> authorize_operation(const Authorizer& authorizer, const Subject& subject,
                                                const Operation& operation);
 
-// An agent needs `reserve_resources` for each role in its own resources.
+// Checks that an agent, as `subject`, has the permission `reserve_resources` for each role for
+// which its `resources` are statically reserved.
 [[nodiscard]] Result<void> authorize_static_reservations(const Authorizer& authorizer,
                                                          const Subject& subject,
                                                          const Resources& resources);

@@ -28,7 +28,8 @@ void answer_caller(State& m, Slot operation, const Turn& turn) {
   answer_call(m, record.caller, turn, done ? std::string_view{} : record.status.message.view());
 }
 
-// Whether the update shows that the master has wrong data about the agent's resources.
+// Records an operation's outcome. Returns true if a pending operation has failed, which means that
+// the master's view of the agent's resources is wrong.
 bool note_operation(State& m, Slot operation, const OperationStatus& status, const Turn& turn) {
   OperationRecord& record = m.operations[operation];
   const bool news = record.status.state == OperationState::Pending;
@@ -91,7 +92,8 @@ void give_up_operation(State& m, Slot operation, OperationState state, const Tex
     record.status.message = message;
   }
   answer_caller(m, operation, turn);
-  // An agent that is gone does not repeat a result that the framework may have missed.
+  // If the agent is gone, notify the framework even about a finished operation. The framework may
+  // have missed the outcome, and the agent will never resend it.
   if (record.framework != kNoSlot && (unfinished || state == OperationState::GoneByOperator)) {
     OperationStatus status = record.status;
     status.state = state;
@@ -120,7 +122,7 @@ void disown_operations(State& m, Slot framework) {
 void on(State& m, const OperationUpdate& message, Slot agent, const Turn& turn) {
   const OperationStatus& status = message.status;
   const AgentRecord& sender = m.agents[agent];
-  // An agent that is not registered repeats the update after its registration.
+  // Ignore updates from an agent that is not registered. It resends them after it has registered.
   if (sender.state != AgentState::Registered || status.agent != sender.id) {
     ++m.stats.ignored;
     return;
@@ -141,7 +143,7 @@ void on(State& m, const OperationUpdate& message, Slot agent, const Turn& turn) 
 
 void on(State& m, const OperationAck& call, Slot framework, const Turn& turn) {
   const Slot agent = m.agents.find(call.agent);
-  // If it cannot be forwarded, it is ignored, and the agent repeats its update.
+  // Ignore an acknowledgement that cannot be forwarded. The agent will resend its update.
   if (agent == kNoSlot || m.agents[agent].state != AgentState::Registered || !call.uuid.valid()) {
     ++m.stats.ignored;
     return;

@@ -1,15 +1,16 @@
-// send_operation() is one of the functions that track operations on the resources of agents.
+// The functions in this file send operations on resources, such as RESERVE, to agents, and track
+// their outcomes.
 //
 //     accept --> master --ApplyOperation--> agent
 //                       <--OperationUpdate--       --OperationUpdateForward--> framework
 //                       --OperationAckForward-->   <--OperationAck--
 //
-// The master continues as if the operation had succeeded, as the agent handles messages in order.
-// An operation that was lost with a session is sent again on the next one
-// (reported_operations.hpp). An agent repeats an outcome until it is acknowledged: by the framework
-// if the operation has an id, otherwise by the master. A failed operation shows that the master has
-// wrong data about the agent's resources. Then it closes the session, and the agent reregisters
-// with its resources.
+// The master continues as if the operation had succeeded, because the agent handles messages in
+// order. An operation that was lost with a session is sent again on the next session (see
+// reported_operations.hpp). An agent resends an outcome until it is acknowledged, by the framework
+// if the operation has an id and by the master otherwise. If an operation fails, the master's view
+// of the agent's resources is wrong. The master then closes the session, so that the agent
+// reregisters and reports its actual resources.
 #pragma once
 
 #include "engine/event/operation_messages.hpp"
@@ -17,25 +18,28 @@
 
 namespace meseta::master {
 
-// Sends an operation to its agent, which must have a session, and adds it to the table. Creates its
-// uuid.
+// Gives an operation a new uuid, adds it to the table, and sends it to its agent. The agent must
+// have a session.
 void send_operation(State& m, OperationRecord record, const Turn& turn);
-// Sends the operation again.
+// Sends an operation that is already in the table to its agent.
 void say_operation(State& m, Slot operation, const Turn& turn);
 
-// Adds the operation to the table. Its uuid and its id must not be in use.
+// Adds the operation to the table and returns its slot. Neither its uuid nor its id may be in use
+// already.
 Slot add_operation(State& m, OperationRecord record);
 void remove_operation(State& m, Slot operation);
 
-// Sends an update to the framework, if it is connected.
+// Sends an operation's status to the framework, if the framework is connected.
 void tell_outcome(State& m, Slot framework, OperationStatus status, const Turn& turn);
 
-// Removes the operation. Its framework or operator gets this outcome from the master.
+// Removes an operation without waiting for its agent. If the operation is unfinished, the master
+// itself reports `state` and `message` to the framework or operator.
 void give_up_operation(State& m, Slot operation, OperationState state, const Text& message,
                        const Turn& turn);
 void give_up_operations(State& m, Slot agent, OperationState state, const Text& message,
                         const Turn& turn);
-// Called when the framework is removed, as its operations need no more acknowledgements.
+// Detaches the operations of a framework that is being removed, so that they do not wait for its
+// acknowledgements.
 void disown_operations(State& m, Slot framework);
 
 void on(State& m, const OperationUpdate& message, Slot agent, const Turn& turn);

@@ -15,7 +15,8 @@ namespace meseta::master {
 
 namespace {
 
-// All tickets are lower.
+// The keys of calls that wait for an agent start here. The tickets of registry writes never get
+// this high.
 constexpr std::uint64_t kNoTickets = std::uint64_t{1} << 63U;
 
 std::string field_at(std::string_view list, std::size_t i, std::string_view field) {
@@ -65,7 +66,7 @@ Result<void> validate_hostnames(const std::vector<Text>& hostnames) {
   return refuse(field_at("hostnames", place, "") + "empty; expected a hostname");
 }
 
-// Whether the role is one of `roles`, which are sorted, or below one.
+// Returns true if `role` is one of `roles` or is below one of them. `roles` must be sorted.
 bool at_or_below(std::string_view role, const std::vector<Text>& roles) {
   for (; !role.empty(); role = parent(role)) {
     const auto found =
@@ -168,7 +169,8 @@ std::unique_ptr<Allocator> make_allocator(const AllocatorOptions& options, const
 
   const std::vector<QuotaConfig> given = std::exchange(chosen.quotas, {});
   auto allocator = std::make_unique<Allocator>(std::move(chosen));
-  // Stored quotas were checked together, so each part of them is valid, too.
+  // The stored quotas are set in batches. They were validated together, so every subset of them is
+  // valid too.
   std::vector<QuotaConfig> some;
   const auto set = [&] {
     const auto done = allocator->set_quotas(std::exchange(some, {}), true, now);

@@ -1,19 +1,21 @@
-// on(UpdateWeights) is one of the handlers of operator calls. The replies to all of them are here.
+// The functions in this file handle the operator calls for weights and the whitelist, and send the
+// replies to all operator calls.
 //
-// An operator uses a session that belongs to no agent and no framework, and need not subscribe. A
-// call is validated first. A refused call changes nothing, and the error begins with the field.
+// An operator uses a session that belongs to no agent and no framework, and does not have to
+// subscribe. Each call is validated first. A rejected call changes nothing, and its error message
+// begins with the name of the invalid field.
 //
-//     update_weights    stored --Stored--> in effect, reply
-//     update_quotas     the same, see quota_calls.hpp
-//     update_whitelist  in effect immediately, reply; it is not stored
+//     update_weights    Is stored. Takes effect and is answered when it is durable.
+//     update_quotas     Works like update_weights (see quota_calls.hpp).
+//     update_whitelist  Is not stored. Takes effect and is answered immediately.
 //
 // Other calls are in call_limits.hpp, maintenance.hpp, agent_calls.hpp and framework_removal.hpp.
 //
 // Replies are sent in the order in which calls are completed. If the session of a call has ended,
 // the call is completed without a reply.
 //
-// New weights can change the order of clients. So if a framework is in one of these roles or below,
-// all offers of the cluster are rescinded and made again at once.
+// New weights can change the order in which frameworks get offers. So if any framework is in a
+// reweighted role or below it, all offers in the cluster are rescinded and made again immediately.
 #pragma once
 
 #include <cstdint>
@@ -30,28 +32,32 @@ void on(State& m, const UpdateWeights& call, const Turn& turn);
 void on(State& m, const UpdateWhitelist& call, const Turn& turn);
 void on_durable(State& m, const WeightsUpdated& record, const Turn& turn);
 
-// An empty error means success.
+// Sends the reply to an operator's call. An empty `error` means success.
 void reply(const Turn& turn, SessionId session, std::uint64_t call, std::string_view error);
-// Refuses a call of the event's session.
+// Replies with the error `why` to an operator's call that arrived on the current event's session.
 void refuse_call(State& m, std::uint64_t call, std::string_view why, const Turn& turn);
 
-// Refuses a call because the principal is not authorized.
+// Replies to an operator's call with an error that says that its principal is not authorized.
 void deny_call(State& m, std::uint64_t call, std::string_view why, const Turn& turn);
 
-// Stores the record of a call and replies when it is durable.
+// Stores the record for an operator's call, and replies to the call when the record is durable.
 void persist_call(State& m, std::uint64_t call, Record record, const Turn& turn);
-// Replies when the latest record is durable.
+// Arranges for the reply to an operator's call to be sent when the most recently written record is
+// durable.
 void reply_when_stored(State& m, std::uint64_t call, const Turn& turn);
-// Replies to the call that waits for this ticket. An empty error means success.
+// Replies to the operator's call that waits for this ticket, if there is one. An empty `error`
+// means success.
 void answer_call(State& m, std::uint64_t ticket, const Turn& turn, std::string_view error = {});
-// Registers a call that waits for an agent. Returns the number to use as its ticket.
+// Registers an operator's call that waits for an agent's answer. Returns the ticket to pass to
+// answer_call().
 [[nodiscard]] std::uint64_t await_outcome(State& m, std::uint64_t call, const Turn& turn);
-// Called when the session has ended. Its calls get no reply.
+// Discards the pending operator calls of a session that has ended, so that no reply is sent for
+// them.
 void forget_calls(State& m, SessionId session);
-// Closes all sessions with calls that wait for a reply.
+// Closes each operator session that has a call waiting for a reply.
 void hang_up(const State& m, const Turn& turn);
 
-// Creates an allocator with the options, and with the weights and quotas in the registry.
+// Creates an allocator from `options`, with the weights and quotas that are stored in the registry.
 [[nodiscard]] std::unique_ptr<Allocator> make_allocator(const AllocatorOptions& options,
                                                         const Registry& registry, Time now);
 

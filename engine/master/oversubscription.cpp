@@ -9,7 +9,8 @@ namespace meseta::master {
 
 namespace {
 
-// Whether the non-revocable resources differ only by operations, which may not have arrived yet.
+// Returns true if an agent's total may change from `held` to `total`. The non-revocable resources
+// may differ only in reservations and volumes, because operations may still be in flight.
 bool may_become(const State& m, const Resources& held, const Resources& total) {
   if (!validate(total) || as_given(total.non_revocable()) != as_given(held.non_revocable())) {
     return false;
@@ -31,7 +32,8 @@ void rescind_lent(State& m, Slot agent, const Turn& turn) {
 
 void on(State& m, const AgentTotal& message, Slot slot, const Turn& turn) {
   const AgentRecord& agent = m.agents[slot];
-  if (agent.state != AgentState::Registered) {  // RegisterAgent will contain the total.
+  // Ignore the message, because the agent's RegisterAgent message will contain its total.
+  if (agent.state != AgentState::Registered) {
     ++m.stats.ignored;
     return;
   }

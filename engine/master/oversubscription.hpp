@@ -1,12 +1,13 @@
-// on(AgentTotal) is the handler of changes in an agent's revocable resources.
+// on(AgentTotal) handles an agent's report that its revocable resources have changed.
 //
-// With oversubscription an agent lends resources that its tasks do not use, and can take them back
-// at any time. These are the revocable part of its total. When the agent reports a new total,
-// offers with its revocable resources are rescinded, as these may no longer exist. The agent itself
-// kills tasks that use resources it takes back.
+// With oversubscription, an agent offers resources that its tasks do not use as revocable
+// resources, and can take them back at any time. When the agent reports a change, all offers that
+// contain its revocable resources are rescinded, because these resources may have disappeared. The
+// agent itself kills the tasks that use resources that it takes back.
 //
-// The new total may differ only in revocable resources and by operations that are on their way to
-// the agent. Other totals, invalid ones, and totals above kQuantityMax are refused.
+// The new total may differ from the master's total only in revocable resources, and in the effects
+// of operations that are still in flight to the agent. The master rejects any other total, an
+// invalid total, and a total above kQuantityMax.
 #pragma once
 
 #include "engine/event/operation_messages.hpp"

@@ -1,4 +1,4 @@
-// PreemptionOptions is whether and how a master ends tasks to make room for demands.
+// PreemptionOptions controls whether and how a master kills tasks to free resources for demands.
 #pragma once
 
 #include <cstdint>
@@ -8,15 +8,21 @@
 namespace meseta {
 
 struct PreemptionOptions {
-  static constexpr Duration kSpanMax = days(1);  // Of each duration here.
+  // The upper bound for each duration in these options.
+  static constexpr Duration kSpanMax = days(1);
   static constexpr std::uint32_t kAgentsMax = 100'000;
 
   bool enabled = false;
-  Duration grace_max = minutes(10);  // The longest grace period of a victim.
-  Duration hold = seconds(30);       // How long room is held beyond that period. More than 0.
-  Duration recovery = minutes(2);    // How long a new leader waits for missing agents.
-  std::uint32_t agents_max = 64;     // The agents that one decision compares. At least 1.
-  std::uint32_t holds_max = 4096;    // The copies for which room is held at once.
+  Duration grace_max = minutes(10);  // The maximum grace period of a preempted task.
+  // How long the freed resources stay held for the demand after the victims' grace period. It must
+  // be positive.
+  Duration hold = seconds(30);
+  // How long a new leader waits for missing agents before it starts to preempt.
+  Duration recovery = minutes(2);
+  // The maximum number of agents that are compared for one preemption. It must be at least 1.
+  std::uint32_t agents_max = 64;
+  // The maximum number of copies (waiting tasks) for which resources are held at the same time.
+  std::uint32_t holds_max = 4096;
 
   friend bool operator==(const PreemptionOptions&, const PreemptionOptions&) = default;
   template <class Self, class V>

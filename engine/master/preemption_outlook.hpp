@@ -1,4 +1,4 @@
-// ShapeOutlook is what preemption does for one shape of a demand, or why it does nothing.
+// ShapeOutlook reports what preemption is doing for one shape of a demand, or why it does nothing.
 #pragma once
 
 #include <cstdint>
@@ -10,39 +10,49 @@
 namespace meseta {
 
 enum class PreemptionObstacle : std::uint8_t {
-  None,          // No copy waits, or the search has not ended.
-  Off,           // The master does not preempt.
-  Recovering,    // A new leader waits for its agents.
-  RoomUnused,    // The framework has not used room that was made for it.
-  TooManyHolds,  // See PreemptionOptions::holds_max.
-  NeverOffered,  // It is above the maximum offer size, or revocable.
-  HasRoom,       // It fits on an agent that it has declined or was just offered.
-  // From here on each is closer to a success than the one before. The closest is reported.
-  NoLowerPriority,  // No task has a lower priority or uses a loan.
-  NoAgent,          // Such tasks run only on agents that it cannot get.
-  TooLittle,        // On no agent they would leave enough room.
-  Headroom,         // The room would be kept for guarantees of other roles.
-  Limit,            // Its role would exceed a limit.
-  Guarantee,        // A role would fall below its guarantee.
-  AwayLimit,        // Too many tasks of a group would be away.
-  TeamLimit,        // Its team would exceed a limit. No search is made then.
+  None,        // No copy of the shape is waiting, or the search for victims has not finished.
+  Off,         // Preemption is disabled on this master.
+  Recovering,  // A new leader is still waiting for agents to reregister.
+  // The framework is under a penalty, because it did not use resources that preemption freed for
+  // it.
+  RoomUnused,
+  TooManyHolds,  // The number of holds has reached PreemptionOptions::holds_max.
+  NeverOffered,  // The shape exceeds the maximum offer size, or asks for revocable resources.
+  // The shape already fits on an agent that the framework has declined or has just been offered.
+  HasRoom,
+  // Each of the following values, up to AwayLimit, means that the search came closer to success
+  // than with the value before it. The search reports the closest one.
+  // No task has a lower priority than the shape or uses resources borrowed from its role.
+  NoLowerPriority,
+  NoAgent,    // Tasks that could be preempted run only on agents that the shape cannot use.
+  TooLittle,  // Preemption would not free enough resources on any agent.
+  Headroom,   // The freed resources would be kept free for the guarantees of other roles.
+  Limit,      // The shape's role would exceed a quota limit.
+  Guarantee,  // A victim's role would fall below its guarantee.
+  AwayLimit,  // Too many tasks of a group or service would be preempted and not yet replaced.
+  TeamLimit,  // The shape's team would exceed its limit. In this case no search is made.
 };
 
 struct ShapeOutlook {
   Ref<DemandShape> shape;
   Priority asked = 0;
-  Priority priority = 0;  // At most the highest of the role.
-  Text lender;            // The role whose loans it can call back. Empty if there is none.
+  // The effective priority: `asked`, capped at the highest priority that the role allows.
+  Priority priority = 0;
+  Text lender;  // The role whose lent guarantee the shape can reclaim, or empty if there is none.
 
-  std::uint32_t held = 0;  // The copies for which room is being made. For the first of them:
+  // The number of copies for which resources are being freed. The next three fields describe the
+  // hold that expires first.
+  std::uint32_t held = 0;
   AgentId agent;
-  std::uint32_t leaving = 0;  // The tasks that are ending there.
+  std::uint32_t leaving = 0;  // The number of tasks that are terminating on `agent`.
   Time held_until;
 
-  std::uint32_t waiting = 0;  // The copies that are neither held nor offered.
+  std::uint32_t waiting = 0;  // The number of copies that have neither a hold nor an offer.
   PreemptionObstacle obstacle = PreemptionObstacle::None;
-  Text name;   // Limit, Guarantee: the role. AwayLimit: the group.
-  Time until;  // Recovering, RoomUnused: when it ends at the latest.
+  // The role for the obstacles Limit and Guarantee, or the group for the obstacle AwayLimit.
+  Text name;
+  // For the obstacles Recovering and RoomUnused, the latest time at which the obstacle ends.
+  Time until;
 };
 
 }  // namespace meseta

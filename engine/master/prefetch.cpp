@@ -8,7 +8,7 @@ namespace meseta::master {
 
 namespace {
 
-// The task to which the event refers.
+// Performs one step of prefetching the records of the task to which an event refers.
 void prefetch_task(const State& m, Slot framework, AgentId agent, const Text& name, int step) {
   switch (step) {
     case 0:

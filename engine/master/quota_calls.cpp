@@ -16,14 +16,14 @@ namespace meseta::master {
 
 namespace {
 
-// The quotas with all records that are being stored.
+// Returns the quotas as they will be once all records that are being stored have been applied.
 Quotas planned(const State& m) {
   Quotas quotas = m.allocator->quotas();
   for (const auto& [ticket, record] : m.staged) {
     const auto* const update = std::get_if<QuotasUpdated>(&record);
     if (update == nullptr) continue;
     const auto done = configure(quotas, update->configs, {.forced = true});
-    CHECK(done.has_value());  // It was checked when it was staged.
+    CHECK(done.has_value());  // The record was validated before it was staged.
   }
   return quotas;
 }
@@ -39,7 +39,8 @@ void for_each_offer(const State& m, Visit&& visit) {
   }
 }
 
-// Offers can be rescinded, so they do not stand in the way of a limit.
+// Returns `quotas` with offered resources not counted as consumed. Offers can be rescinded, so they
+// must not prevent setting a limit.
 Quotas without_offers(const State& m, Quotas quotas) {
   for_each_offer(m, [&](OfferTable::Number offer, const Text& role) {
     const RoleSlot slot = quotas.hold(role);
@@ -69,7 +70,8 @@ Quantities free_of_all(const State& m) {
   return free;
 }
 
-// Rescinds offers of the agent, except those for the role. Returns the resources released by that.
+// Rescinds the agent's offers that contain some of `wanted`, except offers to `role` and its
+// subroles. Returns the resources that this frees.
 Quantities take_back(State& m, Slot agent, const Text& role, const Quantities& wanted,
                      const Turn& turn) {
   std::vector<OfferTable::Number> offers;
@@ -77,7 +79,7 @@ Quantities take_back(State& m, Slot agent, const Text& role, const Quantities& w
   for_each<&OfferRecord::of_agent>(m.offers, m.agents[agent].offers, [&](OfferTable::Number offer) {
     const OfferRecord& record = m.offers[offer];
     if (lies_within(m.frameworks[record.framework].roles[record.role], role)) return;
-    if (record.copies > 0 && record.held) return;  // Tasks have ended for it.
+    if (record.copies > 0 && record.held) return;  // Keep an offer for which tasks were preempted.
     const Quantities ordinary = record.resources.ordinary();
     if (ordinary.min(wanted).empty()) return;
     offers.push_back(offer);
@@ -123,7 +125,8 @@ void rescind_for_limits(State& m, const Text& role, const Turn& turn) {
   for_each_offer(m, [&](OfferTable::Number offer, const Text& own) {
     if (lies_within(own, role)) candidates.push_back(offer);
   });
-  // Room for which tasks have ended goes last.
+  // Rescind last the offers that preemption has freed, and those that are kept for the replacement
+  // of a service's task.
   std::stable_partition(candidates.begin(), candidates.end(), [&](OfferTable::Number offer) {
     const OfferRecord& record = m.offers[offer];
     return !record.kept && (record.copies == 0 || !record.held);

@@ -12,11 +12,12 @@ namespace meseta::master {
 
 namespace {
 
-// The time that a framework has to subscribe again if its own failover timeout is unknown.
+// How long a readmitted framework has to resubscribe if its real failover timeout is unknown.
 constexpr Duration kGuessedTimeout = days(1);
 
-// All ids of this epoch are known, so a missing one was removed. Ids that frameworks chose have no
-// epoch of an election.
+// Returns true if an unknown framework may have been lost from the registry, and was not removed.
+// The master knows all ids of its own epoch, so a missing one of these was removed. An id that a
+// framework chose itself has an epoch above kEpochMax.
 bool may_be_lost(const State& m, FrameworkId id) {
   const bool known = id.epoch >= m.epoch.value && id.epoch <= kEpochMax.value;
   return !known && !m.registry.removed(id);
@@ -27,7 +28,7 @@ bool is_valid(const State& m, const Ref<FrameworkInfo>& info) {
       .has_value();
 }
 
-// What can be known of a framework by its tasks.
+// Builds a placeholder FrameworkInfo from the framework's tasks that the agent reports.
 Ref<FrameworkInfo> guess(const State& m, const RegisterAgent& message, FrameworkId id) {
   FrameworkInfo info{.failover_timeout = kGuessedTimeout, .checkpoint = true};
   for (const RegisterAgent::Running& running : message.tasks) {

@@ -15,8 +15,9 @@ struct Verdict {
   Text message;
 };
 
-// The state of an unknown task. If the framework names no agent, any agent that may reregister can
-// have the task.
+// Returns the state to report for a task that the master does not know, or nullopt if there is no
+// answer yet. If the framework names no agent, the task can be on any agent that may still
+// reregister.
 std::optional<Verdict> verdict_on_unknown(const State& m, AgentId id) {
   const Slot slot = id.valid() ? m.agents.find(id) : kNoSlot;
   if (slot == kNoSlot) {

@@ -1,4 +1,4 @@
-// Answers calls that ask for the state of operations.
+// This file answers the calls in which a framework asks for the state of its operations.
 #include <string_view>
 
 #include "engine/master/operations.hpp"
@@ -12,7 +12,8 @@ struct OperationVerdict {
   std::string_view message;
 };
 
-// The state of an unknown operation.
+// Returns the state to report for an operation that the master does not know. `id` is the agent
+// that the framework named.
 OperationVerdict verdict_on_unknown_operation(const State& m, AgentId id) {
   const Slot slot = id.valid() ? m.agents.find(id) : kNoSlot;
   if (m.registry.gone(id)) {

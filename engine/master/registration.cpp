@@ -26,7 +26,7 @@ void refuse_agent(State& m, SessionId session, std::string_view reason, const Tu
   turn.out.send(session, ShutdownAgent{Text(reason)});
 }
 
-// Ends the session of the agent, which keeps its tasks and tries again.
+// Refuses a registration and closes the session. The agent keeps its tasks and retries.
 void turn_away(State& m, std::string_view reason, const Turn& turn) {
   ++m.stats.refusals;
   turn.out.send(turn.event.session, AgentRefused{Text(reason)});
@@ -42,7 +42,8 @@ bool admits_domain(State& m, const AgentInfo& info, const Turn& turn) {
   return false;
 }
 
-// Only for a new agent, so that a change of the ACLs ends no tasks.
+// Returns true if the agent is authorized for its static reservations, and refuses it otherwise.
+// Only new agents are checked, so that changing the ACLs never ends running tasks.
 bool admits_reservations(State& m, const RegisterAgent& message, const Turn& turn) {
   const auto allowed = authorize_static_reservations(m.authorizer, subject_of(message.principal),
                                                      message.info->resources);
@@ -50,8 +51,9 @@ bool admits_reservations(State& m, const RegisterAgent& message, const Turn& tur
   return allowed.has_value();
 }
 
-// The id of the agent. If a known process sends none, it missed the answer on an earlier session.
-// If it was told to drop its id, it is a new agent.
+// Returns the id of the registering agent, or an invalid id for a new agent. A known process that
+// sends no id has missed the answer on an earlier session, and keeps its id. But if its incarnation
+// has changed, it was told to discard that id and is a new agent.
 AgentId identity(const State& m, const RegisterAgent& message, const Turn& turn) {
   if (message.agent.valid()) return message.agent;
   const Slot* const known = m.agents.by_node.find(turn.event.from);
@@ -60,7 +62,7 @@ AgentId identity(const State& m, const RegisterAgent& message, const Turn& turn)
   return agent.incarnation == message.incarnation ? agent.id : AgentId{};
 }
 
-// Removes the process from the agent.
+// Unlinks the agent from its current process, and stops pinging that process.
 void detach(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   if (agent.watched) turn.out.unwatch(agent.node);
@@ -69,7 +71,7 @@ void detach(State& m, Slot slot, const Turn& turn) {
   agent.node = NodeId{};
 }
 
-// Sets the process and the session of the agent.
+// Links the agent to the process and the session from which the current event came.
 void attach(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   const SessionId session = turn.event.session;
@@ -80,7 +82,7 @@ void attach(State& m, Slot slot, const Turn& turn) {
   }
   if (agent.node == turn.event.from) return;
   detach(m, slot, turn);
-  // The process may have registered with another id before.
+  // The same process may have been registered under another agent id, which must be unlinked.
   const Slot* const other = m.agents.by_node.find(turn.event.from);
   if (other != nullptr) detach(m, *other, turn);
   agent.node = turn.event.from;
@@ -88,7 +90,8 @@ void attach(State& m, Slot slot, const Turn& turn) {
   m.agents.by_node.insert(agent.node, slot);
 }
 
-// Stores the changes of the agent that the registry does not have.
+// Writes a new, changed or previously unreachable agent to the registry, after any unknown
+// frameworks that it reports.
 void stage(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   const Ref<AgentInfo>& info = agent.registration.as<RegisterAgent>().info;
@@ -135,7 +138,8 @@ void record_stored(State& m, AgentId id, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   if (agent.state != AgentState::Admitting && agent.state != AgentState::Readmitting) return;
   const Ref<AgentInfo>& info = m.registry.agent(id)->info;
-  // Its total is updated when the registration is completed.
+  // Update only the agent's hostname, domain and attributes here. complete_registration() updates
+  // its resources.
   if (agent.info != info && agent.accounted) {
     m.allocator->set_facts(id, facts_of(*info), turn.now);
   }
@@ -144,13 +148,14 @@ void record_stored(State& m, AgentId id, const Turn& turn) {
     PROBE("master: an agent disconnected before its record was durable");
     return wait_for_agent(m, slot, turn);
   }
-  // It may have registered again, as a new process with other resources.
+  // While the record was being stored, a new agent process may have registered with a different
+  // AgentInfo.
   if (agent.registration.as<RegisterAgent>().info != info) return stage(m, slot, turn);
   answer_registration(m, slot, turn);
 }
 
-// Nodes and sessions are numbered in order of creation. So a lower number means a late message from
-// before the agent reregistered.
+// Returns true if the current message is stale, because the agent has since registered from a newer
+// process or session. Nodes and sessions are numbered in order of creation.
 bool is_late(const AgentRecord& agent, const Turn& turn) {
   return (agent.node.valid() && turn.event.from < agent.node) ||
          (agent.session.valid() && turn.event.session < agent.session);
@@ -160,7 +165,7 @@ bool is_late(const AgentRecord& agent, const Turn& turn) {
 
 void on(State& m, const RegisterAgent& message, const Turn& turn) {
   if (!may_register(m, message)) {
-    ++m.stats.refusals;  // There is no answer, and the agent retries.
+    ++m.stats.refusals;  // An unauthorized agent gets no answer, and will retry.
     return;
   }
   const SessionId session = turn.event.session;
@@ -188,19 +193,22 @@ void on(State& m, const RegisterAgent& message, const Turn& turn) {
   if (peer == nullptr && !admits_domain(m, *message.info, turn)) return;
   const bool fresh = slot == kNoSlot;
   if (fresh) {
-    // The registry may have forgotten an agent of this epoch or of an earlier one.
+    // An unknown id is accepted, because the registry may have discarded the agent. Refuse only an
+    // id that cannot have been assigned yet.
     if (id.valid() && id >= AgentId{m.epoch.value, m.next_agent}) {
       return refuse_agent(m, session, "Agent id " + to_string(id) + " was never assigned", turn);
     }
     if (!admits_reservations(m, message, turn)) return;
-    // An agent of an earlier release could not store the cluster.
+    // An agent of an earlier release cannot store a cluster id, so its agent id must not contain
+    // one.
     const ClusterId cluster = message.earlier ? ClusterId{} : m.cluster_of_ids();
     const AgentId given = id.valid() ? id : AgentId{m.epoch.value, m.next_agent++, cluster};
     if (!id.valid()) replace_agent_at(m, *message.info, turn);
     slot = m.agents.make({.id = given, .info = message.info, .given_up = id.valid()});
   }
   AgentRecord& agent = m.agents[slot];
-  if (agent.state == AgentState::Condemned) {  // It must repeat the message.
+  // The agent is being removed. It will resend the message.
+  if (agent.state == AgentState::Condemned) {
     ++m.stats.ignored;
     return;
   }
@@ -215,7 +223,7 @@ void on(State& m, const RegisterAgent& message, const Turn& turn) {
   agent.registration = turn.event.body;
   agent.incarnation = message.incarnation;
   if (fresh) return stage(m, slot, turn);
-  // Answered when the record is durable.
+  // A record for this agent is already being stored. The agent is answered when it is durable.
   if (agent.state == AgentState::Admitting || agent.state == AgentState::Readmitting) return;
   const bool changed = agent.info != message.info;
   if (changed || agent.state == AgentState::Unreachable || lacks_frameworks(m, message)) {

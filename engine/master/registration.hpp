@@ -1,9 +1,10 @@
-// on(RegisterAgent) is the handler with which agents register and reregister.
+// on(RegisterAgent) handles the registration and reregistration of agents.
 //
 //     RegisterAgent --> nothing to store ---------------------------> complete_registration()
 //                   --> new, changed or unreachable: persist --Stored--^
 //
-// Agents repeat the message until it is answered, so the master can drop it while it cannot answer.
+// An agent resends the message until it gets an answer, so the master can drop the message whenever
+// it cannot answer yet.
 #pragma once
 
 #include "engine/event/records.hpp"

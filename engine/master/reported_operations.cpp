@@ -23,13 +23,16 @@ void add_reported_operation(State& m, Slot agent, const OperationStatus& status)
   add_operation(m, {.status = status, .agent = agent, .framework = framework});
 }
 
-// The master does not know what an operation does that it has only heard of.
+// Returns true if the operation can be sent again to an agent with the resources `total`. That is
+// impossible if the master knows the operation only from an agent's report, because `from` is then
+// empty.
 bool can_be_repeated(const OperationRecord& record, const Resources& total) {
   return !record.from.empty() && total.contains(record.from) &&
          !share_a_volume(volumes_apart(record.to, record.from), total);
 }
 
-// Tasks for its new volumes are not launched again: they could get older ones with the same ids.
+// Drops an operation that cannot be sent again. Staging tasks that need its new volumes are not
+// launched again either, because they could get older volumes with the same ids.
 void drop_lost_operation(State& m, Slot operation, const Turn& turn) {
   const OperationRecord& record = m.operations[operation];
   m.tasks.for_each(m.agents[record.agent].tasks, [&](Slot slot) {

@@ -1,14 +1,14 @@
-// compare_operations() is the function that compares the resources and operations reported by a
-// registered agent with those that the master knows.
+// compare_operations() reconciles the resources and operations that a reregistering agent reports
+// with those that the master knows.
 //
-//     reported and known             the reported outcome is used
-//     reported, but unknown          added, as its framework may ask for it
-//     known as Pending, not reported lost with the session: sent again, or dropped if the agent no
-//                                    longer has its resources
+//     reported and known        The reported outcome is used.
+//     reported, but unknown     The operation is added, because its framework may ask about it.
+//     Pending, not reported     The operation was lost with the session. It is sent again, or
+//                               dropped if the agent does not have the resources for it.
 //
-// The reported total counts, as the agent may have lost the latest changes.
-// So an operation that it reported as Recovering, which is not durable yet, counts as Pending the
-// next time.
+// The agent's reported total is authoritative, because the agent may have lost its latest changes.
+// For the same reason, an operation that the agent reported as Recovering, and so as not yet
+// durable, counts as Pending at its next registration.
 #pragma once
 
 #include <vector>
@@ -19,14 +19,15 @@
 namespace meseta::master {
 
 struct ReportedOperations {
-  Resources total;         // The agent's total, with the result of the lost operations.
-  std::vector<Slot> lost;  // The operations to send again, in order.
+  Resources total;  // The agent's reported total, with the operations in `lost` already applied.
+  std::vector<Slot> lost;  // The operations that must be sent to the agent again, in order.
 };
 
 [[nodiscard]] ReportedOperations compare_operations(State& m, Slot agent,
                                                     const RegisterAgent& message, const Turn& turn);
 
-// The total in the message.
+// Returns the agent's total resources from its registration. These are the resources in its
+// AgentInfo if `message.total` is empty.
 [[nodiscard]] const Resources& total_of(const RegisterAgent& message);
 
 }  // namespace meseta::master

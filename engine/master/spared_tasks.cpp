@@ -13,12 +13,14 @@ namespace meseta::master {
 
 namespace {
 
-// `next`, as a registry of an earlier encoding has lost the delay of `info`.
+// Returns the framework's drain delay. It reads `next` and not `info`, because a registry with an
+// earlier encoding does not store the delay.
 Duration drain_delay_of(const FrameworkRecord& framework) {
   return framework.next ? framework.next->drain_delay : Duration{};
 }
 
-// When the tasks of frameworks with a delay are killed.
+// Returns, for each framework that has a drain delay and tasks on the draining agent, the time at
+// which that delay expires.
 std::map<FrameworkId, Time> drain_deadlines(const State& m, const AgentRecord& agent) {
   const auto& grace_max = m.registry.agent(agent.id)->drain->grace_max;
   std::map<FrameworkId, Time> deadlines;
@@ -31,7 +33,9 @@ std::map<FrameworkId, Time> drain_deadlines(const State& m, const AgentRecord& a
   return deadlines;
 }
 
-// A namespace with `at_least` there ends its instances itself, as soon as that allows it.
+// Returns the time until which a drain spares the framework's tasks. Normally this is `deadline`.
+// Without `grace_max`, it is kTimeMax if the agent runs an instance of a service with `at_least`,
+// because the namespace then stops its instances itself when `at_least` allows it.
 Time end_of_sparing(const State& m, const AgentRecord& agent, FrameworkId id, Time deadline) {
   if (m.registry.agent(agent.id)->drain->grace_max) return deadline;
   const Slot slot = m.frameworks.find(id);
@@ -47,7 +51,8 @@ Time end_of_sparing(const State& m, const AgentRecord& agent, FrameworkId id, Ti
   return deadline;
 }
 
-// An agent of an earlier encoding cannot spare, so the transport keeps such a Drain from it.
+// Kills each task that the drain does not spare with a separate KillTask. An agent with an earlier
+// encoding cannot spare tasks, so the transport does not send it a Drain that spares any.
 void kill_unspared(const State& m, const AgentRecord& agent, const Drain& drain, const Turn& turn) {
   m.tasks.for_each(agent.tasks, [&](Slot slot) {
     const TaskRecord& task = m.tasks[slot];
@@ -113,7 +118,7 @@ void tell_of_drains(State& m, Slot framework, const Turn& turn) {
   });
   for (const Slot agent : agents) {
     ask_to_leave(m, agent, turn);
-    // The delay may have changed.
+    // Send the drain again, because the framework's delay may have changed.
     if (m.agents[agent].state == AgentState::Registered) send_drain(m, agent, turn);
   }
 }

@@ -1,14 +1,14 @@
-// State is the data of a master. Turn is the event that is being handled, with time and outbox.
+// State holds all data of a master. Turn holds the event that is being handled, the time and the
+// outbox.
 //
-// The other files of this folder (registration.hpp, agents.hpp, frameworks.hpp, ...) have functions
-// on these two. The tables have these invariants:
-//   1. A task and an offer are in the lists of their agent and of their framework.
+// The other files in this folder (registration.hpp, agents.hpp, frameworks.hpp and others) consist
+// of free functions that take a State and a Turn. These invariants hold between the tables:
+//   1. Each task and each offer is in the list of its agent and in the list of its framework.
 //   2. An agent that is not `accounted` has neither tasks nor offers. An agent without a session
-//   has
-//      no offers. A framework has offers only if it is Connected or Leaving.
-//   3. In the allocator the resources in the offer table are offered. Those of executors and of
-//      tasks that are not terminal are used, and `allocated` is their sum. Allotments are used,
-//      too.
+//      has no offers. A framework has offers only if it is Connected or Leaving.
+//   3. The allocator counts the resources in the offer table as offered. It counts the resources of
+//      executors and of non-terminal tasks as used, and `allocated` is their sum. It also counts
+//      allotments as used.
 #pragma once
 
 #include <cstdint>
@@ -42,24 +42,26 @@
 
 namespace meseta::master {
 
-// The purposes of a master's alarms. The owner is 0 if it is not mentioned.
+// The kinds of alarms that a master sets. An alarm is identified by its kind and by a number, its
+// owner. The owner is 0 unless stated otherwise.
 enum class AlarmKind : std::uint32_t {
-  Run,         // The next allocation run is due.
-  Offers,      // The oldest offer times out.
-  Election,    // The time for agents to reregister after the election has passed.
-  Agent,       // A disconnected agent times out. The owner is its id.
-  Framework,   // A disconnected framework times out. The owner is its id.
-  Recovery,    // The pause for quota recovery times out.
+  Run,       // The next allocation run is due.
+  Offers,    // The oldest offer times out.
+  Election,  // The time for agents to reregister after the election has passed.
+  Agent,     // A disconnected agent's time to reregister has expired. The owner is the agent's id.
+  // A disconnected framework's failover timeout has expired. The owner is the framework's id.
+  Framework,
+  Recovery,    // The allocator's pause for quota recovery has timed out.
   Calls,       // The next queued call is due.
-  LostAgent,   // The next lost agent is to be marked unreachable.
-  Suspect,     // A suspect agent may be lost now. The owner is its id.
+  LostAgent,   // The next agent in the queue of lost agents is due to be marked unreachable.
+  Suspect,     // It is time to decide whether a suspect agent is lost. The owner is the agent's id.
   Preemption,  // The next round of preemption is due.
-  Drain,       // A drain spares a framework no longer. The owner is the id of the agent.
+  Drain,       // A framework's drain delay on an agent has expired. The owner is the agent's id.
   Removal [[deprecated("use LostAgent")]] = LostAgent,
   Doubt [[deprecated("use Suspect")]] = Suspect,
 };
 
-// An operator call that waits for the store or an agent.
+// An operator's call whose reply is waiting for the store or for an agent.
 struct OperatorCall {
   SessionId session;
   std::uint64_t call = 0;
@@ -76,7 +78,9 @@ struct Turn {
   const Event& event;
   Time now;
   Outbox& out;
-  Slot caller = kNoSlot;  // The framework, if the event is a call from the queue.
+  // The framework that made the call, if the event comes from the rate limiter's queue. Otherwise
+  // kNoSlot.
+  Slot caller = kNoSlot;
 
   void arm(AlarmKind kind, std::uint64_t owner, Time at) const {
     out.arm(static_cast<std::uint32_t>(kind), owner, at);
@@ -93,7 +97,8 @@ struct Peer {
   Slot slot = kNoSlot;
 };
 
-// What a task or an executor of this name has released. See declared_services.hpp.
+// The resources that an ended task or executor of a service has released, and that are offered to
+// the same framework first. See declared_services.hpp.
 struct KeptRoom {
   Text name;
   AgentId agent;
@@ -121,22 +126,32 @@ struct State {
   MasterOptions options;
   MasterStats stats;
   bool leading = false;
-  Epoch epoch;                // The epoch of this master's latest election.
-  std::uint64_t tickets = 0;  // The number of records that this process has written.
+  Epoch epoch;  // The epoch of this master's latest election.
+  // The number of records that this process has written, which is also the ticket of the latest
+  // write.
+  std::uint64_t tickets = 0;
   Authorizer authorizer;
 
   // Everything below is reset by an election.
-  ClusterId cluster;       // Unknown in simulations.
-  bool plain_ids = false;  // See Elected.
-  // The cluster that new ids name.
+  ClusterId cluster;  // The cluster's id. It is invalid in simulations.
+  // True if new ids must not contain the cluster's id, because the registry cannot store it.
+  bool plain_ids = false;
+  // Returns the cluster id to put into new agent and framework ids.
   [[nodiscard]] ClusterId cluster_of_ids() const { return plain_ids ? ClusterId{} : cluster; }
-  std::unique_ptr<Allocator> allocator;  // Null unless this is the leader. So is the limiter.
+  // The allocator and the limiter exist only while this master is the leader.
+  std::unique_ptr<Allocator> allocator;
   std::unique_ptr<CallLimiter> limiter;
-  Lookup<std::uint64_t, HeldCall> held_calls;  // By the value of stats.calls at their arrival.
+  // The calls that a rate limit has queued. The key is the value of stats.calls when the call
+  // arrived.
+  Lookup<std::uint64_t, HeldCall> held_calls;
   Registry registry;
-  std::map<std::uint64_t, Record> staged;       // By ticket. The records that are being stored.
-  std::map<std::uint64_t, OperatorCall> calls;  // By ticket. See also await_outcome().
-  std::uint64_t awaited_outcomes = 0;           // The number of calls that waited for an agent.
+  std::map<std::uint64_t, Record> staged;  // The records that are being stored, by ticket.
+  // The operator calls that wait for a reply, by the ticket of their record or a key from
+  // await_outcome().
+  std::map<std::uint64_t, OperatorCall> calls;
+  // The number of operator calls so far that have waited for an agent. It is used to make their
+  // keys.
+  std::uint64_t awaited_outcomes = 0;
   AgentTable agents;
   FrameworkTable frameworks;
   OfferTable offers;
@@ -144,7 +159,8 @@ struct State {
   MaintenanceTable maintenance;
   LostAgents lost;
   TaskTable tasks;
-  Lookup<std::uint64_t, Ref<StatusDetails>> details;  // By slot. The lasting details of tasks.
+  // For each task's slot, the status details that remain valid until the task's next update.
+  Lookup<std::uint64_t, Ref<StatusDetails>> details;
   ExecutorTable executors;
   OperationTable operations;
   Lookup<SessionId, Peer> sessions;
@@ -152,30 +168,40 @@ struct State {
   std::uint32_t next_framework = 0;
   std::uint32_t agents_in_transition = 0;
   std::uint32_t agents_awaited = 0;
-  std::uint32_t agents_wanted = 0;  // Must reregister before the allocator is resumed.
+  // How many more agents must reregister before quota recovery ends and the allocator resumes.
+  std::uint32_t agents_wanted = 0;
   Quantities allocated;
   bool election_armed = false;
   Time run_armed = kTimeMax;
   Time offers_armed = kTimeMax;
   Time calls_armed = kTimeMax;
-  Kind taken = 0;  // The kind of the latest call taken from the queue.
+  // The kind of the call that was most recently served from the rate limiter's queue.
+  Kind taken = 0;
 
   bool keeps_news = false;
   std::vector<MasterNews> news;
-  std::vector<Grant> grants;   // Reused by each allocation run.
-  std::vector<Slot> answered;  // Reused by each DECLINE, like the next.
+  std::vector<Grant> grants;  // A scratch buffer that each allocation run reuses.
+  // `answered` and `declined` are scratch buffers that each DECLINE call reuses.
+  std::vector<Slot> answered;
   std::vector<DeclinedOffer> declined;
 
-  std::shared_ptr<Preemption>
-      preemption;  // Null if it is off. See preemption/preemption_state.hpp.
-  std::shared_ptr<JobAllocations> allotments;  // Null before the first. See job_parts.hpp.
+  // The state of preemption, or null if preemption is disabled. See
+  // preemption/preemption_state.hpp.
+  std::shared_ptr<Preemption> preemption;
+  // The resources that frameworks use without tasks. It is null until first needed. See
+  // job_parts.hpp.
+  std::shared_ptr<JobAllocations> allotments;
   Time elected;
-  bool has_services = false;        // A namespace has declared some.
-  std::vector<KeptRoom> kept_room;  // That is not offered yet.
+  bool has_services = false;  // True if any namespace has declared services to this leader.
+  // The resources of ended service tasks that have not been offered to their frameworks yet.
+  std::vector<KeptRoom> kept_room;
 
-  std::shared_ptr<UnreachableTasks> unreachable_tasks;  // Null before the first.
-  std::set<AgentId> disconnected;                       // The agents in this state.
-  std::set<AgentId> replaced;  // Those that are being removed for a new agent.
+  // The ids of the tasks that were removed together with unreachable agents. It may be null if
+  // there are none.
+  std::shared_ptr<UnreachableTasks> unreachable_tasks;
+  std::set<AgentId> disconnected;  // The agents that are in the state Disconnected.
+  // The agents that are being removed because a new agent has registered at their address.
+  std::set<AgentId> replaced;
 };
 
 }  // namespace meseta::master

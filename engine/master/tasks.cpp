@@ -21,7 +21,7 @@ std::uint64_t& counter(State& m, TaskState state) {
   return m.stats.tasks[static_cast<std::size_t>(state)];
 }
 
-// Shared volumes are not consumed.
+// Returns the quantities that the task consumes. Shared volumes do not count.
 Quantities taken(const TaskRecord& task) {
   const Resources& resources = *task.info->resources;
   return resources.simple() ? resources.scalars() : resources.non_shared().quantities();
@@ -40,9 +40,11 @@ void kill(State& m, Slot task, std::optional<Duration> grace, const Turn& turn) 
   TaskRecord& record = m.tasks[task];
   const AgentRecord& agent = m.agents[record.agent];
   record.kill_wanted = true;
-  // A demand does not wait out the grace period of a task that is not its victim.
+  // Pass a grace period of 0, so that a demand does not wait for the full grace period of a task
+  // that it did not preempt.
   if (m.preemption) note_killed(m, task, Duration{}, turn.now);
-  if (agent.state != AgentState::Registered) return;  // Sent when it reregisters.
+  // The kill is sent when the agent reregisters.
+  if (agent.state != AgentState::Registered) return;
   turn.out.send(agent.session, KillTask{m.frameworks[record.framework].id, record.name, grace});
 }
 
@@ -94,7 +96,8 @@ void complete_task(State& m, Slot task, Time now) {
   FrameworkRecord& framework = m.frameworks[record.framework];
   const std::size_t most = m.options.completed_tasks_per_framework_max;
   framework.completed.add({framework.id, record.info, record.state}, most);
-  // The next call destroys a task that has not been in the cache for a long time.
+  // Prefetch the completed task that the next call will overwrite, because it is unlikely to be in
+  // the CPU cache.
   if (const CompletedTask* const next = framework.completed.replaced(most)) {
     next->task.prefetch();
     __builtin_prefetch(framework.completed.replaced(most, 1));

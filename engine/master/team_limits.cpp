@@ -20,7 +20,8 @@ bool is_member(const TeamTerms& team, const FrameworkRecord& framework) {
          team.has_framework(framework.info->principal.view(), namespace_of(*framework.info).view());
 }
 
-// Calls `visit(offer, amounts)` for each offer to the team, with the amounts that count for it.
+// Calls `visit(offer, amounts)` for each offer to one of the team's frameworks. `amounts` is the
+// part of the offer that counts toward the team's limit.
 template <class Visit>
 void for_each_offer_to(const State& m, const TeamBooks::Team& team, Visit&& visit) {
   if (m.offers.size() == 0) return;
@@ -45,7 +46,8 @@ bool is_team(const State& m, const Reserver& by) {
                                  : m.allocator->teams().team_of(by.principal) != nullptr;
 }
 
-// Refuses `added` if it does not fit under the limits. `whose` completes "the limit X of".
+// Returns an error if `used` plus `added` exceeds `limits`. `whose` names the owner of the limits
+// in the message, such as "the team 'web'".
 Result<void> check_room(const Quantities& added, const Limits& limits, const Quantities& used,
                         const std::string& whose) {
   Result<void> fits;
@@ -77,7 +79,7 @@ Result<void> check_team_limit(const State& m, const Reserver& by, const TeamBook
                 whose + " uses of its limit; try again later");
 }
 
-// Returns what the quota of the role counts of these resources.
+// Returns the part of `resources` that counts toward the quota of `role`.
 Quantities counted_for_role(const Resources& resources, const Text& role, const Reserver& by) {
   Quantities sum =
       !by.role.empty() && lies_within(by.role, role) ? resources.ordinary() : Quantities{};
@@ -89,7 +91,8 @@ Quantities counted_for_role(const Resources& resources, const Text& role, const 
   return sum;
 }
 
-// Returns the quota limits of the roles of these reservations, and of the roles above them.
+// Returns the quota limits of each role for which `reserved` has a reservation, and of all its
+// ancestors.
 std::map<Text, Limits> role_limits_over(const State& m, const Resources& reserved) {
   std::map<Text, Limits> all;
   reserved.for_each([&](const Resource& one) {

@@ -1,13 +1,14 @@
-// Team limits are the master's part in keeping each team within its limit.
+// The functions in this file are the master's part in keeping each team within its resource limit.
 //
-// The allocator offers a team no more than its room (allocator/team_books.hpp). The master adds:
+// The allocator offers a team no more than is left of its limit (see allocator/team_books.hpp). The
+// master adds these rules:
 //
-//  1. After every event, a team has no offer of a resource for which it is above its limit. So no
-//     launch can take it above the limit, and no launch needs a check of its own. No task is
-//     killed.
-//  2. A reservation is refused if it would take a team above its limit, whoever makes it.
+//  1. After every event, a team has no offers of a resource for which it is above its limit. So a
+//     launch cannot take the team above its limit, and launches need no check of their own. No task
+//     is killed.
+//  2. A reservation is refused if it would take a team above its limit, no matter who makes it.
 //  3. A reservation by a team is refused if it would take a role above its quota limit.
-//  4. A team reserves only in its own name, also through the operator API.
+//  4. A team can reserve only under its own principals, including through the operator API.
 #pragma once
 
 #include <vector>
@@ -24,24 +25,27 @@ void on(State& m, const UpdateTeams& call, const Turn& turn);
 // Rescinds offers to each team that is above its limit. The master calls it after each event.
 void rescind_for_teams(State& m, const Turn& turn);
 
-// A Reserver is the framework or the operator that converts resources.
+// A Reserver is the framework or operator that requests an operation on resources, such as RESERVE.
 struct Reserver {
   Text principal;
-  const FrameworkRecord* framework = nullptr;  // Null for an operator.
-  Text role = {};                              // The role of the framework's offers.
+  // The requesting framework, or null if an operator makes the request.
+  const FrameworkRecord* framework = nullptr;
+  Text role = {};  // The role to which the resources were offered. It is empty for an operator.
 };
 
-// Gives the reservations of a team's operation the caller's principal, where they have none.
+// If `operation` is a RESERVE and `caller` belongs to a team, returns it with `caller` as the
+// principal of each new reservation that names none. Otherwise returns it unchanged.
 [[nodiscard]] Operation in_name_of_team(const State& m, const Text& caller, Operation operation);
-// Refuses a conversion that breaks one of the rules 2 to 4. Outstanding offers do not count,
-// because they can be rescinded.
+// Returns an error if the conversion would take a team above its limit, if it lets a team take a
+// role above its quota limit, or if a team reserves under another principal. Outstanding offers do
+// not count toward the limits, because they can be rescinded.
 [[nodiscard]] Result<void> check_reservations(const State& m, const Reserver& by,
                                               const Conversion& conversion);
-// Rescinds the offers that a team's new reservations have put above the quota limit of a role.
+// Rescinds offers as needed, if a team's new reservations have put a role above its quota limit.
 void rescind_for_reserved(State& m, const Reserver& by, const Resources& reserved,
                           const Turn& turn);
 
-// Returns the teams that have a limit.
+// Returns the usage of each team that has a limit.
 [[nodiscard]] std::vector<TeamUse> team_use(const State& m);
 
 // Returns the name of the namespace that the framework runs, or an empty text if it runs none.

@@ -1,4 +1,4 @@
-// TeamUse is how much of its limit a team has taken. It serves to explain why a task waits.
+// TeamUse reports how much of its limit a team uses. It is used to explain why a task is waiting.
 #pragma once
 
 #include "engine/resources/quantities.hpp"
@@ -8,8 +8,11 @@ namespace meseta {
 
 struct TeamUse {
   TeamTerms terms;
-  Quantities used;     // What its tasks use and what it has reserved. Offers do not count.
-  Quantities awaited;  // What it may also use on the agents that a new leader has not heard from.
+  // The resources that the team's tasks use, plus those that it has reserved. Offers do not count.
+  Quantities used;
+  // How much more the team might be using on agents that have not reregistered with a new leader
+  // yet.
+  Quantities awaited;
 };
 
 }  // namespace meseta

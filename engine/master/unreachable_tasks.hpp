@@ -1,8 +1,10 @@
-// UnreachableTasks are the names of the tasks that a leader has removed with unreachable agents.
+// UnreachableTasks holds the ids of the tasks that the leader removed when it marked their agents
+// unreachable.
 //
-// Their frameworks wait for an end, which only the master can tell if the agent is marked gone.
-//   1. No known task has one of these names.
-//   2. The registry has each of their agents, so `unreachable_agents_max` limits them.
+// Their frameworks still wait for a terminal update. If such an agent is marked gone, only the
+// master can send that update. Two invariants hold:
+//   1. No task in the master's task table has one of these ids.
+//   2. Each of these agents is in the registry, so `unreachable_agents_max` bounds their number.
 #pragma once
 
 #include <vector>
@@ -11,11 +13,13 @@
 
 namespace meseta::master {
 
-// Keeps the names of the agent's tasks that have not ended.
+// Remembers the ids of the agent's non-terminal tasks. It is called when the agent is marked
+// unreachable.
 void keep_unreachable_tasks(State& m, Slot agent);
-// Called when another task has the name.
+// Discards the remembered id of an unreachable task. It is called when a task with the same id is
+// added to the master.
 void forget_unreachable_task(State& m, const TaskId& task);
-// Removes the names that are kept for the agent, and returns them.
+// Removes and returns the remembered ids of the agent's unreachable tasks.
 std::vector<TaskId> take_unreachable_tasks(State& m, AgentId agent);
 
 }  // namespace meseta::master

@@ -25,11 +25,13 @@ TaskState without_partitions(TaskState state) {
   }
 }
 
-// Programs fail for many reasons, and other frameworks may count on the packing of their cards. So
-// a failure after the start counts only for namespaces.
+// Tells the allocator whether the task's GPU cards have failed or are working. A failure after the
+// task's start counts only for namespaces. Programs fail for many reasons, and other frameworks may
+// rely on how their cards are packed.
 void note_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
   const AgentId agent = m.agents[task.agent].id;
-  // The room of a namespace is offered again as soon as the latest state is terminal.
+  // For a namespace, check latest_state, because the task's resources are offered again as soon as
+  // that state is terminal.
   const bool has_failed = m.frameworks[task.framework].is_namespace()
                               ? status.latest_state == TaskState::Failed && !is_terminal(task.state)
                               : status.reason == StatusReason::ContainerLaunchFailed;
@@ -41,8 +43,8 @@ void note_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
   }
 }
 
-// Updates the record of a task. The agent's newest state counts, even if the framework gets its
-// update later.
+// Applies a status update to the task's record. The record gets the agent's latest state, even if
+// the framework receives the update for that state only later.
 void note(State& m, Slot task, const StatusUpdate& status, Time now) {
   TaskRecord& record = m.tasks[task];
   const bool repeated = status.uuid.valid() && status.uuid == record.status_uuid &&
@@ -60,7 +62,8 @@ void note(State& m, Slot task, const StatusUpdate& status, Time now) {
   }
 }
 
-// An agent of an earlier release does not know why it has killed a task.
+// Rewrites a TASK_KILLED update of a preempted task as TASK_GONE. An agent of an earlier release
+// does not know that the kill was a preemption.
 StatusUpdate as_preempted(StatusUpdate status, const PreemptionCause& cause) {
   status.latest_state = TaskState::Gone;
   if (status.state != TaskState::Killed) return status;
@@ -115,12 +118,13 @@ void on(State& m, const Update& message, Slot agent, const Turn& turn) {
   const StatusUpdate& status = message.status;
   AgentRecord& sender = m.agents[agent];
   ++m.stats.updates;
-  // An agent that is not registered repeats the update after its registration.
+  // Ignore updates from an agent that is not registered. It resends them after it has registered.
   if (sender.state != AgentState::Registered || status.agent != sender.id) {
     ++m.stats.ignored;
     return;
   }
-  // The framework was removed. The agent was told, or will be when it reregisters.
+  // Ignore updates for a removed framework. The agent has been told to shut that framework down, or
+  // will be told when it reregisters.
   const Slot framework = m.frameworks.find(status.framework);
   if (framework == kNoSlot) {
     ++m.stats.ignored;
@@ -129,8 +133,8 @@ void on(State& m, const Update& message, Slot agent, const Turn& turn) {
   const Slot task = m.tasks.find(framework, status.task);
   if (task != kNoSlot && m.tasks[task].agent != agent) {
     PROBE("master: an update of a task whose id is in use on another agent");
-    // Another agent runs a task with this name, and this one was killed. So the master
-    // acknowledges.
+    // Another agent runs a task with the same name, and the master has killed the task on this
+    // agent. The master acknowledges the update itself and does not forward it.
     if (status.uuid.valid()) {
       turn.out.send(sender.session, AckForward{status.framework, status.task, status.uuid});
     }
@@ -144,7 +148,7 @@ void on(State& m, const Update& message, Slot agent, const Turn& turn) {
   }
   if (task != kNoSlot) note(m, task, status, turn.now);
   tell(m, framework, status, turn);
-  // Updates without uuid are not acknowledged.
+  // An update without a uuid is never acknowledged, so complete the task immediately.
   if (task != kNoSlot && !status.uuid.valid() && is_terminal(status.state)) {
     complete_task(m, task, turn.now);
     check_drained(m, agent, turn);
@@ -153,7 +157,7 @@ void on(State& m, const Update& message, Slot agent, const Turn& turn) {
 
 void on(State& m, const Ack& call, Slot framework, const Turn& turn) {
   const Slot agent = m.agents.find(call.agent);
-  // If it cannot be forwarded, it is ignored, and the agent repeats its update.
+  // Ignore an acknowledgement that cannot be forwarded. The agent will resend its update.
   if (agent == kNoSlot || m.agents[agent].state != AgentState::Registered || !call.uuid.valid()) {
     ++m.stats.ignored;
     return;

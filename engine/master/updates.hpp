@@ -1,11 +1,12 @@
-// on(Update) is the handler that forwards status updates to frameworks.
+// The functions in this file forward status updates from agents to frameworks, and acknowledgements
+// in the other direction.
 //
 //     agent --Update--> master --UpdateForward--> framework
 //           <--AckForward--    <--Ack--
 //
-// An agent repeats an update until it is acknowledged. So the master keeps only the uuid of the
-// last one, and each of the four messages may be lost. Updates from the master itself have no uuid
-// and are not repeated.
+// An agent resends an update until it is acknowledged. So any of these four messages may be lost,
+// and the master keeps only the uuid of each task's latest update. Updates that the master
+// generates itself have no uuid and are not resent.
 #pragma once
 
 #include <string_view>
@@ -16,17 +17,19 @@
 
 namespace meseta::master {
 
-// Frameworks that are not partition-aware get LOST instead of the newer states.
+// If the framework is not partition-aware, replaces the states that it does not know, such as
+// TASK_UNREACHABLE and TASK_GONE, with TASK_LOST.
 void adapt_status(const FrameworkInfo& framework, StatusUpdate& status);
 
-// Adapts an update and sends it to a framework, if that is connected.
+// Sends a status update to a framework after passing it through adapt_status(). Does nothing if the
+// framework is not connected.
 void tell(State& m, Slot framework, StatusUpdate status, const Turn& turn);
 
-// The time of a state that the master reports: now, or for UNREACHABLE when the agent was last
-// seen.
+// Returns the timestamp for an update that the master generates. For TASK_UNREACHABLE it is the
+// time at which the agent was last seen, and otherwise it is `now`.
 [[nodiscard]] Time time_of(const State& m, AgentId agent, TaskState state, Time now);
 
-// Sends an update from the master about a known task.
+// Generates a status update for a task in the master's table, and sends it to the task's framework.
 void tell_of(State& m, Slot task, TaskState state, StatusReason reason, const Text& message,
              const Turn& turn);
 

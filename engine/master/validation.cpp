@@ -40,7 +40,7 @@ Result<void> validate_away_limit(const AwayLimit& limit, std::size_t size_max) {
                 " bytes; expected 1 to " + std::to_string(size_max));
 }
 
-// A name becomes part of paths and addresses.
+// Checks that a name, such as a task id, is safe to use as part of file paths and URLs.
 Result<void> validate_name(std::string_view what, std::string_view name, std::size_t size_max) {
   if (name.empty()) return refuse(std::string(what) + " must not be empty");
   if (name.size() > size_max) {
@@ -78,8 +78,8 @@ Result<void> validate_supervision(const Supervision& terms) {
   return {};
 }
 
-// `total` may differ from the resources the agent started with in reservations, volumes and
-// revocable resources only.
+// Checks that an agent's `total` differs from the resources in its AgentInfo only in reservations,
+// volumes and revocable resources.
 Result<void> validate_total(const AgentInfo& info, const Resources& total) {
   if (total.empty()) return {};
   TRY(validate(total));

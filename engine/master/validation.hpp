@@ -1,6 +1,7 @@
-// validate_accept() is one of the checks of messages from frameworks and agents.
+// The functions in this file validate messages from frameworks and agents.
 //
-// Each returns a message for the sender about the first error, with the wrong value.
+// Each function returns the first error that it finds, as a message for the sender that includes
+// the invalid value.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -15,22 +16,25 @@ namespace meseta::master {
 [[nodiscard]] Result<void> validate_subscription(const Subscribe& call,
                                                  const MasterOptions& options);
 
-// The offers must be different, known, and belong to the framework, to one role and one agent.
-// Marks them, and changes nothing else.
+// Checks that the offers of an ACCEPT call are distinct and outstanding, belong to the framework,
+// and all have the same role and agent. It changes nothing in the state except the offers' `mark`.
 [[nodiscard]] Result<void> validate_accept(State& m, Slot framework, const Accept& call);
 
-// Checks the form of an operation's id, that it is not in use, and the number of operations.
+// Checks that an operation's id is well-formed and not in use, and that the framework does not have
+// too many unacknowledged operations.
 [[nodiscard]] Result<void> validate_operation_id(const State& m, Slot framework, const Text& id);
 
-// Checks everything but the task's resources and executor.
+// Validates all fields of a task except its resources and its executor.
 [[nodiscard]] Result<void> validate_task(const State& m, Slot framework, Slot agent,
                                          const Text& role, const TaskInfo& task);
 
-// Checks the executor's id and resources. Only tasks can have gpus.
+// Validates an executor's id and resources. An executor must not have gpus, because only tasks can
+// use them.
 [[nodiscard]] Result<void> validate_executor(const MasterOptions& options,
                                              const ExecutorInfo& executor);
 
-// Checks a task's resources. For tasks that share their resources one check is enough.
+// Validates a task's resources. Tasks that point to the same Resources object need to be checked
+// only once.
 [[nodiscard]] Result<void> validate_taken(const Ref<Resources>& resources);
 
 }  // namespace meseta::master

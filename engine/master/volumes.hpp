@@ -1,4 +1,4 @@
-// uses_of() is one of the functions that find the offers and tasks with a shared volume.
+// The functions in this file find the offers and tasks that use a shared persistent volume.
 #pragma once
 
 #include <cstdint>
@@ -8,13 +8,14 @@
 
 namespace meseta::master {
 
-// The number of times that the volume is in the collection.
+// Returns how many times `resources` contains the shared volume.
 [[nodiscard]] std::uint64_t uses_of(const Resource& volume, const Resources& resources);
 
 [[nodiscard]] std::vector<OfferTable::Number> offers_of(State& m, Slot agent,
                                                         const Resource& volume);
 
-// Whether tasks use the volume. `offered` is the number of uses in offers that are being accepted.
+// Returns true if any task uses the shared volume on this agent. `offered` is how many times the
+// volume occurs in offers that are currently being accepted.
 [[nodiscard]] bool tasks_use(State& m, Slot agent, const Resource& volume, std::uint64_t offered);
 
 }  // namespace meseta::master

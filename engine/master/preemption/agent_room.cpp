@@ -9,7 +9,8 @@ namespace meseta::master {
 
 namespace {
 
-// The reservations that any shape uses before ordinary resources.
+// Returns the reserved amounts in `usable` that any shape would use before unreserved resources.
+// Entries with a volume or a disk source are excluded.
 Quantities common_reserved(const Resources& usable) {
   if (usable.simple()) return {};
   return usable.filter([](const Resource& one) { return one.reserved() && !one.disk; }).scalars();
@@ -30,7 +31,8 @@ AgentRoom::AgentRoom(State& m, const WaitingShape& waiting, Claim& claim, Time& 
       rooms_(*m.allocator),
       named_ports_(waiting.shape().resources.ports()) {}
 
-// An ordinary offer has no priority, as nobody has asked for it.
+// Returns true if the offer, which was made to `role`, may be rescinded for the waiting shape. An
+// offer that was not made for a demand has no priority, so only a guarantee can protect it.
 bool AgentRoom::may_rescind(const OfferRecord& offer, const Text& role) {
   const FrameworkId holder = m_.frameworks[offer.framework].id;
   if (const Time end =
@@ -176,7 +178,8 @@ void AgentRoom::add_gives(const Occupant& plain, std::vector<std::int64_t>& give
   }
 }
 
-// The needs assume that freed reservations replace ordinary resources. The copy shows which do.
+// The needs assume that freed reserved resources are used in place of unreserved ones. Only the
+// actual copy shows whether they are, so the shortages are checked again here.
 std::optional<Resources> AgentRoom::copy_with(const Resources& freed,
                                               const RoleSums& by_role) const {
   std::optional<Resources> copy =

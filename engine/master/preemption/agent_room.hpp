@@ -1,7 +1,10 @@
-// AgentRoom is what one copy of a shape can have of an agent without victims, and what it lacks.
+// AgentRoom computes which resources of an agent one copy of a shape can get without preempting a
+// task, and what the copy still lacks.
 //
-// The room is what is free or offered there and what the leaving tasks use, without what is held
-// for others. The needs are sums. Victims must meet them, but only copy_with() tells if they do.
+// These resources, the "room", are the agent's free resources, its offers that may be rescinded,
+// and the resources of tasks that are being killed, minus what is held for other copies. What the
+// copy lacks is a list of Needs, which are plain amounts. Victims must free these amounts, but only
+// copy_with() can tell whether the freed resources really form a copy.
 #pragma once
 
 #include <cstdint>
@@ -24,27 +27,34 @@ class AgentRoom {
     const Claim::Shortage* shortage = nullptr;
   };
 
-  // `wake` is lowered to the time at which an obstacle ends by itself.
+  // If measure() finds an obstacle that expires with time, it lowers `wake` to the time of expiry.
   AgentRoom(State& m, const WaitingShape& waiting, Claim& claim, Time& wake, Time now);
 
-  // Null if the shape cannot be offered there.
+  // Returns the agent's free resources, or null if the shape cannot be offered on this agent.
   [[nodiscard]] const Resources* free_on(Slot agent);
-  // False if the shape cannot get the agent. Otherwise all that follows is about this agent.
+  // Computes the room and the needs on `agent`. Returns false if the shape cannot use the agent.
+  // Otherwise the functions below describe this agent.
   [[nodiscard]] bool measure(Slot agent);
 
   [[nodiscard]] Slot agent() const { return agent_; }
   [[nodiscard]] const std::vector<OfferTable::Number>& offers() const { return offers_; }
   [[nodiscard]] const std::vector<Need>& needs() const { return needs_; }
-  [[nodiscard]] const Quantities& missing() const { return missing_; }  // In the room.
-  [[nodiscard]] const Quantities& lacking() const { return lacking_; }  // Also in the headroom.
+  // Returns the amounts of the shape that the agent's room does not cover.
+  [[nodiscard]] const Quantities& missing() const { return missing_; }
+  // Returns missing(), raised to the shortfall in the headroom for guarantees where that is larger.
+  [[nodiscard]] const Quantities& lacking() const { return lacking_; }
   [[nodiscard]] bool calls_loan() const { return calls_loan_; }
-  // The tasks that are not leaving. A built-in executor ends with the last one.
+  // Returns the number of the executor's tasks that are not being killed. A built-in executor ends
+  // with its last task.
   [[nodiscard]] std::uint32_t tasks_of(Slot framework, const ExecutorInfo& executor) const;
 
-  // Appends, for each need, what the end of these resources or of a plain task gives.
+  // Appends to `gives`, for each need, how much of it would be covered by freeing `freed`. The
+  // second overload does this for a plain task (see Occupant::plain).
   void add_gives(const Text& role, const Resources& freed, std::vector<std::int64_t>& gives) const;
   void add_gives(const Occupant& plain, std::vector<std::int64_t>& gives) const;
-  // `by_role`: the ordinary part of `freed`. It is read only if the claim has shortages.
+  // Returns the resources of one copy, taken from the room plus `freed`, or nullopt if they are not
+  // enough. `by_role` is the unreserved, non-revocable part of `freed` per role. It is read only if
+  // the claim has shortages.
   [[nodiscard]] std::optional<Resources> copy_with(const Resources& freed,
                                                    const RoleSums& by_role) const;
 
@@ -64,8 +74,11 @@ class AgentRoom {
 
   Slot agent_ = kNoSlot;
   Resources room_;
-  std::vector<OfferTable::Number> offers_;  // In the room.
-  RoleSums rescinded_;                      // Their ordinary part, if the claim has shortages.
+  // The offers whose resources are counted in room_, and which would have to be rescinded.
+  std::vector<OfferTable::Number> offers_;
+  // The unreserved, non-revocable resources of offers_, per role. It is filled only if the claim
+  // has shortages.
+  RoleSums rescinded_;
   Quantities missing_;
   Quantities lacking_;
   bool calls_loan_ = false;

@@ -24,7 +24,8 @@ const Resources& AgentVictims::resources_of(const Occupant& occupant) const {
   return *record_of(m_, occupant.task).info->resources;
 }
 
-// A quick test for the tasks up to this priority.
+// A quick test that returns false if preempting all tasks with a priority up to `most` would
+// certainly not free enough.
 bool AgentVictims::may_be_enough(Priority most) const {
   Quantities all;
   for (const Occupant& occupant : m_.preemption->occupants.on(room_.agent())) {
@@ -35,7 +36,8 @@ bool AgentVictims::may_be_enough(Priority most) const {
   return all.contains(room_.missing());
 }
 
-// Any CPUs and memory make a copy, but not any cards, disks, ports or reservations.
+// Returns true if preempting the task may help although it adds nothing to the needed amounts. CPUs
+// and memory are interchangeable, but a copy may need specific cards, disks, ports or reservations.
 bool AgentVictims::helps_beyond_sums(const Occupant& plain) const {
   const Resources& wanted = waiting_.shape().resources;
   return !wanted.simple() || (waiting_.shape().ports > 0 && !resources_of(plain).simple()) ||
@@ -43,7 +45,8 @@ bool AgentVictims::helps_beyond_sums(const Occupant& plain) const {
          std::min(wanted.disk(), plain.amounts.get(KnownName::Disk)) > Quantity{};
 }
 
-// Appends the staying tasks that end with this one. False if an earlier one has listed them.
+// Appends the task, and the other tasks of its group that are not being killed, to members_.
+// Returns false if the group was already listed for an earlier task.
 bool AgentVictims::list_members(const Occupant& first) {
   members_.push_back(&first);
   if (first.plain) return true;
@@ -74,8 +77,9 @@ void AgentVictims::take_allowance(const Allowance& allowance, std::int64_t all,
   problem_.takes.push_back({index, amount});
 }
 
-// A role that has borrowed what is lacking cannot keep it by being below its guarantee of
-// something else, which it can have again at any time.
+// Adds the allowances that keep the victim's roles from falling below their guarantees. There is
+// one exception. A role that has borrowed the lacking resource is not protected by being below its
+// guarantee for another resource, which it can get again at any time.
 void AgentVictims::take_guarantees(const Claim::OnRole& terms, const Quantities& ordinary,
                                    const Quantities& returned) {
   for (const Claim::Guarantee& guarantee : terms.guarantees) {
@@ -92,7 +96,8 @@ void AgentVictims::take_guarantees(const Claim::OnRole& terms, const Quantities&
   }
 }
 
-// A task that does not run yet may be a replacement, so it cannot be counted and must stay.
+// Adds the allowance for the task's AwayLimit. A task that is not running yet may be the
+// replacement of a preempted task, so it gets a cost above the limit and is never chosen.
 void AgentVictims::take_away_limit(const Occupant& member) {
   const TaskRecord& task = record_of(m_, member.task);
   if (!task.info->away) return;
@@ -114,7 +119,8 @@ std::uint32_t AgentVictims::healthy_instances(Slot framework, const Text& servic
   return counts->second[service.view()];
 }
 
-// An instance that does not serve does no harm, and `at_least` does not count it.
+// For an instance of a service, sets `level.harm` and adds the allowance for the service's
+// `at_least`. Preempting an unhealthy instance does no harm, and does not count against `at_least`.
 void AgentVictims::weigh_service(const Unit& unit, VictimLevel& level) {
   for (const Occupant* const member : members_of(unit)) {
     if (is_job_part(member->task)) return;
@@ -139,7 +145,9 @@ Int128 AgentVictims::lost_by(const Quantities& amounts, Time launched) const {
   return share * ((now_ - launched) / microseconds(1));
 }
 
-// A framework's own executor can stay without tasks, so it gives nothing.
+// Adds the task's built-in executor to the problem and returns its index. Returns kNoExecutor if
+// there is none. A custom executor is not added, because it can keep running without tasks and so
+// frees nothing.
 std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::OnRole& terms) {
   const TaskRecord& task = record_of(m_, member.task);
   const Ref<ExecutorInfo>& executor = task.info->executor;
@@ -159,7 +167,8 @@ std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::On
   return index;
 }
 
-// False if its end would be of no use.
+// Adds to the problem what the candidate would free and which allowances it would use. Returns
+// false if preempting it would not help.
 bool AgentVictims::add_amounts(const Unit& unit, const Claim::OnRole& terms,
                                VictimProblem::Candidate& candidate) {
   const Occupant& first = *members_[unit.begin];
@@ -189,7 +198,8 @@ bool AgentVictims::add_amounts(const Unit& unit, const Claim::OnRole& terms,
   return true;
 }
 
-// A group is as important as its most important task.
+// Returns the policy's rank for a candidate. A task group gets the highest rank among its tasks
+// that have the priority `priority`.
 Ref<Rank> AgentVictims::rank_of(const Unit& unit, Priority priority) {
   Ref<Rank> highest;
   for (const Occupant* const member : members_of(unit)) {
@@ -207,7 +217,8 @@ Ref<Rank> AgentVictims::rank_of(const Unit& unit, Priority priority) {
   return highest;
 }
 
-// `most`: a higher priority cannot beat the best plan so far.
+// Adds the task `first`, or its group, as a candidate if the shape may preempt it. Priorities above
+// `most` are skipped, because they cannot beat the best plan so far.
 void AgentVictims::add_candidate(const Occupant& first, Priority most) {
   Unit unit{.begin = static_cast<std::uint32_t>(members_.size())};
   if (!list_members(first)) return;
@@ -296,7 +307,8 @@ std::pair<PreemptionObstacle, Text> AgentVictims::obstacle() const {
 std::optional<RoomPlan> AgentVictims::choose(const VictimCost* to_beat, std::uint32_t& steps) {
   Priority most = room_.calls_loan() ? kPriorityMax : waiting_.priority() - 1;
   if (to_beat != nullptr) most = std::min(most, to_beat->levels.front().priority);
-  // The sums usually decide. Only if their best choice lacks cards or disks, each set is tested.
+  // First choose by amounts alone, which is usually enough. Only if the best choice does not yield
+  // the right cards or disks, search again and test each set of victims.
   const std::uint32_t steps_max = steps;
   problem_.test = nullptr;
   pose(most);

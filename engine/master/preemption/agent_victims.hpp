@@ -1,7 +1,9 @@
-// AgentVictims is the tasks of one agent that a shape may end, in the form of a VictimProblem.
+// AgentVictims chooses the tasks to preempt on one agent. It expresses the tasks that a shape may
+// preempt as a VictimProblem, and lets VictimChoice solve that problem.
 //
-// A candidate is a task or a task group. Guarantees, AwayLimits and the `at_least` of services are
-// the allowances. Lost work is the run time of a task times its largest share of the cluster.
+// A candidate is a task or a whole task group. The allowances, which limit the choice, come from
+// guarantees, AwayLimits and the `at_least` of services. A task's lost work is its run time
+// multiplied by its dominant share of the cluster.
 #pragma once
 
 #include <array>
@@ -25,7 +27,7 @@ struct RoomPlan {
 
   Slot agent = kNoSlot;
   Resources copy;
-  std::vector<OfferTable::Number> offers;  // To rescind.
+  std::vector<OfferTable::Number> offers;  // The offers that must be rescinded.
   std::vector<Victim> victims;
   VictimCost cost;
 };
@@ -35,18 +37,23 @@ class AgentVictims final : private VictimTest {
   AgentVictims(State& m, const WaitingShape& waiting, Claim& claim, const AgentRoom& room,
                Time now);
 
-  // For the agent that the room has measured. `to_beat` is null or has victims. Uses up `steps`.
+  // Returns the cheapest plan for the agent that the AgentRoom has last measured, or nullopt if
+  // there is none that is cheaper than `to_beat`. `to_beat` must be null or the cost of at least
+  // one victim. The search steps that are used are subtracted from `steps`.
   [[nodiscard]] std::optional<RoomPlan> choose(const VictimCost* to_beat, std::uint32_t& steps);
-  // Why the latest choice, with nothing to beat, has failed. See ShapeOutlook for the name.
+  // Returns why the last call of choose(), with a null `to_beat`, found no plan. The text names the
+  // role or group that is the obstacle, if any.
   [[nodiscard]] std::pair<PreemptionObstacle, Text> obstacle() const;
 
  private:
   struct Allowance {
-    Text name;  // A role with a guarantee of `resource`, or a group of `framework`.
+    // The role that has a guarantee for `resource`. If `framework` is set, it is instead one of
+    // that framework's AwayLimit groups or services.
+    Text name;
     ResourceName resource;
     Slot framework = kNoSlot;
   };
-  // A candidate: a range of `members_`.
+  // The tasks of one candidate, as a range of indices into `members_`.
   struct Unit {
     std::uint32_t begin = 0;
     std::uint32_t end = 0;
@@ -82,17 +89,23 @@ class AgentVictims final : private VictimTest {
   const AgentRoom& room_;
   Time now_;
   Allocator::Rooms rooms_;
-  std::array<std::int64_t, kKnownNames> weights_{};  // The inverse of the cluster's capacity.
+  // For each resource, a scaled inverse of the cluster's capacity, for computing dominant shares.
+  std::array<std::int64_t, kKnownNames> weights_{};
   VictimChoice choice_;
 
   VictimProblem problem_;
-  // What the numbers of the problem stand for.
+  // allowances_, units_ and executors_ say what each allowance, candidate and executor index in
+  // problem_ stands for.
   std::vector<Allowance> allowances_;
   std::vector<Unit> units_;
-  std::vector<const TaskRecord*> executors_;  // A task of each.
+  std::vector<const TaskRecord*> executors_;  // For each executor in problem_, one of its tasks.
   std::vector<const Occupant*> members_;
-  std::vector<Resources> scalars_;  // Of each member, if many sets are tested and no ports count.
-  std::map<Slot, std::map<std::string_view, std::uint32_t>> healthy_;  // By namespace and service.
+  // The scalar resources of each entry in members_. This cache is filled only if many sets of
+  // victims are tested and the shape needs no ports.
+  std::vector<Resources> scalars_;
+  // The cached number of healthy instances, by the namespace's framework slot and the service's
+  // name.
+  std::map<Slot, std::map<std::string_view, std::uint32_t>> healthy_;
 };
 
 }  // namespace meseta::master

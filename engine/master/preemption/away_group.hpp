@@ -1,11 +1,11 @@
-// AwayGroup is the count of a group's tasks that were preempted and are not replaced. See
-// AwayLimit.
+// AwayGroup counts the tasks of an AwayLimit group that are "away", which means preempted and not
+// yet replaced.
 //
-// The group has a size from its latest preemption. A task that starts first replaces those that
-// have failed since, and then a preempted one. So a new master needs only the figures of that
-// preemption and the tasks that run. It cannot tell a task that is away from one that was replaced
-// in a group that has shrunk since. So it takes these figures as unconfirmed, and forgets them in
-// time.
+// The group's size is recorded at each preemption. A task that starts is taken to replace first the
+// tasks that have failed since then, and only after that a preempted task. So a new master needs
+// only the numbers from the latest preemption and the tasks that are running. However, it cannot
+// tell a task that is still away from a task that was replaced before the group shrank. So it
+// treats these numbers as unconfirmed, and discards them after some time.
 #pragma once
 
 #include <algorithm>
@@ -17,7 +17,8 @@ namespace meseta::master {
 
 class AwayGroup {
  public:
-  std::uint32_t tasks = 0;  // That have not ended. The group is forgotten with the last.
+  // The number of the group's tasks that have not ended. The group is deleted when this reaches 0.
+  std::uint32_t tasks = 0;
 
   [[nodiscard]] std::uint32_t away() const {
     return std::min(away_, size_ - std::min(size_, running_));
@@ -28,19 +29,22 @@ class AwayGroup {
     away_ = away();
     unconfirmed_away_ = std::min(unconfirmed_away_, away_);
   }
-  // `wanted`: it has finished or its framework kills it, so none will run in its place.
+  // Records that a task has stopped running. `wanted` is true if the task finished or its framework
+  // killed it. No replacement is expected then, so the group shrinks.
   void remove_running(bool wanted) {
     --running_;
     if (wanted && size_ > 0) --size_;
   }
-  // For a task that counts as running.
+  // Records the preemption of a task that was counted by add_running(), and writes the group's new
+  // numbers into `cause`.
   void preempt(PreemptionCause& cause) {
     cause.group_size = size_ = running_ + away();
     cause.group_away = away_ = away() + 1;
     --running_;
     latest_ = cause.at;
   }
-  // A preemption by an earlier master.
+  // Takes over the numbers from a preemption by an earlier master, unless a later preemption is
+  // already known.
   void remember(const PreemptionCause& cause) {
     if (cause.at < latest_ || (cause.at == latest_ && cause.group_away < away_)) return;
     latest_ = cause.at;
@@ -58,7 +62,8 @@ class AwayGroup {
   std::uint32_t running_ = 0;
   std::uint32_t size_ = 0;
   std::uint32_t away_ = 0;
-  std::uint32_t unconfirmed_away_ = 0;  // The part of `away_` from an earlier master.
+  // The part of `away_` that was taken over from an earlier master.
+  std::uint32_t unconfirmed_away_ = 0;
   Time latest_;
 };
 

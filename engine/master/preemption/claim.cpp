@@ -15,7 +15,8 @@ bool has_claim(const State& m, const WaitingShape& waiting) {
          !lender_for(m, waiting).empty();
 }
 
-// An agent can stop lending revocable resources as soon as their task has ended.
+// Revocable resources are excluded, because an agent can withdraw them as soon as the victim has
+// ended.
 bool can_be_offered(const State& m, const DemandShape& shape) {
   const Quantities ordinary = shape.resources.ordinary();
   return m.options.allocator.max_offer.cap(ordinary) == ordinary &&

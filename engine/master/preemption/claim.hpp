@@ -1,11 +1,12 @@
-// Claim is what the next copy of a shape may take from other tasks, as quotas are now.
+// Claim describes what the next copy of a shape may take from other tasks under the current quotas.
 //
-// It may end tasks of lower priority. If the copy lies within a guarantee that is lent, it may also
-// end any task of the borrowers, on an agent where it lacks something of that guarantee. No role
-// may fall below its guarantee, except those that the copy itself counts for.
+// The copy may preempt tasks of lower priority. If the copy fits within a guarantee that its role
+// has lent, it may also preempt any task of the borrowing roles, on an agent where it lacks one of
+// the guaranteed resources. No role may fall below its guarantee, except the copy's own role and
+// that role's ancestors.
 //
-// So two demands cannot preempt each other for ever: a copy that has called a loan back lies within
-// its guarantee, which protects it, and otherwise the priority rises with each preemption.
+// So two demands cannot preempt each other forever. A copy that has reclaimed a loan is within its
+// guarantee, which protects it. In every other case, the priority rises with each preemption.
 #pragma once
 
 #include <vector>
@@ -16,40 +17,48 @@
 
 namespace meseta::master {
 
-// The role whose loans the shape can call back. Empty if there is none.
+// Returns the role whose lent guarantee the shape can reclaim, or an empty text if there is none.
 [[nodiscard]] Text lender_for(const State& m, const WaitingShape& waiting);
 
-// Whether a search is worth it. A priority above 0 can take offers even if it can end no task.
+// Returns true if preemption could gain anything for the shape, so that a search is worthwhile. A
+// shape with a priority above 0 can take over other offers even if it cannot preempt any task.
 [[nodiscard]] bool has_claim(const State& m, const WaitingShape& waiting);
 
-// False if no room would help the shape.
+// Returns false if the shape can never be offered, so that preempting tasks for it would be
+// useless. That is the case if it exceeds the maximum offer size or needs revocable resources.
 [[nodiscard]] bool can_be_offered(const State& m, const DemandShape& shape);
 
 class Claim {
  public:
-  // What the victims must give beside room on the agent.
+  // An amount that the victims must free because of quotas, in addition to making the copy fit on
+  // the agent.
   struct Shortage {
-    Text role;  // With a limit, so only its own tasks help. Empty: the headroom for guarantees.
+    // The role whose limit the copy would exceed, so that only victims in that role help. If it is
+    // empty, the shortage is in the headroom for guarantees.
+    Text role;
     Quantities amounts;
   };
   struct Guarantee {
     Text role;
     Quantities amounts;
-    Quantities used;  // By tasks that stay, and by reservations.
+    // The resources of the role's tasks that are not being killed, plus the role's reservations.
+    Quantities used;
   };
   struct OnRole {
     bool borrows = false;
-    std::vector<Guarantee> guarantees;  // Those that protect its tasks.
+    // The guarantees that protect the role's tasks from preemption.
+    std::vector<Guarantee> guarantees;
   };
 
-  // `offered`: the ordinary resources in offers.
+  // `offered` holds, per role, the unreserved and non-revocable resources in outstanding offers.
   Claim(const State& m, const WaitingShape& waiting, const RoleSums& offered);
 
   [[nodiscard]] const std::vector<Shortage>& shortages() const { return shortages_; }
-  [[nodiscard]] const Quantities& lent() const {
-    return loan_.lent;
-  }                                                  // The whole guarantee, if any.
-  [[nodiscard]] const OnRole& on(const Text& role);  // Valid until the next call.
+  // Returns the whole guarantee of the lending role. It is empty if the shape can reclaim no loan.
+  [[nodiscard]] const Quantities& lent() const { return loan_.lent; }
+  // Returns whether `role` is a borrower, and which guarantees protect its tasks. The reference is
+  // valid until the next call.
+  [[nodiscard]] const OnRole& on(const Text& role);
 
  private:
   const State& m_;

@@ -27,7 +27,8 @@ void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaite
   note_killed(m, task, victim.cause->grace, now);
 }
 
-// A limit that demands share may not suffice for all their rooms.
+// Returns the agents with held-over resources, ordered by the highest priority of their demands.
+// The order matters, because a limit that several demands share may not be enough for all of them.
 std::multimap<Priority, AgentId> agents_by_priority(const State& m) {
   std::multimap<Priority, AgentId> order;
   for (const auto& [agent, all] : m.preemption->held_over) {
@@ -37,12 +38,14 @@ std::multimap<Priority, AgentId> agents_by_priority(const State& m) {
            Allocator::Rooms(*m.allocator).shapes(room.framework, room.role))
         highest = std::max(highest, waiting.priority());
     }
-    order.emplace(-highest, agent);  // The highest first.
+    order.emplace(-highest, agent);  // The negated key puts the highest priority first.
   }
   return order;
 }
 
-// A framework has as long to come back as an agent, and then some time to repeat its demand.
+// Updates how long held-over resources wait for their demand. The framework gets as much time to
+// resubscribe as agents get to reregister (`recovery`), and then the time `hold` to send its demand
+// again.
 void prolong_wait(const State& m, HeldOver& room, Time now) {
   const Slot framework = m.frameworks.find(room.framework);
   if (framework == kNoSlot) {
@@ -75,7 +78,7 @@ void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool 
     room->shapes.push_back(cause.shape);
   }
   if (m.preemption->held_over.contains(id)) Allocator::Rooms(*m.allocator).close(id);
-  // Only now it is known which of the running tasks stay.
+  // Count the running tasks only at this point, when it is known which of them are victims.
   m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) {
     if (m.tasks[task].state == TaskState::Killing) note_killed(m, task, {}, now);
     note_running(m, task);
@@ -123,7 +126,8 @@ Time hand_over_room(State& m, const Turn& turn) {
       }
       return true;
     });
-    // A victim can leave room for several copies. While others wait, the rest may be theirs.
+    // One victim can free enough for several copies. Hand out the rest only if no other demand
+    // waits on this agent, because the rest may belong to that demand.
     for (const WaitingShape& waiting : served) {
       Attempt::Pass pass;
       if (maker && at->second.empty()) maker->fill(waiting, agent, pass);

@@ -1,8 +1,10 @@
-// Held-over room is room that an earlier master has made, and that its demand has not got yet.
+// The functions in this file complete preemptions after a master failover. "Held-over" resources
+// are those that an earlier master freed for a demand, and that the demand has not received yet.
 //
-// Holds and demands end with a master, but agents remember their victims. A new master closes an
-// agent with such room until the framework has repeated its demand, which then chooses first. It
-// waits for that for a bounded time. Preemption must be on.
+// Holds and demands are lost with a master, but agents remember their victims. A new master makes
+// no offers from an agent with held-over resources until the framework has sent its demand again,
+// and that demand is then served first. The wait is limited in time. All functions require that
+// preemption is enabled.
 #pragma once
 
 #include "engine/event/registration_messages.hpp"
@@ -10,14 +12,17 @@
 
 namespace meseta::master {
 
-// Must be called after the agent's tasks were added. `awaited`: it is new to this leader.
+// Takes over the preemptions that a registering agent reports. Must be called after the agent's
+// tasks have been added. `awaited` is true if this is the agent's first registration with this
+// leader.
 void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now);
 
-// Forgets the tasks that were away under earlier masters, if it is time. Else returns that time.
+// Once the time has come, stops counting the tasks that earlier masters preempted as "away" in
+// their AwayLimit groups. Returns the time at which this is due, or kTimeMax if nothing is pending.
 Time end_unconfirmed_away(State& m, Time now);
 
-// Gives the room to the demands that are back, and opens the agents that wait for no other.
-// Returns the time at which the next wait ends.
+// Gives held-over resources to the demands that have been sent again, and resumes offers from each
+// agent that waits for no other demand. Returns the time at which the next wait expires.
 Time hand_over_room(State& m, const Turn& turn);
 
 }  // namespace meseta::master

@@ -8,7 +8,8 @@ namespace meseta::master {
 
 namespace {
 
-// Each task needs CPUs, memory and disk, so a guarantee need not name them all.
+// Returns true if `copy` fits into the unused part of `guarantee`. CPUs, memory and disk are
+// ignored if the guarantee does not name them, because every task needs them.
 bool lies_within_guarantee(const Quantities& copy, const Quantities& guarantee,
                            const Quantities& consumed) {
   bool within = !copy.min(guarantee).empty();

@@ -23,7 +23,8 @@ void rank_occupant(const State& m, const TaskRecord& record, Occupant& occupant)
   occupant.priority = priorities.effective(record.info->priority, framework.info->priority);
 }
 
-// A built-in executor leaves with its tasks. Its resources then count among those of one of them.
+// If all tasks of a built-in executor are being killed, the executor will end too. This function
+// then adds the executor's resources to the `amounts` of one of these tasks.
 void count_leaving_executor(State& m, const TaskRecord& record) {
   const Ref<ExecutorInfo>& executor = record.info->executor;
   if (!executor || executor->custom) return;
@@ -56,7 +57,7 @@ Duration grace_of_victim(const State& m, Duration wanted) {
   return std::clamp(wanted, Duration{}, m.options.preemption.grace_max);
 }
 
-// In thousandths of a second of one CPU or GPU.
+// Returns `amount` times `run_time`, in CPU milliseconds or GPU milliseconds.
 std::uint64_t work_lost(Quantity amount, Duration run_time) {
   return static_cast<std::uint64_t>(Int128{amount.milli} * run_time.ns / seconds(1).ns);
 }
@@ -90,7 +91,8 @@ void note_killed(State& m, Slot task, std::optional<Duration> grace, Time now) {
   if (occupants.of(record.agent, task).standing != Occupant::Standing::Staying) return;
   Occupant occupant = occupants.take(record.agent, task);
   if (occupant.present) away_group_of(m, record).remove_running(true);
-  // The kill waits for the agent, so the task is overdue at once and frees no limit or headroom.
+  // The kill cannot be sent until the agent reregisters. So make the task overdue immediately,
+  // which means that its resources do not count as about to be freed.
   if (m.agents[record.agent].state != AgentState::Registered)
     return let_leave(m, record.agent, std::move(occupant), now - m.options.preemption.hold);
   let_leave(m, record.agent, std::move(occupant),
@@ -127,7 +129,7 @@ void remove_occupant(State& m, Slot task) {
   if (!record.info->away) return;
   AwayGroup& group = away_group_of(m, record);
   if (occupant.present) group.remove_running(record.state == TaskState::Finished);
-  // Such a group does shrink.
+  // A finished task shows that this group really shrinks, so discard one unconfirmed away task.
   if (record.state == TaskState::Finished) group.forget_unconfirmed_away(1);
   if (--group.tasks == 0)
     m.preemption->frameworks[record.framework].groups.erase(record.info->away->group);

@@ -1,11 +1,13 @@
-// Occupants is the table of the tasks that use resources, in the form that preemption reads.
+// Occupants is the table of all tasks that use resources, organized for the search for victims.
 //
-// The tasks of an agent lie side by side. The index has an entry for each priority and role on each
-// agent. It begins with the lowest priority and its youngest tasks, which lose the least work.
+// The tasks of an agent are stored contiguously. The index has one entry for each combination of
+// agent, priority and role. It is sorted by lowest priority first and then by youngest task,
+// because young tasks lose the least work. A task goes through these states:
 //
 //     Staying --killed--> Leaving --its deadline--> Overdue
 //
-// Only a staying task can be a victim. The room of a leaving one counts as good as free.
+// Only a staying task can become a victim. The resources of a leaving task count as if they were
+// already free.
 #pragma once
 
 #include <compare>
@@ -27,22 +29,30 @@ namespace meseta::master {
 struct Occupant {
   enum class Standing : std::uint8_t { Staying, Leaving, Overdue };
 
-  Slot task = kNoSlot;    // Or a job part, see record_of().
-  Priority priority = 0;  // The effective one.
+  Slot task = kNoSlot;  // The slot of the task or of the job part (see record_of()).
+  // The task's effective priority, after the defaults and bounds of its role are applied.
+  Priority priority = 0;
   Text role;
   Time launched;
-  Time deadline;       // Unless it is staying.
-  Quantities amounts;  // Its ordinary resources, and those of an executor that leaves with it.
+  // The time at which a leaving task becomes overdue. It is unused while the task is staying.
+  Time deadline;
+  // The task's unreserved, non-revocable scalars, plus those of a built-in executor that ends with
+  // it.
+  Quantities amounts;
   Standing standing = Standing::Staying;
-  bool plain = true;     // It has no other scalars, and no built-in executor, group or AwayLimit.
-  bool present = false;  // It counts as running in the group of its AwayLimit.
+  // True if `amounts` covers all the task's scalars, and the task has no built-in executor, task
+  // group or AwayLimit.
+  bool plain = true;
+  bool present = false;  // True if the task is counted as running in its AwayLimit group.
 };
 
 class Occupants {
  public:
   struct Entry {
     Priority priority = 0;
-    Duration age;  // Of the youngest task at the instant 0, so it is negative.
+    // Time 0 minus the launch time of the youngest task. It is negative, and younger tasks sort
+    // first.
+    Duration age;
     Slot agent = kNoSlot;
     Text role;
 
@@ -53,13 +63,15 @@ class Occupants {
   };
 
   void add(Slot agent, Occupant occupant);
-  // The task must be here, in these two. To change a task, take it out and add it.
+  // take() removes and returns a task's entry, and of() only returns it. The task must be in the
+  // table. To change an entry, take() it and add() it again.
   Occupant take(Slot agent, Slot task);
   [[nodiscard]] const Occupant& of(Slot agent, Slot task) const;
   void expire(Time now);
 
   [[nodiscard]] std::span<const Occupant> on(Slot agent) const;
-  [[nodiscard]] const std::set<Entry>& index() const { return index_; }  // Of staying tasks.
+  // Returns the index of the tasks that are not being killed, best victims first.
+  [[nodiscard]] const std::set<Entry>& index() const { return index_; }
   [[nodiscard]] const RoleSums& leaving() const { return leaving_; }
   [[nodiscard]] const RoleSums& overdue() const { return overdue_; }
   [[nodiscard]] const std::map<Slot, std::uint32_t>& leaving_by_agent() const { return by_agent_; }
@@ -67,16 +79,18 @@ class Occupants {
   [[nodiscard]] Time last_deadline() const;
 
  private:
-  // That of the staying tasks with this one's priority and role.
+  // Returns the index entry for the agent's staying tasks that have the priority and role of
+  // `occupant`, or nullopt if there are no such tasks.
   [[nodiscard]] std::optional<Entry> entry_like(Slot agent, const Occupant& occupant) const;
 
   std::vector<std::vector<Occupant>> agents_;
   std::set<Entry> index_;
   RoleSums overdue_;
-  // Of the leaving tasks.
+  // The resources of the leaving tasks, per role.
   RoleSums leaving_;
-  std::map<Slot, std::uint32_t> by_agent_;            // Their number.
-  std::set<std::tuple<Time, Slot, Slot>> deadlines_;  // With agent and task.
+  std::map<Slot, std::uint32_t> by_agent_;  // The number of leaving tasks on each agent.
+  // The deadline, agent and slot of each leaving task, earliest deadline first.
+  std::set<std::tuple<Time, Slot, Slot>> deadlines_;
 };
 
 }  // namespace meseta::master

@@ -1,9 +1,10 @@
-// Preemption is the data with which a leader ends tasks to make room. It exists only if that is on.
+// Preemption holds the state with which a leader kills tasks to free resources for demands. It
+// exists only if preemption is enabled. The logic is in these files:
 //
-//     rounds         when to decide, and what follows   claim          what a shape may take
-//     room_search    the best agent for one copy        victim_choice  the victims on one agent
-//     agent_room     what a copy lacks on one agent     agent_victims  the tasks that may end there
-//     occupancy      follows the tasks                  held_over      after a failover
+//     rounds         when to run, and what follows      claim          what a shape may take
+//     room_search    the best agent for one copy        victim_choice  the cheapest set of victims
+//     agent_room     what a copy lacks on one agent     agent_victims  the candidates on one agent
+//     occupancy      keeps the occupants up to date     held_over      recovery after a failover
 #pragma once
 
 #include <cstdint>
@@ -19,61 +20,72 @@
 
 namespace meseta::master {
 
-// The search for a shape that waits. It goes through the index of occupants, a part at a time.
+// The state of the search for victims for one waiting shape. A search, or pass, scans the index of
+// occupants, and can be spread over several rounds.
 struct Attempt {
   Ref<DemandShape> shape;
-  std::uint64_t round = 0;   // The latest one in which it waited.
-  std::uint64_t served = 0;  // The latest one in which it was searched for.
+  std::uint64_t round = 0;   // The latest round in which the shape was waiting.
+  std::uint64_t served = 0;  // The latest round in which a search was made for the shape.
 
   struct Pass {
     Time begun;
-    std::uint64_t events = 0;              // Preemption::events at that time.
-    std::optional<Occupants::Entry> next;  // Absent before the first part.
-    Bits seen;                             // The agents without room.
+    std::uint64_t events = 0;  // The value of Preemption::events when the pass began.
+    // The index entry at which the pass continues, or nullopt if it starts from the beginning.
+    std::optional<Occupants::Entry> next;
+    Bits seen;  // The agents that this pass has examined without finding enough resources.
     PreemptionObstacle obstacle = PreemptionObstacle::NoLowerPriority;
-    Text name;             // See ShapeOutlook.
-    Time wake = kTimeMax;  // When an obstacle ends without an event.
+    Text name;  // The role or group to which `obstacle` refers, if any.
+    // The earliest time at which an obstacle expires on its own, without any event.
+    Time wake = kTimeMax;
   };
-  std::optional<Pass> pass;    // The one under way.
-  std::optional<Pass> failed;  // The latest one, if it has found nothing.
-  Time retry;                  // No other one begins before.
+  std::optional<Pass> pass;    // The pass that is in progress, if any.
+  std::optional<Pass> failed;  // The most recent pass, if it found nothing.
+  Time retry;  // After a failed pass, the earliest time at which the next pass may begin.
 };
 
-// The time without preemption for a client that has not used its room.
+// A period during which nothing is preempted for a framework's role, because the framework did not
+// use the resources that were freed for it.
 struct Penalty {
   Duration span;
   Time until;
 };
 
-// A demand for which an earlier master has made room on an agent.
+// A demand for which an earlier master has preempted tasks on an agent.
 struct HeldOver {
   FrameworkId framework;
   Text role;
   Time until;
-  std::vector<Text> shapes = {};  // For each victim.
-  bool back = false;              // The framework has subscribed.
+  // For each victim, the name of the shape for which it was preempted.
+  std::vector<Text> shapes = {};
+  bool back = false;  // True if the framework has resubscribed with this leader.
 };
 
 struct Preemption {
   struct OfFramework {
     std::map<Text, AwayGroup> groups;
-    std::map<Text, Penalty> penalties;  // By role.
+    std::map<Text, Penalty> penalties;  // The framework's penalties for unused resources, by role.
   };
 
   Occupants occupants;
-  Lookup<std::uint64_t, Ref<PreemptionCause>> causes;  // By slot, until the task is removed.
+  // Why each victim was preempted, by task slot. An entry stays until the task is removed.
+  Lookup<std::uint64_t, Ref<PreemptionCause>> causes;
   std::map<Slot, OfFramework> frameworks;
-  std::map<std::tuple<FrameworkId, Text, Text>, Attempt> attempts;  // With role and shape.
+  // The search state of each waiting shape, by framework, role and shape name.
+  std::map<std::tuple<FrameworkId, Text, Text>, Attempt> attempts;
   std::map<AgentId, std::vector<HeldOver>> held_over;
   Time elected;
-  Time unconfirmed_away_end = kTimeMax;  // See AwayGroup.
+  // The time at which the away counts taken over from earlier masters are discarded (see
+  // AwayGroup).
+  Time unconfirmed_away_end = kTimeMax;
 
-  std::uint64_t events = 0;       // Rounds count only if they change something.
-  std::uint64_t events_seen = 0;  // By the latest round.
+  // The number of events that the master has handled. A round of preemption counts only if it
+  // changed something.
+  std::uint64_t events = 0;
+  std::uint64_t events_seen = 0;  // The value of `events` that the latest round has seen.
   std::uint64_t rounds = 0;
   bool in_round = false;
-  Time next_round;       // None is earlier.
-  Time wake = kTimeMax;  // One is due then, even without an event.
+  Time next_round;       // The earliest time at which the next round may run.
+  Time wake = kTimeMax;  // The time at which a round is due even if no event happens.
   Time armed = kTimeMax;
 };
 

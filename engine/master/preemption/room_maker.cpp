@@ -10,9 +10,12 @@ namespace meseta::master {
 
 namespace {
 
+// The work budget of one round, as a number of agents that are searched for victims.
 constexpr std::int64_t kAgentsPerRoundMax = 1024;
-constexpr std::int64_t kLooksPerAgent = 8;  // Looks without victims that take as long as one with.
-constexpr std::int64_t kLoosePerAgent = 1024;  // The same for those that are passed over.
+// This many checks of an agent without victims cost as much as one search for victims.
+constexpr std::int64_t kLooksPerAgent = 8;
+// Skipping this many agents in loose_ costs as much as one search for victims.
+constexpr std::int64_t kLoosePerAgent = 1024;
 
 }  // namespace
 
@@ -68,7 +71,8 @@ void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
     if (occupant.standing == Occupant::Standing::Leaving)
       until = std::max(until, occupant.deadline);
   }
-  // At its limit the role waits for its tasks on other agents, too.
+  // If the role is at its quota limit, the copy must also wait for tasks that are being killed on
+  // other agents. So keep the hold until the last deadline.
   const Quotas& quotas = m_.allocator->quotas();
   const Quantities copy = plan.copy.ordinary();
   quotas.for_each_over(waiting.role, [&](const Text& role, const Quota& quota) {
@@ -76,7 +80,8 @@ void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
     until = std::max(until, m_.preemption->occupants.last_deadline());
   });
   rooms_.hold(waiting, m_.agents[plan.agent].id, std::move(plan.copy), until);
-  ++m_.preemption->events;  // The next round grants it if it is full.
+  // Trigger another round, which offers the hold if its resources are all free.
+  ++m_.preemption->events;
   --work_left_;
 }
 
@@ -84,7 +89,8 @@ void RoomMaker::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pas
                      std::uint32_t copies_max) {
   for (; copies_max > 0 && wants(waiting); --copies_max) {
     auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).without_victims(agent);
-    // The next copy may lie beyond the guarantee that gave the first its claim.
+    // Check the claim again, because this copy may exceed the guarantee that gave the first copy
+    // its claim.
     if (!plan || (!plan->offers.empty() && !has_claim(m_, waiting))) return;
     carry_out(waiting, *std::move(plan));
   }
@@ -108,7 +114,8 @@ void RoomMaker::use_loose_room(const WaitingShape& waiting, Attempt::Pass& pass)
 }
 
 bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
-  // A shape that gets its turn has the work of a whole round, however many offers there are.
+  // Each shape that is served gets a full round's work budget of its own, regardless of how many
+  // offers there are.
   std::int64_t own_left = kAgentsPerRoundMax;
   use_loose_room(waiting, pass);
   while (own_left > 0 && wants(waiting)) {
@@ -120,7 +127,9 @@ bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
     auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).among_next_agents();
     if (!plan && !pass.next) return false;
     if (!plan) {
-      own_left -= 2 * work;  // A search that finds nothing lets other events in sooner.
+      // An unsuccessful search counts three times, so that the master returns to other events
+      // sooner.
+      own_left -= 2 * work;
       continue;
     }
     const Slot agent = plan->agent;

@@ -1,6 +1,8 @@
-// RoomMaker is what makes room for shapes during one round: it rescinds, kills and holds.
+// RoomMaker frees resources for waiting shapes during one round of preemption. It rescinds offers,
+// kills victims, and holds the freed resources for the shape.
 //
-// No task ends while offers or leaving tasks would do, on any agent.
+// It kills no task as long as rescinding offers, or waiting for tasks that are already being
+// killed, frees enough on some agent.
 #pragma once
 
 #include <cstdint>
@@ -14,17 +16,21 @@ class RoomMaker {
  public:
   RoomMaker(State& m, const Turn& turn);
 
-  // Holds as many copies as the agent has room for without a victim.
+  // Holds resources on `agent` for as many copies of the shape, up to `copies_max`, as fit without
+  // preempting another task.
   void fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass,
             std::uint32_t copies_max = UINT32_MAX);
-  // Makes room while copies are due and work is left. False if the pass has ended without room.
+  // Frees resources for the shape until no copy is waiting or the shape's work budget is used up.
+  // Returns false if the pass has ended without finding resources.
   bool serve(const WaitingShape& waiting, Attempt::Pass& pass);
 
-  // The work of a round is bounded, so that other events do not wait for it.
+  // Returns true if this round's work budget is used up. The budget keeps a round from delaying
+  // other events.
   [[nodiscard]] bool exhausted() const { return work_left_ <= 0; }
 
  private:
-  // An agent that may have room without victims, and the most that this can be.
+  // An agent on which a copy may fit without victims, with upper bounds of the resources that are
+  // available there.
   struct Loose {
     Slot agent = kNoSlot;
     Quantity cpus = kQuantityMax;
@@ -41,8 +47,10 @@ class RoomMaker {
   const Turn& turn_;
   Allocator::Rooms rooms_;
   RoleSums offered_;
-  std::vector<Loose> loose_;  // The agents with offers, then those with leaving tasks.
-  std::int64_t work_left_;    // In agents to look at.
+  // The agents that have offers, followed by the agents that have tasks being killed.
+  std::vector<Loose> loose_;
+  // The remaining work budget of this round, as a number of agents to examine.
+  std::int64_t work_left_;
 };
 
 }  // namespace meseta::master

@@ -9,11 +9,15 @@ namespace meseta::master {
 
 namespace {
 
-constexpr std::uint32_t kChoiceStepsMax = 4096;   // For all agents of a decision together,
-constexpr std::uint32_t kChoiceStepsMin = 64;     // but at least so many for each,
-constexpr std::size_t kChoicePartsMax = 8;        // and at least this part of those that are left.
-constexpr std::int64_t kEntriesPerAgentMax = 16;  // Of the index, on average.
-constexpr std::int64_t kEntriesPerUnsuitedAgent = 4;  // They take as long as the look at it.
+// The search steps that all agents of one decision share.
+constexpr std::uint32_t kChoiceStepsMax = 4096;
+constexpr std::uint32_t kChoiceStepsMin = 64;  // The minimum number of search steps for each agent.
+// Each agent gets at least 1 / kChoicePartsMax of the remaining steps.
+constexpr std::size_t kChoicePartsMax = 8;
+// How many index entries may be scanned, on average, for each agent that a search may list.
+constexpr std::int64_t kEntriesPerAgentMax = 16;
+// Checking an unsuitable agent costs as much as scanning this many index entries.
+constexpr std::int64_t kEntriesPerUnsuitedAgent = 4;
 
 }  // namespace
 
@@ -119,7 +123,8 @@ std::optional<RoomPlan> RoomSearch::among_next_agents() {
   }
   const bool ranked = rooms.ranks_victims();
   std::optional<RoomPlan> best = best_of_listed();
-  if (ranked && !rooms.ranks_victims()) best = best_of_listed();  // The policy has failed.
+  // The policy that ranks victims failed during the search, so search again without it.
+  if (ranked && !rooms.ranks_victims()) best = best_of_listed();
   if (!best) {
     pass_.next = std::move(next);
     return std::nullopt;

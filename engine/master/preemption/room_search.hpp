@@ -1,7 +1,7 @@
-// RoomSearch is the search for the agent with the cheapest room for one copy of a shape.
+// RoomSearch finds the agent on which one copy of a shape can get its resources at the lowest cost.
 //
-// It takes agents in the order of the index of occupants, and passes over those that the shape
-// cannot get or that are too small. A shape that names its host needs no index.
+// It visits agents in the order of the index of occupants, and skips agents that the shape cannot
+// use or that are too small. If a shape names its host, only that agent is examined.
 #pragma once
 
 #include <optional>
@@ -13,27 +13,31 @@ namespace meseta::master {
 
 class RoomSearch {
  public:
-  // Obstacles are noted in `pass`. The search is valid until the master changes.
+  // The search records the obstacles that it finds in `pass`. The object is valid only until the
+  // master's state changes.
   RoomSearch(State& m, const WaitingShape& waiting, const RoleSums& offered, Attempt::Pass& pass,
              Time now);
 
   [[nodiscard]] std::optional<RoomPlan> without_victims(Slot agent);
 
-  // Looks at the next agents of the pass, at most PreemptionOptions::agents_max. If they have no
-  // room the pass moves on, and `next` is absent after the last.
+  // Examines the next agents of the pass, at most PreemptionOptions::agents_max, and returns the
+  // cheapest plan among them. If there is none, returns nullopt and advances the pass. Its `next`
+  // is unset once all agents have been examined.
   [[nodiscard]] std::optional<RoomPlan> among_next_agents();
 
  private:
   struct Listed {
     Slot agent = kNoSlot;
-    Priority lowest = 0;  // Of the tasks that may end.
+    Priority lowest = 0;  // The lowest priority among the agent's tasks that may be preempted.
   };
 
   void note(PreemptionObstacle obstacle, const Text& name = {});
   [[nodiscard]] bool may_end(Priority priority, const Text& role);
   [[nodiscard]] bool suits(Slot agent);
   void list_host(AgentId host);
-  [[nodiscard]] std::optional<Occupants::Entry> list_next_agents();  // Returns where to go on.
+  // Fills listed_ with the next agents of the pass. Returns the index entry at which to continue,
+  // or nullopt at the end.
+  [[nodiscard]] std::optional<Occupants::Entry> list_next_agents();
   [[nodiscard]] std::optional<RoomPlan> best_of_listed();
 
   State& m_;

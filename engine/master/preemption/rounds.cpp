@@ -1,24 +1,25 @@
-// The method: each round takes three steps.
+// Each round of preemption has three steps.
 //
-// 1. It catches up: room that an earlier master has made goes to its demand, and offers are
-//    rescinded for a role that has stopped lending.
-// 2. It runs the allocator. That offers the holds that are full, and what fits without a victim.
-// 3. It lets RoomMaker search for each shape that still waits. RoomMaker ends victims and holds
-//    their room, which step 2 of a later round offers.
+// 1. It catches up: resources that an earlier master has freed go to their demand, and offers are
+//    rescinded for any role that has stopped lending.
+// 2. It runs the allocator, which offers the holds whose resources are all free, and whatever fits
+//    without a victim.
+// 3. It lets RoomMaker search for each shape that is still waiting. RoomMaker kills victims and
+//    holds their resources, which step 2 of a later round offers.
 //
-// One search through all agents is a pass. The work of a round is bounded, so a pass can take many
-// rounds, and the shape's Attempt keeps its position. A pass that has found nothing is repeated
-// only if its answer can differ: after an event, or when its obstacle ends by time.
+// One search through all agents is called a pass. The work of a round is bounded, so a pass can
+// take many rounds, and the shape's Attempt keeps its position. A pass that has found nothing is
+// repeated only if its result could differ: after an event, or when its obstacle expires.
 //
-// An example: 2,000 agents are full, and three shapes wait.
+// For example, assume that 2,000 agents are full and three shapes are waiting.
 //
-// - For the first shape a pass finds a victim, which is killed. Its room is held, and no more
-//   searches are made for that copy. The update with the victim's end is an event, so a round
-//   follows within 10 ms and offers the room.
+// - For the first shape, a pass finds a victim, which is killed. Its resources are held, and
+//   no further search is made for that copy. The victim's terminal update is an event, so a round
+//   follows within 10 ms and offers the resources.
 // - If the framework declines that offer, nothing is preempted for its role for 1 s. The next time
-//   it is 2 s, then 4 s. A launch in held room ends this penalty.
-// - For the second shape a pass looks at all agents in vain. The next begins no sooner than
-//   50 us * 2,001 * 3, about 300 ms later, however many events come.
+//   the penalty is 2 s, then 4 s. A launch on held resources resets the penalty.
+// - For the second shape, a pass examines all agents without success. The next pass begins no
+//   sooner than 50 us * 2,001 * 3, or about 300 ms, later, no matter how many events arrive.
 #include "engine/master/preemption/rounds.hpp"
 
 #include <algorithm>
@@ -35,22 +36,25 @@ namespace meseta::master {
 
 namespace {
 
-// The least time between two rounds, so that a burst of events costs one round.
+// The minimum time between two rounds, so that a burst of events causes only one round.
 constexpr Duration kRoundInterval = milliseconds(10);
-// The bounds of the pause after a pass in vain.
+// The bounds of the pause after a pass that found nothing.
 constexpr Duration kRetryMin = milliseconds(100);
 constexpr Duration kRetryMax = minutes(1);
-// That pause, for each agent of the pass and each shape that has an attempt. It is many times what
-// the look at one agent takes, so hopeless shapes together use little of the master's time.
+// The pause after a failed pass is this time, multiplied by the agents that the pass examined and
+// by the number of waiting shapes. It is many times the cost of examining one agent, so that shapes
+// that cannot be satisfied use little of the master's time.
 constexpr Duration kRetryPerAgent = microseconds(50);
-// A pass that finds room begins again after this time, as lower priorities may have come.
+// A successful pass restarts from the beginning after this time, because tasks with lower
+// priorities may have been launched since it began.
 constexpr Duration kPassAgeMax = seconds(1);
-// The bounds of the time without preemption after unused room. It doubles, so that a framework
-// which declines its room cannot end task after task.
+// The bounds of the penalty, during which nothing is preempted for a framework that did not use the
+// resources freed for it. The penalty doubles each time, so that a framework that keeps declining
+// cannot cause one preemption after another.
 constexpr Duration kPenaltyMin = seconds(1);
 constexpr Duration kPenaltyMax = minutes(1);
 
-// An obstacle that needs no search.
+// An obstacle to preemption that is known without a search, and the time at which it ends.
 struct Hindrance {
   PreemptionObstacle obstacle = PreemptionObstacle::None;
   Time until = kTimeMax;
@@ -79,14 +83,16 @@ Hindrance hindrance_of(const State& m, const WaitingShape& waiting, Time now) {
   return {PreemptionObstacle::RoomUnused, penalty->second.until};
 }
 
-// A pass that is under way goes on at once, as does a shape without a failed one.
+// Returns the time at which the shape's search should next run. It is due immediately if a pass is
+// in progress or the last pass did not fail.
 Time due_time(const Preemption& p, const Attempt& attempt) {
   if (attempt.pass || !attempt.failed) return {};
   return attempt.failed->events != p.events ? attempt.retry
                                             : std::max(attempt.retry, attempt.failed->wake);
 }
 
-// Continues the shape's pass, or begins one. If it ends without room, this sets the pause.
+// Continues the shape's current pass, or begins a new pass. If the pass ends without success, sets
+// the pause before the next pass.
 void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attempt& attempt,
                   Time now) {
   const Preemption& p = *m.preemption;
@@ -98,7 +104,8 @@ void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attem
   if (rooms.has_room(waiting)) {
     pass.obstacle = PreemptionObstacle::HasRoom;
   } else if (maker.serve(waiting, pass)) {
-    if (rooms.due(waiting) == due) return;  // Nothing yet. The next round goes on from here.
+    // Nothing was found yet. The next round continues the pass.
+    if (rooms.due(waiting) == due) return;
     attempt.failed.reset();
     if (rooms.due(waiting) == 0 || now - pass.begun > kPassAgeMax) attempt.pass.reset();
     return;
@@ -110,11 +117,13 @@ void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attem
   attempt.failed = std::exchange(attempt.pass, std::nullopt);
 }
 
-// Returns the time at which the next attempt is due.
+// Runs the due searches for all waiting shapes, and returns the time at which the next search is
+// due.
 Time serve_waiting(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
   std::optional<RoomMaker> maker;
-  // One shape that the work does not reach is served, too, or hopeless ones could keep it out.
+  // Also serve one of the shapes that the round's work budget does not reach. Otherwise shapes that
+  // can never be satisfied could starve it.
   WaitingShape left_out;
   Attempt* its_attempt = nullptr;
   Time next = kTimeMax;
@@ -126,7 +135,8 @@ Time serve_waiting(State& m, const Turn& turn) {
     Attempt& attempt = p.attempts[{waiting.framework, waiting.role, waiting.shape().name}];
     if (!(attempt.shape == waiting.entry->shape)) attempt = {.shape = waiting.entry->shape};
     attempt.round = p.rounds;
-    if (crowded) continue;  // Its search goes on later from where it is.
+    // Keep the attempt, so that its search can continue later from the same position.
+    if (crowded) continue;
     if (due_time(p, attempt) <= turn.now && !(maker && maker->exhausted())) {
       if (!maker) maker.emplace(m, turn);
       make_attempt(m, *maker, waiting, attempt, turn.now);
@@ -138,7 +148,8 @@ Time serve_waiting(State& m, const Turn& turn) {
     next = std::min(next, due_time(p, attempt));
   }
   if (maker && its_attempt != nullptr) make_attempt(m, *maker, left_out, *its_attempt, turn.now);
-  // The other attempts belong to shapes that no longer wait, or that are hindered.
+  // Delete the attempts of shapes that are not waiting any more, or that are blocked by an
+  // obstacle.
   std::erase_if(p.attempts, [&](const auto& entry) { return entry.second.round != p.rounds; });
   return next;
 }
@@ -167,7 +178,7 @@ void begin_preemption(State& m, Time now) {
 
 void arm_round(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
-  // A round is no event itself, or each one would cause the next.
+  // Do not count a round as an event, or each round would trigger the next.
   if (!std::exchange(p.in_round, false)) ++p.events;
   const bool busy = Allocator::Rooms(*m.allocator).busy() || !p.held_over.empty();
   const Time wanted = !busy ? kTimeMax : p.events != p.events_seen ? turn.now : p.wake;
@@ -190,7 +201,8 @@ void make_round(State& m, const Turn& turn) {
   p.wake = std::min(p.wake, end_unconfirmed_away(m, turn.now));
   if (rooms.take_lending_stopped()) rescind_for_guarantees(m, rooms.lenders(), turn);
   const AllocatorStats before = m.allocator->stats();
-  // Demands without a claim wait for the usual runs.
+  // Run the allocator only for holds, or for demands that may preempt. Other demands wait for the
+  // regular allocation runs.
   const auto claims = [&](const WaitingShape& waiting) { return has_claim(m, waiting); };
   if (!rooms.holds().by_agent.empty() || std::ranges::any_of(rooms.waiting(), claims))
     make_offers(m, turn);

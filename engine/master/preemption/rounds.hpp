@@ -1,8 +1,10 @@
-// A round is an allocation run, followed by preemption for the shapes that it has left waiting.
+// The functions in this file schedule and run rounds of preemption. A round is an allocation run,
+// followed by preemption for the shapes that are still waiting.
 //
-// A round follows any event while a demand waits, but at most one in 10 ms. The highest priorities
-// come first. A shape for which nothing was found is tried again after an event, and after a pause
-// that grows with the work of its search and with the number of such shapes.
+// While a demand is waiting, any event triggers a round, but there is at most one round per 10 ms.
+// Shapes with higher priorities are served first. If nothing was found for a shape, it is tried
+// again only after an event and after a pause. The pause grows with the cost of the shape's search
+// and with the number of waiting shapes.
 #pragma once
 
 #include <vector>
@@ -12,11 +14,13 @@
 
 namespace meseta::master {
 
-// These need preemption to be on.
-void begin_preemption(State& m, Time now);   // After an election.
-void arm_round(State& m, const Turn& turn);  // After each event.
+// The next four functions require that preemption is enabled.
+void begin_preemption(State& m, Time now);  // Creates the state of preemption after an election.
+// Sets the alarm for the next round. It is called after each event.
+void arm_round(State& m, const Turn& turn);
 void make_round(State& m, const Turn& turn);
-// An offer of held room has ended. If it was not used, the client's next preemption is delayed.
+// Records whether the framework used an offer of resources that preemption freed for it. If it did
+// not, the next preemption for this framework and role is delayed.
 void note_room_used(State& m, Slot framework, const Text& role, bool used, Time now);
 
 [[nodiscard]] std::vector<ShapeOutlook> outlook_of(const State& m, FrameworkId framework,

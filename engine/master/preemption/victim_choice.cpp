@@ -8,8 +8,10 @@ namespace meseta::master {
 
 namespace {
 
-constexpr std::int64_t kSizeSteps = 1024;  // Of the part of a need that a candidate gives.
-constexpr std::int64_t kStepsOfTest = 16;  // A VictimTest takes about as long.
+// The resolution with which a candidate's size is measured, as a fraction of each need.
+constexpr std::int64_t kSizeSteps = 1024;
+// One call of a VictimTest costs about as much as this many search steps.
+constexpr std::int64_t kStepsOfTest = 16;
 constexpr std::size_t kBranchDepthMax = 256;
 
 std::weak_ordering compare_levels(const VictimLevel& a, const VictimLevel& b) {
@@ -54,7 +56,7 @@ std::int64_t VictimChoice::gives_at_most(std::uint32_t candidate, std::size_t ne
   return gives(one.effect)[need] + gives(problem_->executors[one.executor].effect)[need];
 }
 
-// Whether they differ only in their lost work.
+// Returns true if the two candidates differ only in their lost work.
 bool VictimChoice::alike(std::uint32_t a, std::uint32_t b) const {
   const VictimProblem::Candidate& first = problem_->candidates[a];
   const VictimProblem::Candidate& second = problem_->candidates[b];
@@ -121,7 +123,8 @@ bool VictimChoice::enough() {
   return problem_->test->passes(chosen_);
 }
 
-// Whether the set would be the best so far with so many more candidates of the cheapest kind.
+// Returns true if the chosen set, plus `more` candidates of the lowest possible cost, would be
+// cheaper than the best set so far.
 bool VictimChoice::could_win(std::uint32_t more) {
   cost_.levels.clear();
   cost_.lost = least_lost_ * more;
@@ -134,7 +137,8 @@ bool VictimChoice::could_win(std::uint32_t more) {
   return best_ ? cost_ < best_->cost : to_beat_ == nullptr || cost_ < *to_beat_;
 }
 
-// Of the candidates before `end`. No value if all of them are too little.
+// Returns a lower bound on how many of the first `end` candidates in order_ must be added to meet
+// the remaining needs. Returns nullopt if all of them together are not enough.
 std::optional<std::uint32_t> VictimChoice::fewest_more(std::size_t end) const {
   std::int64_t fewest = 0;
   for (std::size_t n = 0; n < needs_.size(); ++n) {
@@ -146,7 +150,8 @@ std::optional<std::uint32_t> VictimChoice::fewest_more(std::size_t end) const {
   return static_cast<std::uint32_t>(fewest);
 }
 
-// The set must be enough. It is the same again afterwards.
+// Records the chosen set, minus its unnecessary victims, as the best set if it is cheaper. The
+// chosen set must meet all needs, and is restored before this returns.
 void VictimChoice::keep_without_spares() {
   const std::vector<std::uint32_t> whole = chosen_;
   std::vector<std::uint32_t> spared;
@@ -182,9 +187,11 @@ void VictimChoice::choose_greedily() {
   chosen_.clear();
 }
 
-// Adds one of the candidates before `end` to a set that is not enough.
+// Extends a set that does not meet the needs yet. It tries each of the first `end` candidates in
+// order_, and recurses.
 void VictimChoice::branch(std::size_t end) {
-  // Of alike candidates the first ones are the cheapest, so none of them is passed over.
+  // Among candidates that are alike, the earlier ones lose less work. So a set that has one of them
+  // must also have the one before it.
   const bool forced = end > 0 && !chosen_.empty() && alike(order_[end], order_[end - 1]);
   for (std::size_t i = forced ? end - 1 : 0; i < end && steps_left_-- > 0; ++i) {
     const bool allowed = count(order_[i], 1);

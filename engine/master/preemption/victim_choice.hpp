@@ -1,13 +1,17 @@
-// VictimChoice is the search for the cheapest tasks whose end makes room on one agent.
+// VictimChoice searches for the cheapest set of tasks whose preemption frees enough resources on
+// one agent.
 //
-// A set of victims must give at least each need, take at most each allowance, and pass a test for
-// what is not a sum, such as ports. A larger set must pass that test, too. Sets are compared by
+// A set of victims must free at least each needed amount, and must stay within each allowance. It
+// must also pass a test for requirements that are not plain amounts, such as ports. If a set passes
+// that test, each superset must pass it too. Sets are compared by:
 //
-//     1. their tasks, from the highest priority down: {5} before {5, 0} before {5, 5} before {6}
-//     2. the work that they lose
+//     1. the priorities of their tasks, highest first. From cheap to expensive: {5}, {5, 0},
+//        {5, 5}, {6}.
+//     2. the work that their tasks would lose.
 //
-// A greedy choice comes first, and branch and bound improves it while steps are left. If they
-// suffice the result is the best one. In any case no victim of it could be spared.
+// The search starts with a greedy choice, and improves it by branch and bound until its steps are
+// used up. With enough steps the result is optimal. In any case, the result contains no unnecessary
+// victim.
 #pragma once
 
 #include <cstdint>
@@ -22,17 +26,21 @@
 
 namespace meseta::master {
 
-// Tasks of equal importance.
+// A number of tasks that are equally costly to preempt.
 struct VictimLevel {
   Priority priority = 0;
   std::uint32_t tasks = 1;
-  Ref<Rank> rank;  // By a policy. It orders equal priorities. Null comes first.
-  std::uint32_t harm =
-      0;  // It orders equal ranks: 1 for a service, and 1 for each instance it lacks.
+  // The rank that a policy gave the tasks, which breaks ties between equal priorities. Null is the
+  // cheapest.
+  Ref<Rank> rank;
+  // Breaks ties between equal ranks. For a healthy instance of a service it is 1 plus the number of
+  // instances that the service lacks, and otherwise it is 0.
+  std::uint32_t harm = 0;
 };
 
 struct VictimCost {
-  std::vector<VictimLevel> levels;  // Distinct, the highest first.
+  // The victims grouped into distinct levels, the most costly level first.
+  std::vector<VictimLevel> levels;
   Int128 lost = 0;
 
   friend bool operator<(const VictimCost& a, const VictimCost& b);
@@ -57,16 +65,19 @@ struct VictimProblem {
     friend bool operator==(const Take&, const Take&) = default;
   };
   struct Effect {
-    std::uint32_t gives_begin = 0;  // From here on `gives` has an amount for each need.
-    std::uint32_t takes_begin = 0;  // A range of `takes`.
+    // The index in `gives` at which this effect's amounts start, one amount for each need.
+    std::uint32_t gives_begin = 0;
+    // takes_begin and takes_end delimit this effect's entries in `takes`.
+    std::uint32_t takes_begin = 0;
     std::uint32_t takes_end = 0;
   };
-  // It ends, at no cost, when all its tasks are victims. They need not all be candidates.
+  // An executor that ends, and frees its resources at no extra cost, when all its tasks are
+  // victims. Some of its tasks may not be candidates.
   struct Executor {
     std::uint32_t tasks = 0;
     Effect effect;
   };
-  // A task, or tasks that end together.
+  // A possible victim: a single task, or a group of tasks that must be preempted together.
   struct Candidate {
     VictimLevel level;
     Int128 lost = 0;
@@ -74,19 +85,23 @@ struct VictimProblem {
     std::uint32_t executor = kNoExecutor;
   };
 
-  // One that begins with what is appended next.
+  // Returns an empty Effect that starts at the current ends of `gives` and `takes`.
   [[nodiscard]] Effect next_effect() const {
     const auto taken = static_cast<std::uint32_t>(takes.size());
     return {static_cast<std::uint32_t>(gives.size()), taken, taken};
   }
 
-  std::vector<std::int64_t> needs;       // Each more than 0.
-  std::vector<std::int64_t> allowances;  // Each at least 0.
+  // The amounts that the victims must free. Each must be positive.
+  std::vector<std::int64_t> needs;
+  // The limits on what the victims may take, such as a role's surplus over its guarantee. Each must
+  // be at least 0.
+  std::vector<std::int64_t> allowances;
   std::vector<Candidate> candidates;
   std::vector<Executor> executors;
   std::vector<std::int64_t> gives;
   std::vector<Take> takes;
-  const VictimTest* test = nullptr;  // Null: the sums decide.
+  // An extra test that a set of victims must pass. If it is null, the amounts alone decide.
+  const VictimTest* test = nullptr;
 };
 
 class VictimChoice {
@@ -96,8 +111,8 @@ class VictimChoice {
     VictimCost cost;
   };
 
-  // No value unless a set is found that is cheaper than `to_beat`, which can be null. Uses up
-  // `steps`.
+  // Returns the cheapest set of victims found, or nullopt if none was found that is cheaper than
+  // `to_beat`. `to_beat` may be null. The search steps that are used are subtracted from `steps`.
   [[nodiscard]] std::optional<Victims> choose(const VictimProblem& problem,
                                               const VictimCost* to_beat, std::uint32_t& steps);
 
@@ -109,7 +124,9 @@ class VictimChoice {
   [[nodiscard]] bool alike(std::uint32_t a, std::uint32_t b) const;
   void sort_candidates();
   bool apply(const VictimProblem::Effect& effect, std::int64_t sign);
-  bool count(std::uint32_t candidate, std::int64_t sign);  // False beyond an allowance.
+  // Applies the candidate's effect if `sign` is 1, or undoes it if `sign` is -1. Returns false if
+  // an allowance is exceeded.
+  bool count(std::uint32_t candidate, std::int64_t sign);
   [[nodiscard]] bool enough();
   [[nodiscard]] bool could_win(std::uint32_t more);
   [[nodiscard]] std::optional<std::uint32_t> fewest_more(std::size_t end) const;
@@ -121,12 +138,16 @@ class VictimChoice {
   const VictimCost* to_beat_ = nullptr;
   std::int64_t steps_left_ = 0;
   std::optional<Victims> best_;
-  std::vector<std::uint32_t> order_;  // By level, then the largest, then by lost work.
+  // The candidates sorted by lowest level, then by largest size, then by least lost work.
+  std::vector<std::uint32_t> order_;
   std::vector<std::int64_t> sizes_;
-  std::vector<std::int64_t> sums_;     // For each prefix of the order and each need.
-  std::vector<std::int64_t> largest_;  // The same for the most that one candidate gives.
+  // For each prefix of order_ and each need, the total that these candidates can free.
+  std::vector<std::int64_t> sums_;
+  // For each prefix of order_ and each need, the most that a single candidate can free.
+  std::vector<std::int64_t> largest_;
   Int128 least_lost_ = 0;
-  // The set that is being tried, against the order, and what it leaves.
+  // The set of candidates that is being tried, in reverse order of order_. The next three fields
+  // hold what remains of the needs, allowances and executors' tasks with this set.
   std::vector<std::uint32_t> chosen_;
   std::vector<std::int64_t> needs_;
   std::vector<std::int64_t> allowances_;

@@ -6,9 +6,9 @@
 //                                        ^                                                  |
 //                                        +---------Stored-- Readmitting <-------------------+
 //
-// Admitting, Readmitting and Condemned wait for a record to become durable. Until then the change
-// is invisible to frameworks and operators. An agent that reregisters with a different AgentInfo is
-// Readmitting, too.
+// In the states Admitting, Readmitting and Condemned, the master waits for a registry record to
+// become durable. Until then the change is invisible to frameworks and operators. An agent that
+// reregisters with a different AgentInfo also goes through Readmitting.
 #pragma once
 
 #include <cstdint>
@@ -26,9 +26,9 @@ namespace meseta {
 
 enum class AgentState : std::uint8_t {
   Admitting,
-  Registered,    // It has a session.
-  Disconnected,  // It has no session, but is still pinged.
-  Awaited,       // It is in the registry, but has not reregistered since the election.
+  Registered,    // The agent is registered and has a session.
+  Disconnected,  // The agent has no session, but is still being pinged.
+  Awaited,       // The agent is in the registry, but has not reregistered since the election.
   Readmitting,
   Condemned,
   Unreachable,
@@ -37,30 +37,41 @@ enum class AgentState : std::uint8_t {
 struct AgentRecord {
   AgentId id;
   Ref<AgentInfo> info;
-  NodeId node;        // The agent's latest process. Invalid if unknown since the election.
-  SessionId session;  // Invalid if it has none.
-  std::uint32_t incarnation = 0;  // The value in the latest RegisterAgent from `node`.
+  // The agent's most recent process. It is invalid if the agent has not contacted this leader.
+  NodeId node;
+  SessionId session;  // The agent's session, which is invalid while the agent is not connected.
+  // The incarnation number in the latest RegisterAgent message from `node`.
+  std::uint32_t incarnation = 0;
   AgentState state = AgentState::Admitting;
-  bool accounted = false;  // It is in the allocator. Only then it can have tasks and offers.
-  bool watched = false;    // `node` is pinged.
-  bool armed = false;      // Its timeout alarm is set.
-  bool given_up = false;   // Its tasks were removed since its last registration.
-  bool restarted = false;  // `node` is a new process that has not completed its registration.
-  bool draining = false;   // The registry has it as draining, but not as drained.
-  std::uint32_t lost = 0;  // Its number in LostAgents. 0 if it is not there.
-  Body registration;       // The RegisterAgent to answer when its record is durable.
+  // True if the agent is in the allocator. Only then can it have tasks and offers.
+  bool accounted = false;
+  bool watched = false;  // True if `node` is being pinged.
+  bool armed = false;    // True if the alarm for the agent's reregistration timeout is set.
+  // True if the agent was marked unreachable, and its tasks were removed, since it last registered.
+  bool given_up = false;
+  // True if `node` is a new agent process that has not completed its registration yet.
+  bool restarted = false;
+  // True if the registry lists the agent as draining, and the drain has not finished.
+  bool draining = false;
+  std::uint32_t lost = 0;  // The agent's key in LostAgents::queue, or 0 if it is not in that queue.
+  // The RegisterAgent message that is answered once the agent's record is durable.
+  Body registration;
   Roster tasks;
-  List offers;                        // Linked by OfferRecord::of_agent.
-  List inverse_offers;                // Linked by InverseOfferRecord::of_agent.
-  List executors;                     // Linked by ExecutorRecord::of_agent.
-  List operations;                    // Linked by OperationRecord::of_agent.
-  Unavailability unavailability;      // The planned downtime, if it is `accounted`.
-  std::uint64_t described_bytes = 0;  // Of its tasks and executors.
-  bool reached = false;               // It counts in LostAgents::reached.
-  bool sparing = false;               // Its drain alarm is set.
-  Time draining_since = {};           // Valid while it is `draining`.
+  List offers;          // The agent's offers, linked by OfferRecord::of_agent.
+  List inverse_offers;  // The agent's inverse offers, linked by InverseOfferRecord::of_agent.
+  List executors;       // The agent's executors, linked by ExecutorRecord::of_agent.
+  List operations;      // The agent's operations, linked by OperationRecord::of_agent.
+  // The agent's planned downtime. It is set only while `accounted` is true.
+  Unavailability unavailability;
+  // The total size of the payloads of the agent's tasks and executors.
+  std::uint64_t described_bytes = 0;
+  bool reached = false;  // True if the agent is counted in LostAgents::reached.
+  bool sparing = false;  // True if the alarm for the end of a drain delay is set for this agent.
+  // The time at which the drain began. It is valid only while `draining` is true.
+  Time draining_since = {};
 
-  // Whether the state of its tasks is unknown but will be known soon, so none should be reported.
+  // Returns true if the state of the agent's tasks is unknown but will be known soon. The master
+  // should not report a state for these tasks in the meantime.
   [[nodiscard]] bool in_transition() const {
     return state == AgentState::Awaited || state == AgentState::Readmitting ||
            state == AgentState::Condemned;
@@ -68,7 +79,8 @@ struct AgentRecord {
 };
 
 struct AgentTable : IdTable<AgentId, AgentRecord> {
-  Lookup<NodeId, Slot> by_node;  // The agents with a valid `node`.
+  // Maps the process (`node`) of each agent that has one to the agent's slot.
+  Lookup<NodeId, Slot> by_node;
 };
 
 }  // namespace meseta

@@ -16,7 +16,9 @@ struct ExecutorRecord {
   Slot agent = kNoSlot;
   Slot framework = kNoSlot;
   std::uint16_t role = 0;  // The role of its resources, as an index into FrameworkRecord::roles.
-  bool seen = false;       // Used only while an agent reregisters.
+  // A temporary flag during an agent's reregistration. It is true if the agent has reported this
+  // executor.
+  bool seen = false;
   Link of_agent;
   Link of_framework;
 };

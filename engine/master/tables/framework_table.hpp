@@ -6,9 +6,10 @@
 //                                           v                v   torn down, or timed out
 //                                           +---------> Removing --Stored--> (deleted)
 //
-// Subscribing and Removing wait for a record to become durable. A connected framework that changes
-// its info stays Connected meanwhile. Between Connected and Disconnected a framework is Leaving
-// while calls are queued that it made before its session ended.
+// In the states Subscribing and Removing, the master waits for a registry record to become durable.
+// A connected framework that changes its FrameworkInfo stays Connected while the change is stored.
+// After its session has ended, a framework is Leaving as long as the rate limiter still has queued
+// calls from it, and only then becomes Disconnected.
 #pragma once
 
 #include <algorithm>
@@ -44,46 +45,59 @@ enum class FrameworkState : std::uint8_t {
 
 struct FrameworkRecord {
   FrameworkId id;
-  Ref<FrameworkInfo> info;  // The durable info. Null for a new framework.
-  SessionId session;        // Invalid if it has none.
+  // The FrameworkInfo that is durable in the registry. It is null until a new framework's first
+  // record is durable.
+  Ref<FrameworkInfo> info;
+  // The framework's session, which is invalid while the framework is not connected.
+  SessionId session;
   FrameworkState state = FrameworkState::Subscribing;
-  bool armed = false;                             // Its timeout alarm is set.
-  Slot caller = kNoSlot;                          // Its number in the CallLimiter.
-  Body subscription;                              // The Subscribe to answer when `next` is durable.
-  Ref<FrameworkInfo> next;                        // The info that is being stored.
-  std::shared_ptr<ConstraintFilter> constraints;  // The constraints of `info`. Null if it has none.
-  Approver launches;                              // Permits launches as certain users.
-  std::uint64_t launches_version =
-      0;  // The version of the ACLs for `launches`. 0 if there is none.
+  bool armed = false;     // True if the alarm for the framework's failover timeout is set.
+  Slot caller = kNoSlot;  // The framework's handle in the CallLimiter.
+  Body subscription;      // The Subscribe call that is answered once `next` is durable.
+  // The newest FrameworkInfo. It differs from `info` while it is being stored.
+  Ref<FrameworkInfo> next;
+  // The compiled offer constraints of `info`, or null if there are none.
+  std::shared_ptr<ConstraintFilter> constraints;
+  Approver launches;  // A cached approver that says as which users the framework may launch tasks.
+  // The Authorizer::version() for which `launches` was built, or 0 if it has not been built.
+  std::uint64_t launches_version = 0;
   Roster tasks;
-  Recent<CompletedTask> completed;  // The latest ended tasks, or those that agents reported.
-  List offers;                      // Linked by OfferRecord::of_framework.
-  List executors;                   // Linked by ExecutorRecord::of_framework.
-  List inverse_offers;              // Linked by InverseOfferRecord::of_framework.
-  std::map<Text, Slot> operations;  // The operations with an id, by this id.
-  std::uint32_t batch = 0;          // Used by Batches only, and 0 otherwise.
+  // The framework's most recently ended tasks, including those that agents reported after an
+  // election.
+  Recent<CompletedTask> completed;
+  List offers;     // The framework's offers, linked by OfferRecord::of_framework.
+  List executors;  // The framework's executors, linked by ExecutorRecord::of_framework.
+  // The framework's inverse offers, linked by InverseOfferRecord::of_framework.
+  List inverse_offers;
+  // Maps the id of each of the framework's operations that has an id to the operation's slot.
+  std::map<Text, Slot> operations;
+  // Scratch space for the class Batches. It is 0 whenever no Batches object is in use.
+  std::uint32_t batch = 0;
 
-  // Whether `next` is being stored.
+  // Returns true while `next` is being written to the registry.
   [[nodiscard]] bool storing() const {
     return state == FrameworkState::Subscribing || static_cast<bool>(subscription);
   }
-  // The role of tasks that name none.
+  // Returns the role that is used for tasks that do not name a role.
   [[nodiscard]] Text default_role() const {
     return info->roles.empty() ? Text("*") : info->roles.front();
   }
-  // Whether its calls are served.
+  // Returns true if the master handles this framework's calls.
   [[nodiscard]] bool served() const {
     return state == FrameworkState::Connected || state == FrameworkState::Leaving;
   }
 
-  // All roles that it has had. Tasks and offers refer to a role by its index.
+  // All roles that the framework has had so far. Tasks and offers refer to a role by its index in
+  // this list.
   std::vector<Text> roles;
-  bool deactivated = false;  // By its own call.
-  // Of a namespace, ordered by name. Absent until it has declared them to this leader.
+  // True if the framework has asked to be deactivated, so that it gets no offers.
+  bool deactivated = false;
+  // The services that a namespace's framework has declared, sorted by name. It is nullopt until the
+  // framework has declared them to this leader.
   std::optional<std::vector<DeclaredService>> services = {};
 
   [[nodiscard]] bool is_namespace() const { return next && next->drain_delay > Duration{}; }
-  // Whether it can get offers.
+  // Returns true if the framework can receive offers.
   [[nodiscard]] bool active() const { return state == FrameworkState::Connected && !deactivated; }
 
   std::uint16_t place_of(const Text& role) {

@@ -1,4 +1,4 @@
-// IdTable is a table of records with ids, which can be iterated in the order of ids.
+// IdTable is a table of records that can be looked up by id, and iterated in order of id.
 #pragma once
 
 #include <algorithm>
@@ -12,11 +12,11 @@
 
 namespace meseta {
 
-// `Record` has a member `id` of type `Id`.
+// `Record` must have a member `id` of type `Id`.
 template <class Id, class Record>
 class IdTable {
  public:
-  // The id must be valid and new.
+  // Adds a record and returns its slot. The record's id must be valid and not yet in the table.
   Slot make(Record record) {
     const Id id = record.id;
     const Slot slot = slots_.make(std::move(record));
@@ -35,19 +35,21 @@ class IdTable {
     slots_.release(slot);
   }
 
-  // Returns kNoSlot if there is none, or if it is of another cluster.
+  // Returns the slot of the record with this id. Returns kNoSlot if there is no such record, or if
+  // the record's id belongs to another cluster.
   [[nodiscard]] Slot find(Id id) const {
     const Slot* const found = by_id_.find(id);
     if (found == nullptr) return kNoSlot;
     return id.cluster.valid() && !slots_[*found].id.same_cluster(id) ? kNoSlot : *found;
   }
-  // Whether make() would fail. True also for an equal id of another cluster.
+  // Returns true if the id is taken, so that make() would fail. Unlike find(), this also matches an
+  // otherwise equal id from another cluster.
   [[nodiscard]] bool holds(Id id) const { return by_id_.contains(id); }
 
   Record& operator[](Slot slot) { return slots_[slot]; }
   const Record& operator[](Slot slot) const { return slots_[slot]; }
 
-  // All records by ascending id.
+  // Returns the slots of all records, in ascending order of id.
   [[nodiscard]] std::span<const Slot> ordered() const { return order_; }
   [[nodiscard]] std::size_t size() const { return order_.size(); }
 

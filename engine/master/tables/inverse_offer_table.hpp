@@ -1,6 +1,7 @@
 // InverseOfferTable is the table of unanswered inverse offers.
 //
-// Their numbers begin at 2^31, so that they never have the id of an offer.
+// The numbers in their ids begin at 2^31, so that an inverse offer never has the same id as an
+// offer.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +22,9 @@ struct InverseOfferRecord {
   Slot framework = kNoSlot;
   Link of_agent;
   Link of_framework;
-  std::optional<Time> drain_deadline = {};  // Absent: it is for maintenance.
+  // The deadline of the drain that this inverse offer announces, or nullopt if it announces
+  // maintenance.
+  std::optional<Time> drain_deadline = {};
   bool drain_forced = false;
 };
 
@@ -41,7 +44,7 @@ class InverseOfferTable {
     slots_.release(slot);
   }
 
-  // Returns kNoSlot if the inverse offer was answered, taken back, or never made.
+  // Returns the inverse offer's slot, or kNoSlot if it was answered, taken back or never made.
   [[nodiscard]] Slot find(OfferId id) const {
     const Slot* const found = by_id_.find(id);
     return found == nullptr ? kNoSlot : *found;

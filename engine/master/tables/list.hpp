@@ -1,7 +1,9 @@
-// List is a doubly linked list whose links are members of the records of a table.
+// List is an intrusive doubly linked list of the records in a table. The links are members of the
+// records.
 //
-// It takes eight bytes in each record and no other memory. Adding at the end and removing anywhere
-// write a few words. The order is that of adding. Each Link can be in one list only.
+// A list needs eight bytes in each record and allocates no memory. Appending a record, and removing
+// any record, take constant time. Records stay in the order in which they were appended. Each Link
+// can be in only one list.
 #pragma once
 
 #include "engine/base/check.hpp"
@@ -21,7 +23,8 @@ struct List {
   [[nodiscard]] bool empty() const { return first == kNoSlot; }
 };
 
-// `Through` is the Link in the records of the table.
+// Appends the record in `slot` to the list. `Through` points to the record's Link member that this
+// list uses.
 template <auto Through, class Table>
 void append(Table& table, List& list, Slot slot) {
   Link& link = table[slot].*Through;
@@ -51,7 +54,8 @@ void unlink(Table& table, List& list, Slot slot) {
   }
 }
 
-// Calls `visit(slot)` for each record, in order. `visit` may remove the record it is called with.
+// Calls `visit(slot)` for each record in the list, in order. `visit` may remove the record for
+// which it is called.
 template <auto Through, class Table, class Visit>
 void for_each(Table& table, const List& list, Visit&& visit) {
   for (Slot slot = list.first; slot != kNoSlot;) {

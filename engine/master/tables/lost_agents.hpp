@@ -1,4 +1,5 @@
-// LostAgents is the queue of agents that will be marked unreachable.
+// LostAgents tracks the agents that are suspect, and the queue of agents that are about to be
+// marked unreachable.
 #pragma once
 
 #include <cstdint>
@@ -17,17 +18,24 @@ struct LostAgents {
     Time since;
   };
 
-  std::optional<RateLimiter> limiter;   // If absent, there is no delay between two agents.
-  std::map<std::uint32_t, Lost> queue;  // By AgentRecord::lost.
-  std::uint32_t numbers = 0;            // The last number used in the queue.
+  // Limits the rate at which agents are marked unreachable. If it is unset, there is no delay
+  // between agents.
+  std::optional<RateLimiter> limiter;
+  // The lost agents in order of arrival. The key is also stored in AgentRecord::lost.
+  std::map<std::uint32_t, Lost> queue;
+  std::uint32_t numbers = 0;  // The most recent key that was used in `queue`.
 
   struct Suspect {
     Time since;
-    Time until;  // Then it enters the queue, even if most agents are lost.
+    // The time at which the agent enters the queue even if most other agents are lost too.
+    Time until;
   };
   using Doubt [[deprecated("use Suspect")]] = Suspect;
-  std::map<AgentId, Suspect> doubts;  // Only with MasterOptions::handover_grace.
-  std::uint32_t reached = 0;  // The registered agents that are neither suspect nor in the queue.
+  // The suspect agents, which are not in the queue yet. It is used only if
+  // MasterOptions::handover_grace is set.
+  std::map<AgentId, Suspect> doubts;
+  // The number of registered agents that are neither suspect nor in the queue.
+  std::uint32_t reached = 0;
 };
 
 }  // namespace meseta

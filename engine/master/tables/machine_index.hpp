@@ -1,7 +1,8 @@
-// MachineIndex is an index that finds the machine of an agent in a list of machines.
+// MachineIndex finds the entry in a list of machines that matches an agent.
 //
-// Hostname and ip must be equal, but an empty one matches every agent. The comparison of hostnames
-// ignores case. The hostnames in the list must be in lower case.
+// A machine matches if its hostname and ip equal the agent's. An empty hostname or ip of a machine
+// matches any value. Hostnames are compared without regard to case, and those in the list must be
+// in lower case.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +17,15 @@
 
 namespace meseta {
 
-// Converts the letters A to Z only.
+// Returns `text` with the ASCII letters A to Z converted to lower case. Other bytes are unchanged.
 [[nodiscard]] Text lower_case(std::string_view text);
 
 class MachineIndex {
  public:
   void add(const Machine& machine, std::uint32_t place);
 
-  // The lowest place in the list of a machine that matches the agent.
+  // Returns the lowest `place` among the added machines that match the agent, or nullopt if none
+  // matches.
   [[nodiscard]] std::optional<std::uint32_t> find(const AgentInfo& agent) const;
 
  private:
@@ -33,7 +35,8 @@ class MachineIndex {
   };
 
   Lookup<Text, std::vector<Entry>> by_hostname_;
-  Lookup<Text, std::uint32_t> by_ip_;  // The machines without hostname.
+  // The `place` of each machine that has no hostname, by its ip.
+  Lookup<Text, std::uint32_t> by_ip_;
 };
 
 }  // namespace meseta

@@ -9,17 +9,22 @@
 
 namespace meseta {
 
-// What a framework has said to the inverse offers for an agent.
+// A framework's answer to the inverse offers for one agent.
 struct InverseAnswer {
-  std::optional<bool> accepted;  // Absent if it has not answered.
-  Time at;                       // Of the latest answer, or else of the first inverse offer.
+  // Whether the framework accepted the inverse offer, or nullopt if it has not answered.
+  std::optional<bool> accepted;
+  // The time of the latest answer, or of the first inverse offer if there is no answer yet.
+  Time at;
 };
 
 struct MaintenanceTable {
-  MachineIndex scheduled;  // Finds the index of the window in the registry's schedule.
+  // Maps an agent to the index of its maintenance window in the registry's schedule.
+  MachineIndex scheduled;
   MachineIndex down;
-  MaintenancePlan staged;  // The schedule with the records that are still being stored.
-  // For the present plan of each agent. It can name frameworks that were removed.
+  // The maintenance plan, including the changes that are still being stored.
+  MaintenancePlan staged;
+  // The frameworks' answers to the inverse offers for each agent's currently planned downtime. It
+  // may still contain frameworks that have been removed.
   std::map<AgentId, std::map<FrameworkId, InverseAnswer>> answers;
 };
 

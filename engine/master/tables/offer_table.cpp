@@ -28,6 +28,8 @@ void OfferTable::drop_page(std::size_t index) {
   spare_.push_back(std::move(pages_[index]));
   if (index != leading_) return;
   while (leading_ < pages_.size() && !pages_[leading_]) ++leading_;
+  // Erase the freed entries only when there are many, and they are at least half of pages_. This
+  // amortizes the cost of moving the other entries.
   if (leading_ < 64 || leading_ * 2 < pages_.size()) return;
   pages_.erase(pages_.begin(), pages_.begin() + static_cast<std::ptrdiff_t>(leading_));
   first_page_ += static_cast<std::uint32_t>(leading_);

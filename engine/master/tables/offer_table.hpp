@@ -1,8 +1,8 @@
 // OfferTable is the table of unanswered offers.
 //
-// Offers are numbered in sequence, and the number is the position in pages of 64 offers. A page is
-// reused when its last offer is removed. A lookup is two array accesses. An old offer keeps only
-// its own page in memory.
+// Offers are numbered consecutively, and are stored by number in pages of 64 offers. So a lookup
+// takes two array accesses. A page is reused once its last offer has been removed, so an old offer
+// keeps only its own page in memory.
 //
 //     pages    [ free ][ free ][ 64 ][ free ][ 64 ][ 64, growing ]
 //                               ^ oldest                     ^ next
@@ -31,18 +31,25 @@ struct OfferRecord {
   Slot framework = kNoSlot;
   Link of_agent;
   Link of_framework;
-  std::uint32_t mark = 0;           // Used to find offers that a call lists twice.
-  std::uint16_t role = 0;           // An index into FrameworkRecord::roles.
-  std::uint32_t copies = 0;         // Of `shape`. 0 if it was not made on demand.
-  Text shape;                       // Valid only if there are copies, like the next.
-  Priority priority = kNoPriority;  // See Grant.
-  bool held = false;                // Preemption has made the room.
-  bool kept = false;                // It is what a task has released, and has its `priority`.
+  // A temporary mark that detects an offer that one call lists twice. See OfferTable::fresh_mark().
+  std::uint32_t mark = 0;
+  std::uint16_t role = 0;  // An index into FrameworkRecord::roles.
+  // How many copies of `shape` the offer contains, or 0 if the offer was not made for a demand.
+  std::uint32_t copies = 0;
+  Text shape;  // The name of the demand's shape. It is valid only if `copies` is not 0.
+  // The priority of the shape. It is valid only if `copies` is not 0 or `kept` is true.
+  Priority priority = kNoPriority;
+  // True if preemption freed these resources for the demand. It is valid only if `copies` is not 0.
+  bool held = false;
+  // True if the offer holds the resources of an ended service task for its replacement. `priority`
+  // is then that task's priority.
+  bool kept = false;
 };
 
 class OfferTable {
  public:
-  using Number = std::uint32_t;  // The same type as Slot. kNoSlot is never used.
+  // An offer's number. It has the same type as Slot, and is never kNoSlot for a real offer.
+  using Number = std::uint32_t;
 
   explicit OfferTable(Epoch epoch = {}) : epoch_(epoch) {}
 
@@ -51,7 +58,8 @@ class OfferTable {
     (*this)[number] = std::move(record);
     return number;
   }
-  // The same if the caller sets all fields of the record.
+  // Adds an offer and returns its number, without initializing its record. The caller must set all
+  // fields of the record.
   Number add() {
     CHECK(next_ != kNoSlot);
     if (next_ % kPage == 0) add_page();
@@ -68,11 +76,12 @@ class OfferTable {
     Resources& resources = page.records[number % kPage].resources;
     if (!resources.simple()) resources = {};
     --size_;
-    // The page with the next number stays, even if it is empty.
+    // Keep the page that the next offer will go into, even if it is empty.
     if (page.live == 0 && next_ / kPage != number / kPage) drop_page(index);
   }
 
-  // Returns kNoSlot if the offer is of another epoch, was answered, or never made.
+  // Returns the offer's number, or kNoSlot if the offer is from another epoch, has been removed, or
+  // was never made.
   [[nodiscard]] Number find(OfferId id) const {
     if (id.epoch != epoch_.value || id.number >= next_) return kNoSlot;
     const Number page = id.number / kPage;
@@ -82,7 +91,8 @@ class OfferTable {
   }
   [[nodiscard]] OfferId id(Number number) const { return {epoch_.value, number}; }
 
-  // The offer must be in the table. The reference is valid until its release.
+  // Returns the record of an offer, which must be in the table. The reference is valid until the
+  // offer is released.
   OfferRecord& operator[](Number number) {
     return pages_[(number / kPage) - first_page_]->records[number % kPage];
   }
@@ -90,17 +100,17 @@ class OfferTable {
     return pages_[(number / kPage) - first_page_]->records[number % kPage];
   }
 
-  // The oldest offer in the table, or kNoSlot if there is none.
+  // Returns the number of the oldest offer in the table, or kNoSlot if the table is empty.
   [[nodiscard]] Number oldest() const;
   [[nodiscard]] std::size_t size() const { return size_; }
 
-  // A value that is not the mark of any offer.
+  // Returns a new value for OfferRecord::mark that no offer currently has.
   std::uint32_t fresh_mark() { return ++marks_ == 0 ? ++marks_ : marks_; }
 
  private:
   static constexpr Number kPage = 64;
   struct Page {
-    std::uint64_t live = 0;  // One bit for each record.
+    std::uint64_t live = 0;  // One bit per record, which is set while the record holds an offer.
     std::array<OfferRecord, kPage> records;
   };
 
@@ -109,8 +119,9 @@ class OfferTable {
 
   Epoch epoch_;
   Number next_ = 0;
-  std::uint32_t first_page_ = 0;  // The number of pages_[0].
-  std::size_t leading_ = 0;       // The number of free pages at the front.
+  std::uint32_t first_page_ = 0;  // The page number of pages_[0].
+  // The number of entries at the front of pages_ whose pages have been freed.
+  std::size_t leading_ = 0;
   std::vector<std::unique_ptr<Page>> pages_;
   std::vector<std::unique_ptr<Page>> spare_;
   std::size_t size_ = 0;

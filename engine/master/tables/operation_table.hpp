@@ -2,7 +2,8 @@
 //
 //     (new) --> Pending --OperationUpdate--> Finished, Failed --acknowledged--> (deleted)
 //
-// An operation without an id is deleted with its first update.
+// An operation without an id needs no acknowledgement from a framework, and is deleted when its
+// first update arrives.
 #pragma once
 
 #include <cstdint>
@@ -17,14 +18,21 @@
 namespace meseta {
 
 struct OperationRecord {
-  OperationStatus status;  // The newest status. Its uuid identifies the operation on the agent.
-  Resources from;          // Kept while it is Pending, to send the operation again if it was lost.
+  // The operation's newest status. Its uuid identifies the operation on the agent.
+  OperationStatus status;
+  // The resources before (`from`) and after (`to`) the operation. They are kept so that a Pending
+  // operation can be sent again if it was lost.
+  Resources from;
   Resources to;
   Slot agent = kNoSlot;
-  Slot framework = kNoSlot;  // The framework to tell the outcome. kNoSlot if there is none.
-  std::uint64_t caller = 0;  // The key in State::calls of an operator's call. 0 if there is none.
+  // The framework that must be told the outcome, or kNoSlot if there is none.
+  Slot framework = kNoSlot;
+  // The key in State::calls of the operator's call that waits for the outcome, or 0 if there is
+  // none.
+  std::uint64_t caller = 0;
   Link of_agent;
-  Ref<Operation> operation = nullptr;  // Null if an earlier master has accepted it.
+  // The operation as it was requested, or null if an earlier master accepted it.
+  Ref<Operation> operation = nullptr;
 };
 
 class OperationTable {
@@ -33,7 +41,7 @@ class OperationTable {
 
   [[nodiscard]] Uuid fresh_uuid() { return {epoch_.value, ++last_}; }
 
-  // Its uuid must be valid and new.
+  // Adds an operation and returns its slot. Its uuid must be valid and not yet in the table.
   Slot make(OperationRecord record) {
     const Uuid uuid = record.status.uuid;
     const Slot slot = slots_.make(std::move(record));
@@ -45,7 +53,7 @@ class OperationTable {
     slots_.release(slot);
   }
 
-  // Returns kNoSlot if there is none.
+  // Returns the slot of the operation with this uuid, or kNoSlot if there is none.
   [[nodiscard]] Slot find(const Uuid& uuid) const {
     const auto found = by_uuid_.find(uuid);
     return found == by_uuid_.end() ? kNoSlot : found->second;

@@ -1,6 +1,6 @@
 // TaskHistory is the list of a task's last sixteen states, without their times.
 //
-// A state takes four bits, so that every task can have a history.
+// Each state takes four bits, which is small enough for every task to have a history.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ class TaskHistory {
 
   void add(TaskState state) { packed_ = packed_ << 4 | (static_cast<std::uint64_t>(state) + 1); }
 
-  // The states, oldest first.
+  // Returns the recorded states, oldest first.
   [[nodiscard]] std::vector<TaskState> list() const {
     std::vector<TaskState> states;
     for (int place = kStatesMax - 1; place >= 0; --place) {
@@ -29,7 +29,9 @@ class TaskHistory {
  private:
   static_assert(kTaskStates < 16);
 
-  std::uint64_t packed_ = 0;  // The latest state has the lowest bits. 0 means none.
+  // Each state is stored as its value plus 1, with the latest state in the lowest four bits. An
+  // entry of 0 is unused.
+  std::uint64_t packed_ = 0;
 };
 
 }  // namespace meseta

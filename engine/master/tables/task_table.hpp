@@ -1,7 +1,7 @@
-// TaskTable is the master's table of tasks, found by framework and name.
+// TaskTable is the master's table of tasks, indexed by framework and task name.
 //
-// A record is one cache line. A lookup reads the record and one entry of the index. Names are
-// shared with messages, so comparing them rarely reads their bytes.
+// A record takes exactly one cache line. A lookup reads one index entry and the record. A name
+// shares its memory with the names in messages, so comparing names rarely has to read their bytes.
 #pragma once
 
 #include <cstdint>
@@ -22,34 +22,46 @@ namespace meseta {
 struct alignas(64) TaskRecord {
   Text name;
   Ref<TaskInfo> info;
-  Uuid status_uuid;     // The uuid of the last forwarded update. Invalid if it has none.
-  TaskHistory history;  // The values of `state` since this master's election.
+  // The uuid of the last update that was forwarded to the framework. It is invalid if there is no
+  // such uuid.
+  Uuid status_uuid;
+  TaskHistory history;  // The values that `state` has had since this master was elected.
   Slot agent = kNoSlot;
   Slot framework = kNoSlot;
-  std::uint32_t generation = 0;                 // Set by TaskTable for each use of the slot.
-  std::uint16_t role = 0;                       // An index into FrameworkRecord::roles.
-  TaskState state = TaskState::Staging;         // The newest state. A terminal one never changes.
-  TaskState status_state = TaskState::Staging;  // The state in the last forwarded update.
-  bool has_status = false;                      // An update was forwarded.
-  bool kill_wanted = false;                     // The kill is repeated when the agent reregisters.
-  bool seen = false;                            // Used only while an agent reregisters.
-  bool missed = false;                          // Its agent was asked for it, so it is not resent.
+  // A number that TaskTable changes each time the slot is reused, to detect stale roster entries.
+  std::uint32_t generation = 0;
+  std::uint16_t role = 0;  // An index into FrameworkRecord::roles.
+  // The task's newest state. It never changes once it is terminal.
+  TaskState state = TaskState::Staging;
+  // The state in the last update that was forwarded to the framework.
+  TaskState status_state = TaskState::Staging;
+  // True if an update has been forwarded, so that `status_state` is valid.
+  bool has_status = false;
+  // True if a kill has been requested. The kill is sent again when the agent reregisters.
+  bool kill_wanted = false;
+  // A temporary flag during an agent's reregistration. It is true if the agent has reported this
+  // task.
+  bool seen = false;
+  // True if the task was missing when its agent reregistered, and must not be launched again.
+  bool missed = false;
 
-  // The state that the framework knows. `state` can be newer, if its update is not forwarded yet.
+  // Returns the state that the framework was last told. `state` can be newer, if the update for it
+  // has not been forwarded yet.
   [[nodiscard]] TaskState told() const { return has_status ? status_state : state; }
 };
 static_assert(sizeof(TaskRecord) == 64);
 
 class TaskTable {
  public:
-  // The framework must have no other task with this name.
+  // Adds a task and returns its slot. The framework must not already have a task with this name.
   Slot make(TaskRecord record);
   void release(Slot slot);
 
-  // Returns kNoSlot if there is none.
+  // Returns the slot of the framework's task with this name, or kNoSlot if there is none.
   [[nodiscard]] Slot find(Slot framework, const Text& name) const;
 
-  // The task that find() will probably return. Used for prefetching.
+  // Returns the slot that find() will probably return, without comparing names. It is used for
+  // prefetching.
   [[nodiscard]] Slot guess(Slot framework, const Text& name) const {
     return index_.guess(tag_of(framework, name));
   }
@@ -61,18 +73,18 @@ class TaskTable {
   const TaskRecord& operator[](Slot slot) const { return slots_[slot]; }
   [[nodiscard]] std::size_t size() const { return index_.size(); }
 
-  // Adds a task to the roster of its agent or its framework.
+  // Adds a task to `roster`, which is the list of tasks of its agent or of its framework.
   void enroll(Roster& roster, Slot slot) {
     roster.add({slot, slots_[slot].generation},
                [this](Roster::Entry entry) { return lives(entry); });
   }
-  // Calls `visit(slot)` for each task, in the order of adding. `visit` may drop the task it is
-  // called with from the roster and release it.
+  // Calls `visit(slot)` for each task in the roster, in the order in which they were added. `visit`
+  // may remove its own task from the roster and release that task.
   template <class Visit>
   void for_each(const Roster& roster, Visit visit) const {
     roster.for_each([this](Roster::Entry entry) { return lives(entry); }, visit);
   }
-  // Whether an entry of a roster still refers to its task.
+  // Returns true if the roster entry's task has not been released.
   [[nodiscard]] bool lives(Roster::Entry entry) const {
     return slots_[entry.slot].generation == entry.generation;
   }
@@ -83,7 +95,8 @@ class TaskTable {
   }
 
   Slots<TaskRecord> slots_;
-  std::uint32_t generations_ = 0;  // The latest generation of a task. Free slots have 0.
+  // The generation that was assigned to the most recently added task. Free slots have generation 0.
+  std::uint32_t generations_ = 0;
   SlotIndex index_;
 };
 
