@@ -7,20 +7,21 @@
 //       |==================== the task runs ===================================|
 //
 // Each implementation must obey these rules (tests/contracts/{launcher,recovery}_contract.hpp):
-//   1. A launch is answered by at most one TaskStarted and then exactly one TaskEnded, unless the
+//   1. launch() is answered by at most one TaskStarted and then exactly one TaskEnded, unless the
 //      agent process ends first.
-//   2. A killed task ends within its grace period and the implementation's bound. Its state is
-//      Killed, unless it ended by itself before. The kill of a task that is unknown or has ended
-//      has no effect.
+//   2. A killed task ends within its grace period plus a bound that the implementation defines. Its
+//      state is Killed, unless it had already ended by itself. Killing a task that is unknown or
+//      has ended has no effect.
 //   3. TaskEnded is sent only when all processes of the task have ended. A new agent process starts
-//      only when all tasks that end with the previous one have ended.
-//   4. The end of a checkpointed task is stored until it is reaped.
-//   5. A recover is answered like a launch. If the task has ended, TaskEnded has its true end. For
-//      an unknown task the state is Gone. Before the recover there are no reports about the task.
-//   6. A resize changes the resources of a running task and is not answered. The latest one counts.
+//      only when all tasks that end with the previous agent process have ended.
+//   4. The result of a checkpointed task is stored until reap() is called for the task.
+//   5. recover() is answered like launch(). If the task has ended, TaskEnded has its real result.
+//      For an unknown task the state is Gone. Nothing is reported about the task before recover().
+//   6. resize() changes the resources of a running task and is not answered. The latest call wins.
 //      Resizing an unknown or ended task has no effect.
-//   7. A check of a running task is answered by one TaskChecked within its timeout and the
-//      implementation's bound, unless the task ends first. Rule 3 applies to its processes, too.
+//   7. check() on a running task is answered by one TaskChecked within the check's timeout plus a
+//      bound that the implementation defines, unless the task ends first. Rule 3 also applies to
+//      the processes of checks.
 #pragma once
 
 #include "engine/base/id.hpp"

@@ -5,19 +5,18 @@
 //                ==messages, in order, at most once, no gaps, both ways==
 //     either end --close--> or a loss:     both sides get SessionClosed in bounded time
 //
-// The opener gets SessionOpened or, if that fails, SessionClosed without a session. The acceptor
-// gets the first message of the session. Messages are posted to the loop with their session, so
-// that late messages of an old session can be recognized.
+// The opener gets SessionOpened or, if opening fails, SessionClosed without a session. The acceptor
+// learns of the session from its first message. Each message is posted to the loop together with
+// its session, so that late messages from an old session can be recognized.
 //
 // Each implementation must obey these rules (tests/contracts/{session,loss,watch}_contract.hpp):
 //   1. The messages of a session arrive in the order of sending, at most once, and without gaps.
-//   2. If a message cannot be delivered, the session ends. Then both sides get one SessionClosed
-//      within the implementation's bound. That is the last event of the session: no messages
-//      follow.
-//   3. After close() the closing side gets no more events of the session. The other side first gets
-//      all earlier messages.
+//   2. If a message cannot be delivered, the session ends. Both sides then get one SessionClosed
+//      within a time that the implementation defines. No event of the session follows it.
+//   3. After close(), the closing side gets no more events of the session. The other side gets all
+//      earlier messages before SessionClosed.
 //   4. A watch reports PeerSilent after `misses_max` consecutive unanswered pings, and PeerBack at
-//      the next answer. The two alternate.
+//      the next answer. These two events always alternate.
 #pragma once
 
 #include <cstdint>

@@ -1,15 +1,15 @@
-// VolumeStore is the port through which an agent makes and removes the data of persistent volumes.
+// VolumeStore is the port through which an agent creates and removes the data of persistent
+// volumes.
 //
-// A request has the volumes to remove in `from`, or those to make in `to`. An agent has at most one
-// request for a volume at a time.
+// A request lists either the volumes to remove in `from`, or the volumes to create in `to`. An
+// agent has at most one outstanding request per volume.
 //
 // Each implementation must obey these rules:
-//   1. A request is answered by one OperationUpdate without a session, unless the agent process
-//   ends
-//      first. It has the request's uuid, and the state Finished, or Failed with a message.
-//   2. What was reported as Finished survives any crash.
-//   3. Making a volume fails if there are data in its place, and leaves them as they are.
-//   4. A request can be repeated, also by the next process.
+//   1. A request is answered by one OperationUpdate without a session, unless the agent ends
+//      first. The update has the request's uuid, and the state Finished, or Failed with a message.
+//   2. A change that was reported as Finished survives any crash.
+//   3. Creating a volume fails if data already exists at its location. That data is left untouched.
+//   4. A request can safely be repeated, including by the next agent process.
 #pragma once
 
 #include "engine/base/id.hpp"
