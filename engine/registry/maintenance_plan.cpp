@@ -14,7 +14,7 @@ void MaintenancePlan::apply(const MachinesDown& record) {
   down_.insert(record.machines.begin(), record.machines.end());
 }
 
-// Removes windows without machines.
+// A window that has no machines left is removed from the schedule.
 void MaintenancePlan::apply(const MachinesUp& record) {
   for (const Machine& machine : record.machines) {
     down_.erase(machine);

@@ -1,7 +1,7 @@
 // MaintenancePlan is the maintenance schedule and the list of machines that are down.
 //
-// It is the result of all maintenance records, applied in order. Machines are equal if hostname and
-// ip are.
+// It is built by applying all maintenance records in order. Two machines are equal if both their
+// hostnames and their ips are equal.
 #pragma once
 
 #include <set>
@@ -15,7 +15,8 @@ class MaintenancePlan {
  public:
   void apply(const MaintenanceScheduled& record);
   void apply(const MachinesDown& record);
-  void apply(const MachinesUp& record);  // Also removes the machines from the schedule.
+  // Marks the machines as up again, and also removes them from the schedule.
+  void apply(const MachinesUp& record);
 
   [[nodiscard]] const std::vector<MaintenanceWindow>& schedule() const { return schedule_; }
   [[nodiscard]] const std::set<Machine>& scheduled() const { return scheduled_; }

@@ -24,7 +24,7 @@ bool Registry::removed(FrameworkId id) const {
 }
 
 void Registry::on(const AgentAdmitted& record) {
-  // A gone agent stays gone in any order of records.
+  // An agent that was marked gone stays gone, regardless of the order of the records.
   if (gone(record.agent)) return;
   Agent& agent = agents_[record.agent];
   agent.info = record.info;
@@ -96,13 +96,14 @@ void Registry::on(const AgentGone& record) {
 }
 
 void Registry::on(const FrameworkAdmitted& record) {
-  // A removed framework stays removed in any order of records.
+  // A removed framework stays removed, regardless of the order of the records.
   if (removed(record.framework)) return;
   const auto [place, fresh] = frameworks_.try_emplace(record.framework, record.info);
   if (fresh) return;
   place->second = record.info;
   if (place->first.cluster == record.framework.cluster) return;
-  auto renamed = frameworks_.extract(place);  // The later record knows the cluster.
+  // Replace the key, because the later record's id includes the cluster.
+  auto renamed = frameworks_.extract(place);
   renamed.key() = record.framework;
   frameworks_.insert(std::move(renamed));
 }

@@ -1,4 +1,4 @@
-// The way back from a registry to records, by which stores compact it.
+// This file converts a registry back into records, which stores use for compaction.
 #include <utility>
 
 #include "engine/registry/registry.hpp"
@@ -21,7 +21,8 @@ std::vector<Record> Registry::records() const {
     }
     if (agent.drained) all.emplace_back(AgentDrained{id});
   }
-  // Only a known framework can be removed.
+  // Admit each removed framework first, because a FrameworkRemoved record for an unknown framework
+  // is ignored.
   for (const FrameworkId id : removed_) {
     all.emplace_back(FrameworkAdmitted{id, make_ref(FrameworkInfo{})});
     all.emplace_back(FrameworkRemoved{id});
