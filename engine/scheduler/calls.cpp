@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-// `roles`, sorted; all roles of the framework if it is empty.
+// Returns `roles` sorted. If `roles` is empty, returns all roles of the framework, sorted.
 std::vector<Text> selected_roles(std::vector<Text> roles, const FrameworkInfo& info) {
   if (roles.empty()) roles = info.roles;
   std::sort(roles.begin(), roles.end());

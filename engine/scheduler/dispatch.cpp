@@ -28,7 +28,7 @@ void Driver::handle(const Event& event, Time now, Outbox& out) {
       on_store_failed(event.as<StoreFailed>(), now, out);
       break;
     default:
-      // Messages of an earlier session are late and ignored.
+      // Late messages from an earlier session are ignored.
       if (link_.is(event.session)) on_message(event, now, out);
   }
   deliver_dropped(now, out);

@@ -1,15 +1,16 @@
-// Driver is the component that speaks the scheduler protocol for a framework, whose decisions are
-// made by a policy.
+// Driver is the component that speaks the scheduler protocol on behalf of a framework. A
+// SchedulerPolicy makes the framework's decisions.
 //
-// It keeps one session with the leading master (LeaderLink), subscribes on it, under the
-// framework's id if it has one, and passes the master's messages to the policy. The id is persisted
-// with the first subscription. Until it is durable the messages are held back, so that no task is
-// launched under an id that a crash would undo.
+// The driver keeps one session with the leading master (see LeaderLink), subscribes on it with the
+// framework's id if there is one, and passes the master's messages to the policy. The id is stored
+// after the first subscription. Messages are queued until the id is durable, so that no task is
+// launched under an id that a crash could lose.
 //
-// The driver acknowledges each update that carries a uuid after the policy has seen it. On every
-// subscription, and at intervals while there are tasks, it reconciles: it asks the master about all
-// tasks the master knows, and about others that the policy claims (Reconciliation). On every
-// subscription it also repeats demands, and kills of tasks that have not ended.
+// The driver acknowledges each update that has a uuid, after the policy has handled it. It
+// reconciles after every subscription, and periodically while there are tasks: it asks the master
+// about all tasks that the master knows, and about any other tasks in the policy's claims() (see
+// Reconciliation). After every subscription it also resends the demands, and the kills of tasks
+// that have not ended.
 #pragma once
 
 #include <cstdint>
@@ -33,11 +34,11 @@ class Driver : public Component {
     Duration subscription_backoff_max = minutes(1);
     Duration reconciliation_backoff = seconds(5);
     Duration reconciliation_backoff_max = minutes(5);
-    // Time from one reconciliation to the next. At least reconciliation_backoff_max; or 0, to
-    // reconcile only after a subscription.
+    // The time between two periodic reconciliations. It must be at least
+    // reconciliation_backoff_max, or 0 to reconcile only after a subscription.
     Duration reconciliation_interval = minutes(15);
-    // A lost task may run on, and its agent may reregister. For so long after the loss the driver
-    // keeps reconciling, even if the policy claims no tasks. 0: it does not.
+    // How long the driver keeps reconciling after a task was reported lost, even if the policy has
+    // no tasks. A lost task may still be running, and its agent may reregister. 0 disables this.
     Duration lost_tasks_sought = days(1);
   };
 
@@ -47,16 +48,20 @@ class Driver : public Component {
   void handle(const Event& event, Time now, Outbox& out) override;
   void prefetch(const Event& event, int step) const override;
 
-  // For observers.
-  [[nodiscard]] FrameworkId id() const { return id_; }  // Invalid before the first subscription.
+  // The following functions give read-only access to the driver's state.
+  // Returns the framework's id, which is invalid before the first subscription.
+  [[nodiscard]] FrameworkId id() const { return id_; }
   [[nodiscard]] bool subscribed() const { return standing_ == Standing::Subscribed; }
-  // The master has not answered about all claimed tasks yet.
+  // Returns true while a reconciliation is waiting for the master's answer about some of the
+  // policy's tasks.
   [[nodiscard]] bool reconciling() const { return reconciliation_.active(); }
-  // The master refused the framework for good, or it was torn down.
+  // Returns true if the master has refused the framework permanently, or the framework was torn
+  // down.
   [[nodiscard]] bool ended() const { return standing_ == Standing::Ended; }
   [[deprecated("use ended")]] bool over() const { return ended(); }
 
-  // An alarm of the kind Policy wakes the policy, also if it has asked for none.
+  // The kinds of alarms that the driver sets. An alarm of the kind Policy calls
+  // SchedulerPolicy::woken(), even if the policy did not request it.
   enum class AlarmKind : std::uint32_t { Link, Reconcile, Policy };
 
  private:
@@ -64,14 +69,14 @@ class Driver : public Component {
 
   enum class Standing : std::uint8_t {
     Unsubscribed,
-    Storing,  // The master has answered, the id is not durable yet.
+    Storing,  // The master has answered, but the framework's id is not durable yet.
     Subscribed,
     Ended,
   };
 
   void on_message(const Event& event, Time now, Outbox& out);
 
-  // subscription.cpp
+  // These functions are defined in subscription.cpp.
   void on_boot(const Boot& boot, Time now, Outbox& out);
   void on_alarm(const Alarm& alarm, Time now, Outbox& out);
   void on_leader_is(const LeaderIs& report, Time now, Outbox& out);
@@ -87,7 +92,7 @@ class Driver : public Component {
   void disconnect(Time now, Outbox& out);
   void end(Outbox& out);
 
-  // reconciling.cpp
+  // These functions are defined in reconciling.cpp.
   void begin_reconciliation(Time now, Outbox& out);
   void ask_again(Time now, Outbox& out);
   void wait_for_answers(Time now, Outbox& out);
@@ -98,7 +103,7 @@ class Driver : public Component {
   void arm_reconciliation(Time at, Outbox& out);
   void stop_reconciliation(Outbox& out);
 
-  // traffic.cpp
+  // These functions are defined in traffic.cpp.
   void on_offers(const Offers& message, Time now, Outbox& out);
   void on_rescind(const Rescind& message, Time now, Outbox& out);
   void on_inverse_offers(const InverseOffers& message, Time now, Outbox& out);
@@ -120,21 +125,32 @@ class Driver : public Component {
   Standing standing_ = Standing::Unsubscribed;
 
   FrameworkId id_;
-  bool durable_ = false;       // id_ is in the store.
-  std::uint64_t storing_ = 0;  // The ticket that makes id_ durable, while it is on its way; else 0.
-  std::uint64_t tickets_ = 0;  // The last ticket in use.
-  std::vector<Event> held_;    // Messages of the master that came while Storing.
+  bool durable_ = false;  // True if id_ is durable in the store.
+  // The ticket of the write of id_ that is in progress, or 0 if there is none.
+  std::uint64_t storing_ = 0;
+  std::uint64_t tickets_ = 0;  // The most recently assigned ticket for a write to the store.
+  // The messages from the master that arrived while standing_ was Storing.
+  std::vector<Event> held_;
 
   bool reconcile_armed_ = false;
-  Time reconciled_;                     // When the latest reconciliation began.
-  bool has_tasks_ = false;              // There may be tasks to reconcile.
-  Time lost_until_;                     // Until then lost tasks may reappear.
-  std::vector<Text> suppressed_;        // The roles that the policy wants suppressed, sorted.
-  std::vector<Text> sent_suppressed_;   // The suppressed roles in the last Subscribe.
-  std::map<Text, RoleDemand> demands_;  // The latest of each role, if it has shapes.
-  std::map<Text, AgentId> kills_;       // Tasks that the policy killed and that have not ended.
-  std::vector<StatusUpdate> dropped_;   // Tasks accepted without a subscription, for the policy.
-  std::vector<OperationStatus> dropped_operations_;  // Operations, likewise.
+  Time reconciled_;  // The time at which the latest reconciliation began.
+  // True if the framework may have tasks, so that periodic reconciliation is needed.
+  bool has_tasks_ = false;
+  // The time until which the driver keeps reconciling because lost tasks may reappear.
+  Time lost_until_;
+  std::vector<Text> suppressed_;  // The roles that the policy wants suppressed, sorted.
+  // The roles that the last Subscribe call listed as suppressed.
+  std::vector<Text> sent_suppressed_;
+  // The latest demand of each role. A demand without shapes is not kept.
+  std::map<Text, RoleDemand> demands_;
+  // The tasks that the policy has killed and that have not ended yet, with their agents.
+  std::map<Text, AgentId> kills_;
+  // The TASK_DROPPED updates that the policy must still get, for tasks that it launched while not
+  // subscribed.
+  std::vector<StatusUpdate> dropped_;
+  // The OPERATION_DROPPED updates that the policy must still get, for operations that it requested
+  // while not subscribed.
+  std::vector<OperationStatus> dropped_operations_;
 };
 
 }  // namespace meseta

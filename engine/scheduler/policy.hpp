@@ -1,13 +1,16 @@
-// SchedulerPolicy is the part of a framework that its author writes: what to do with offers.
+// SchedulerPolicy is the part of a framework that its author writes. It decides what to do with
+// offers.
 //
-// The driver subscribes, resubscribes under the same id, acknowledges each update after update() or
-// operation_update() has returned, and after a disconnection asks the master about the tasks in
-// claims(). The policy decides what to do with offers and keeps its own list of tasks. It acts
-// through Calls, within its callbacks only.
+// The driver does the protocol work. It subscribes, and resubscribes under the same id. It
+// acknowledges each update after update() or operation_update() has returned. After a
+// disconnection, it asks the master about the tasks in claims(). The policy decides what to do with
+// offers, and keeps its own list of tasks. It acts through a Calls object, and only from within its
+// callbacks.
 //
-// An offer is valid until it is used in accept or decline, rescinded, or the session ends:
-// disconnected() ends all offers. A task accepted just before that may get no update. claims() must
-// name it, and the answer (GONE, UNKNOWN, ...) comes as an update.
+// An offer is valid until it is accepted, declined or rescinded, or until the session ends. After
+// disconnected(), all offers are invalid. A task that was launched just before the disconnection
+// may get no update. claims() must therefore list it, and its state (GONE, UNKNOWN, ...) then
+// arrives as an update.
 #pragma once
 
 #include <optional>
@@ -27,9 +30,11 @@ namespace meseta {
 class Driver;
 class Outbox;
 
-// Calls is what a policy can ask the master for. Without a subscription, revive, suppress, request
-// and kill are sent with the next one; decline, answers to inverse offers and reconciliations are
-// not sent; and the tasks of an accept are reported as DROPPED, as are operations with an id.
+// Calls is the interface through which a policy sends requests to the master. While the framework
+// is not subscribed:
+//   - revive(), suppress(), request() and kill() are sent with the next subscription;
+//   - decline(), answers to inverse offers, and reconciliation requests are discarded;
+//   - the tasks of an accept(), and its operations that have an id, are reported as DROPPED.
 class Calls {
  public:
   Calls(Driver& driver, Time now, Outbox& out) : driver_(driver), now_(now), out_(out) {}
@@ -40,29 +45,36 @@ class Calls {
   void decline(Decline decline);
   void accept_inverse(AcceptInverse accept);
   void decline_inverse(DeclineInverse decline);
-  // Asks for the state of these operations, or of all the master knows if there are none.
+  // Asks for the state of these operations. If the list is empty, asks for all the framework's
+  // operations that the master knows.
   void reconcile_operations(std::vector<ReconcileOperations::Claim> operations = {});
-  // Without roles: all roles of the framework. Suppressing a suppressed role sends nothing.
+  // revive() resumes, and suppress() stops, the offers for `roles`. An empty list means all roles
+  // of the framework. Suppressing roles that are already suppressed sends nothing.
   void revive(std::vector<Text> roles = {});
   void suppress(std::vector<Text> roles = {});
-  // From now on the role is offered only what the demand names. Each new session begins with the
-  // latest demand as it was given, so give the present counts in disconnected().
+  // Sets the demand of a role, which is then offered only what the demand names. Each new session
+  // starts with the latest demand exactly as it was given, so pass the current counts again in
+  // disconnected().
   void request(RoleDemand demand);
-  // Repeated on every new session until an update says that the task has ended.
+  // Asks the master to kill a task. The request is resent on every new session until an update says
+  // that the task has ended.
   void kill(Text task, AgentId agent);
-  // Asks for the state of these tasks, or of all if there are none. The driver reconciles by itself
-  // when it must. More calls only cost the master time.
+  // Asks for the state of these tasks, or of all tasks if the list is empty. The driver already
+  // reconciles whenever that is necessary, so extra calls only add load on the master.
   void reconcile(std::vector<Reconcile::Claim> tasks = {});
-  // Ends the framework. No callback follows but woken().
+  // Removes the framework from the cluster. After this, woken() is the only callback that can still
+  // be called.
   void teardown();
-  // Only for the parallel jobs of the simulator, and only with a subscription.
+  // These two calls take and release resources without launching tasks. They are only for the
+  // simulator's parallel jobs, and are discarded while the framework is not subscribed.
   void allot(Allot call);
   void end_allotment(EndAllotment end);
-  // Only for a namespace, and only with a subscription. Repeat it after each.
+  // Declares a namespace's services to the master. The call is discarded while the framework is not
+  // subscribed, and must be repeated after each subscription.
   void declare(DeclareServices call);
 
-  // Calls woken() at `at`, or at once if that has passed. There is one alarm: a new one replaces
-  // it.
+  // Arranges for woken() to be called at `at`, or immediately if that time has passed. A policy has
+  // only one alarm, so this replaces any earlier request.
   void wake(Time at);
   void sleep();
 
@@ -81,38 +93,42 @@ class SchedulerPolicy {
 
   virtual void offered(std::span<const Offer> offers, Time now, Calls& calls) = 0;
   virtual void update(const StatusUpdate& status, Time now, Calls& calls) = 0;
-  // The tasks that were launched and have not ended as far as the policy knows, also those without
-  // an update so far. The driver asks about no other task by name.
+  // Returns the tasks that the policy has launched and that have not ended as far as it knows,
+  // including tasks without any update yet. These are the only tasks that the driver asks the
+  // master about by name.
   [[nodiscard]] virtual std::vector<Reconcile::Claim> claims() const = 0;
 
-  // The other callbacks are optional.
+  // Overriding the remaining callbacks is optional.
 
-  // The process has started. There is no subscription yet.
+  // Called when the process has started, before the first subscription.
   virtual void started(Time, Calls&) {}
   virtual void subscribed(FrameworkId, Time, Calls&) {}
   virtual void disconnected(Time, Calls&) {}
   virtual void rescinded(std::span<const OfferId> /*offers*/, Time, Calls&) {}
-  // An agent will be down for maintenance, and the framework uses some of its resources. Without an
-  // answer the master does not ask again, and the tasks run until the agent is shut down. Only
-  // these offers are rescinded by inverse_rescinded().
+  // Called when an agent on which the framework uses resources is going to be down for maintenance.
+  // If the policy does not answer, the master does not ask again, and the tasks run until the agent
+  // is shut down. Inverse offers are rescinded through inverse_rescinded(), not through
+  // rescinded().
   virtual void inverse_offered(std::span<const InverseOffer> /*offers*/, Time, Calls&) {}
   virtual void inverse_rescinded(std::span<const OfferId> /*offers*/, Time, Calls&) {}
-  // Comes for operations that have an id.
+  // Called with the new status of an operation. Only operations that have an id are reported.
   virtual void operation_update(const OperationStatus& /*status*/, Time, Calls&) {}
   virtual void agent_failed(AgentId, Time, Calls&) {}
   virtual void executor_failed(const ExecutorFailure& /*failure*/, Time, Calls&) {}
-  // The framework exceeds its rate limit, and its calls wait in a queue. If it does
-  // not slow down, the master refuses it.
+  // Called when the framework exceeds its rate limit, so that its calls wait in a queue. If it does
+  // not slow down and the queue overflows, the master refuses the framework.
   virtual void calls_queued(const CallsQueued& /*warning*/, Time, Calls&) {}
   virtual void woken(Time, Calls&) {}
-  // The master refused the framework for good. No callback follows but woken().
+  // Called when the master has refused the framework permanently. After this, woken() is the only
+  // callback that can still be called.
   virtual void refused(const Text& /*message*/, Time, Calls&) {}
 
-  // What the framework still waits for, as a text; empty if nothing. `meseta check` expects it to
-  // become empty after the last fault has healed.
+  // Returns a description of what the framework is still waiting for, or an empty string if it
+  // waits for nothing. `meseta check` expects this to become empty after the last fault has healed.
   [[nodiscard]] virtual std::string unsettled() const { return {}; }
 
-  // As Component::prefetch, for a task whose update() follows.
+  // Called shortly before update() for this task, so that the policy can load the task's data into
+  // the CPU cache. `step` is as in Component::prefetch().
   virtual void prefetch(const Text& /*task*/, int /*step*/) const {}
 
   virtual void allotted(const Allotted& /*answer*/, Time, Calls&) {}

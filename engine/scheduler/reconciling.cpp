@@ -1,7 +1,8 @@
-// When the driver reconciles: on a subscription it asks about all tasks the master knows, then by
-// name about the claimed ones without an answer, and it starts over after an interval. So it also
-// learns of tasks that the policy has given up: if such a task reappears with its agent, it would
-// hold its resources for good. No alarm is armed while there are no tasks and none was lost lately.
+// This file decides when the driver reconciles. After a subscription, the driver asks about all
+// tasks that the master knows, and then by name about the policy's tasks that have no answer yet.
+// It starts over after an interval. In this way it also learns of tasks that the policy considers
+// lost. If such a task reappeared with its agent unnoticed, it would hold its resources forever. No
+// alarm is set while there are no tasks and none was lost recently.
 #include <algorithm>
 
 #include "engine/scheduler/driver.hpp"
@@ -9,7 +10,7 @@
 namespace meseta {
 
 void Driver::begin_reconciliation(Time now, Outbox& out) {
-  // A framework that has just got its id has no tasks that it gave up.
+  // A framework that has just received its id cannot have tasks that the policy does not know.
   const bool is_new = tickets_ > 0 && reconciled_ == Time{};
   reconciled_ = now;
   reconciliation_.begin(policy_.claims());
@@ -28,7 +29,8 @@ void Driver::wait_for_answers(Time now, Outbox& out) {
   arm_reconciliation(std::min(now + reconciliation_.wait(), next_reconciliation()), out);
 }
 
-// The master has answered about all claimed tasks.
+// Ends the current reconciliation once the master has answered about all of the policy's tasks, and
+// schedules the next one if needed.
 void Driver::finish_reconciliation(Outbox& out) {
   reconciliation_.stop();
   if (has_tasks_ && next_reconciliation() < kTimeMax) {
@@ -37,7 +39,8 @@ void Driver::finish_reconciliation(Outbox& out) {
   stop_reconciliation(out);
 }
 
-// There are tasks from now on, so the next reconciliation must be armed.
+// Records that the framework may have tasks, and schedules the periodic reconciliation if it was
+// not scheduled yet.
 void Driver::expect_tasks(Time now, Outbox& out) {
   if (has_tasks_) return;
   has_tasks_ = true;
@@ -45,7 +48,8 @@ void Driver::expect_tasks(Time now, Outbox& out) {
   finish_reconciliation(out);
 }
 
-// A framework that is not partition-aware learns of the task's return only by reconciliation.
+// Keeps the periodic reconciliation running after a task was reported lost. That is the only way in
+// which a framework that is not partition-aware learns that the task has reappeared.
 void Driver::on_lost_task(Time now, Outbox& out) {
   lost_until_ = now + options_.lost_tasks_sought;
   if (lost_until_ > now) expect_tasks(now, out);

@@ -59,8 +59,8 @@ void Driver::on_session_closed(const SessionClosed& report, Time now, Outbox& ou
   if (link_.closed(report, now, out)) disconnect(now, out);
 }
 
-// A role with a demand is suppressed until the master has the demand. Else it would be offered all
-// agents first.
+// Sends Subscribe. A role with a demand subscribes as suppressed, and is revived after the demand
+// has been sent. Otherwise the role would first be offered all agents.
 void Driver::subscribe(Outbox& out) {
   sent_suppressed_ = suppressed_;
   for (const auto& [role, demand] : demands_) {
@@ -73,14 +73,16 @@ void Driver::subscribe(Outbox& out) {
 }
 
 void Driver::on_subscribed(const Subscribed& message, Time now, Outbox& out) {
-  if (standing_ != Standing::Unsubscribed) return;      // Answers a Subscribe that was repeated.
-  if (id_.valid() && message.framework != id_) return;  // Answers another framework.
+  if (standing_ != Standing::Unsubscribed) return;  // Ignore the answer to a duplicate Subscribe.
+  // Ignore an answer that is meant for another framework id.
+  if (id_.valid() && message.framework != id_) return;
   link_.answered(out);
   id_ = message.framework;
   if (durable_) return finish_subscription(now, out);
 
   standing_ = Standing::Storing;
-  if (storing_ != 0) return;  // The id is on its way since an earlier session.
+  // A write of the id that began during an earlier session is still in progress.
+  if (storing_ != 0) return;
   storing_ = ++tickets_;
   out.persist(storing_, FrameworkIdentity{id_});
 }
@@ -97,7 +99,7 @@ void Driver::on_store_failed(const StoreFailed& report, Time now, Outbox& out) {
   PROBE("framework: the disk fails");
   storing_ = 0;
   if (standing_ != Standing::Storing) return;
-  // Subscribing again persists again.
+  // Reconnect to the master. The next subscription retries the write.
   disconnect(now, out);
   link_.restart(now, out);
 }
@@ -109,13 +111,13 @@ void Driver::finish_subscription(Time now, Outbox& out) {
   Calls calls(*this, now, out);
   policy_.subscribed(id_, now, calls);
   for (const Event& event : std::exchange(held_, {})) {
-    // One of them may have ended the session.
+    // Check the session each time, because an earlier queued message may have ended it.
     if (link_.is(event.session)) on_message(event, now, out);
   }
 }
 
-// Sends the demands, which roles the policy has suppressed or revived since Subscribe, and the
-// kills that the last session may have lost.
+// Brings the master up to date after a subscription. It sends the demands, the changes to the
+// suppressed roles since Subscribe was sent, and the kills that the previous session may have lost.
 void Driver::resend_requests(Outbox& out) {
   for (const auto& [role, demand] : demands_) out.send(link_.session(), RequestOffers{demand});
   std::vector<Text> roles;

@@ -57,7 +57,8 @@ void Driver::on_update(const UpdateForward& message, Time now, Outbox& out) {
   }
   if (status.state == TaskState::Lost && !status.uuid.valid()) on_lost_task(now, out);
   deliver(status, now, out);
-  // The policy may have ended the session.
+  // Check the subscription again, because the policy may have torn the framework down in its
+  // callback.
   if (!status.uuid.valid() || standing_ != Standing::Subscribed) return;
   out.send(link_.session(), Ack{.agent = status.agent, .task = status.task, .uuid = status.uuid});
 }
@@ -66,7 +67,8 @@ void Driver::on_operation_update(const OperationUpdateForward& message, Time now
   const OperationStatus& status = message.status;
   Calls calls(*this, now, out);
   policy_.operation_update(status, now, calls);
-  // The policy may have ended the session.
+  // Check the subscription again, because the policy may have torn the framework down in its
+  // callback.
   if (!status.uuid.valid() || standing_ != Standing::Subscribed) return;
   out.send(link_.session(), OperationAck{status.agent, status.operation, status.uuid});
 }
@@ -79,7 +81,8 @@ void Driver::deliver(const StatusUpdate& status, Time now, Outbox& out) {
 
 void Driver::deliver_dropped(Time now, Outbox& out) {
   if (dropped_.empty() && dropped_operations_.empty()) return;
-  // The policy may answer with accepts that are dropped too. Those wait for the next event.
+  // The policy may react with more accept() calls, which are dropped too. Their updates are
+  // delivered after the next event.
   const auto operations = std::exchange(dropped_operations_, {});
   for (const StatusUpdate& status : std::exchange(dropped_, {})) deliver(status, now, out);
   Calls calls(*this, now, out);
