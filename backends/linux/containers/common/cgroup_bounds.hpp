@@ -1,4 +1,5 @@
-// The units and least values of a container's CPU and memory, the same for each containerizer.
+// These constants are the units and minimum values for the CPU and memory of a container. All
+// containerizers use them.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +9,7 @@ namespace meseta {
 inline constexpr std::int64_t kSharesPerCpu = 1'024;
 inline constexpr std::int64_t kSharesMin = 2;
 inline constexpr std::int64_t kPeriodMicros = 100'000;
-// Bytes. Below that hardly anything starts.
+// The smallest memory limit that a container gets, in bytes. Hardly any program starts with less.
 inline constexpr std::int64_t kMemoryMin = std::int64_t{32} << 20U;
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// CgroupHome is the cgroup that was delegated to an agent. Those of its containers are below it.
+// CgroupHome is the cgroup that was delegated to an agent. The cgroups of the agent's containers
+// are created below it.
 #pragma once
 
 #include <functional>
@@ -9,12 +10,14 @@
 namespace meseta {
 
 struct CgroupHome {
-  // With version 2 a cgroup cannot have both processes and controllers for its children. So its
-  // processes move to this child.
+  // The name of the child cgroup to which the processes of the home cgroup are moved. With cgroups
+  // version 2, a cgroup cannot both contain processes and enable controllers for its children.
   static constexpr const char* kLeaf = "meseta.agent";
 
-  std::string path;  // As in /proc/self/cgroup. Empty: the root of each hierarchy.
-  // Set if it is a scope of systemd that has only containers. Starts it unless it is there.
+  // The path of the cgroup, as in /proc/self/cgroup. If empty, the root of each hierarchy is used.
+  std::string path;
+  // Starts the systemd scope of this cgroup, unless the scope already exists. This function is set
+  // only if the cgroup is a systemd scope that holds nothing but containers.
   std::function<Result<void>()> start_scope;
 };
 

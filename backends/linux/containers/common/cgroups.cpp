@@ -42,9 +42,13 @@ bool lists_controller(const std::string& path, const std::string& controller) {
   return false;
 }
 
-// Only the root of the computer can keep its processes. That of a cgroup namespace has a type.
+// Moves all processes of the cgroup `folder` into a child cgroup, so that `folder` can enable
+// controllers for its children. Only the machine's root cgroup can keep its processes. It is
+// recognized by having no file `cgroup.type`, which the root of a cgroup namespace does have.
 Result<void> move_to_leaf(const std::string& folder) {
-  constexpr int kRoundsMax = 100;  // Processes fork meanwhile, and an exiting one cannot move.
+  // Several rounds can be needed, because processes fork in the meantime, and a process that is
+  // exiting cannot be moved.
+  constexpr int kRoundsMax = 100;
   if (access((folder + "/cgroup.type").c_str(), F_OK) != 0) return {};
   const std::string leaf = folder + "/" + CgroupHome::kLeaf;
   for (int round = 0; round < kRoundsMax; ++round) {
@@ -52,7 +56,8 @@ Result<void> move_to_leaf(const std::string& folder) {
     if (processes.empty()) return {};
     if (!make_folder(leaf)) return refuse(leaf + ": " + strerror(errno));
     for (const std::string& process : processes) {
-      // 0 is listed for a process of another namespace, and would move this one.
+      // A process of another PID namespace is listed as 0. Writing 0 would move the calling process
+      // instead.
       if (process != "0") Cgroups::write(leaf + "/cgroup.procs", process);
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(round));
@@ -60,7 +65,8 @@ Result<void> move_to_leaf(const std::string& folder) {
   return refuse("cannot move the processes of " + folder + " to " + leaf);
 }
 
-// With version 2, a cgroup has only the controllers that its parent enables for it.
+// Enables `controller` for the children of the cgroup `folder`. With cgroups version 2, a cgroup
+// has only the controllers that its parent enables for it.
 Result<void> enable_in_children(const std::string& folder, const std::string& controller) {
   const std::string path = folder + "/cgroup.subtree_control";
   if (lists_controller(path, controller)) return {};
@@ -73,7 +79,9 @@ Result<void> enable_in_children(const std::string& folder, const std::string& co
 
 }  // namespace
 
-// `36 23 0:33 / /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory`
+// A line of `mountinfo` looks like this:
+//
+//     36 23 0:33 / /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory
 Cgroups::Cgroups(std::string_view mountinfo, std::string root, CgroupHome home)
     : root_(std::move(root)), home_(std::move(home)) {
   for (const std::string& line : words_of(mountinfo, '\n')) {
@@ -101,12 +109,12 @@ Result<Cgroups::Controller> Cgroups::enable(const std::string& controller) const
   const auto mount = first_.find(controller);
   if (mount == first_.end()) return enable_second(controller);
   std::string home = folder_of(controller, home_.path);
-  // systemd does not manage all hierarchies.
+  // systemd does not manage all hierarchies, so the home cgroup may not exist in this hierarchy.
   if (access(home.c_str(), F_OK) != 0) home = mount->second.folder;
   const std::string folder = home + "/" + root_;
   if (!make_folder(folder)) return refuse(folder + ": " + strerror(errno));
   Controller made{folder, 1, mount->second.folder};
-  // Another program can remove the folder while it has no container.
+  // Another program can remove the folder while no container has a cgroup in it.
   made.renew = [folder] { make_folder(folder); };
   return made;
 }
@@ -121,9 +129,10 @@ Result<Cgroups::Controller> Cgroups::enable_second(const std::string& controller
   } else if (!make_folder(made.folder)) {
     return refuse(made.folder + ": " + strerror(errno));
   }
-  // If this fails, so does the init, which names the folder.
+  // `renew` ignores errors. If the folder cannot be created again, the container's meseta-init
+  // fails later with a message that names the folder.
   made.renew = [*this, controller] { static_cast<void>(enable(controller)); };
-  // Version 2 does this without a controller, for every cgroup.
+  // In cgroups version 2, every cgroup has these features, so there is no controller to enable.
   if (controller == "freezer" || controller == "devices" || controller == "perf_event") return made;
   if (!lists_controller(home + "/cgroup.controllers", controller)) {
     return refuse(home + " has no cgroup controller " + controller +
@@ -135,7 +144,8 @@ Result<Cgroups::Controller> Cgroups::enable_second(const std::string& controller
   return made;
 }
 
-// `4:memory:/docker/1f2e`, or `0::/docker/1f2e` with version 2.
+// A line of `memberships` looks like `4:memory:/docker/1f2e` with cgroups version 1, and like
+// `0::/docker/1f2e` with version 2.
 std::optional<Cgroups::Place> Cgroups::find(const std::string& controller,
                                             std::string_view memberships) const {
   const auto first = first_.find(controller);
@@ -198,7 +208,8 @@ ContainerPlan::Cgroup& cgroup_in(const Cgroups::Controller& controller,
 
 const ContainerPlan::Cgroup* find_cgroup(const Cgroups::Controller& controller,
                                          const ContainerPlan& plan) {
-  // An earlier process may have had another folder for its containers.
+  // Search the whole hierarchy, because an earlier agent process may have used another parent
+  // folder for its containers.
   const std::string above =
       (controller.hierarchy.empty() ? controller.folder : controller.hierarchy) + "/";
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {

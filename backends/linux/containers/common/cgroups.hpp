@@ -1,10 +1,11 @@
-// Cgroups finds the cgroup controllers of this computer, of version 1 and 2.
+// Cgroups finds and enables the cgroup controllers of this machine, for cgroups version 1 and 2.
 //
 //     version 1   a hierarchy per controller    /sys/fs/cgroup/memory/HOME/ROOT/CONTAINER
 //     version 2   one for all controllers       /sys/fs/cgroup/HOME/ROOT/CONTAINER
 //
-// A computer can have controllers of both versions, but each controller only in one. HOME is in
-// cgroup_home.hpp. If it is a scope, there is no ROOT.
+// A machine can have controllers of both versions, but each controller belongs to only one version.
+// HOME is the agent's CgroupHome (cgroup_home.hpp), and ROOT is the constructor's `root`. If HOME
+// is a systemd scope, the path has no ROOT.
 #pragma once
 
 #include <functional>
@@ -22,59 +23,70 @@ namespace meseta {
 class Cgroups {
  public:
   struct Controller {
-    std::string folder;  // Of the cgroups of all containers.
+    std::string folder;  // The parent folder of the cgroups of all containers.
     int version = 1;
-    std::string hierarchy;        // Its mount. Empty: all containers are in `folder`.
-    std::function<void()> renew;  // Set if the folder can vanish. Makes it again.
+    // The mount point of the controller's hierarchy. If empty, the cgroups of containers are
+    // searched for only in `folder`.
+    std::string hierarchy;
+    // Creates `folder` again. This function is set only if the folder can disappear.
+    std::function<void()> renew;
   };
 
-  // From `mountinfo`, the text of /proc/self/mountinfo.
+  // Finds the cgroup mounts in `mountinfo`, which is the text of /proc/self/mountinfo.
   Cgroups(std::string_view mountinfo, std::string root, CgroupHome home = {});
 
-  // Makes the folder for the cgroups of containers. Refused: there is no such controller, or the
-  // kernel refuses.
+  // Creates the parent folder for the cgroups of containers, and enables `controller` there.
+  // Returns an error if there is no such controller, or if the kernel refuses.
   [[nodiscard]] Result<Controller> enable(const std::string& controller) const;
 
-  // The cgroup of a process for a controller, from the text of /proc/PID/cgroup. None: it has none.
+  // Place is the cgroup of a process for one controller. find() reads it from `memberships`, the
+  // text of /proc/PID/cgroup, and returns nullopt if the process has no cgroup for that controller.
   struct Place {
-    Controller controller;  // With the folder above the cgroup.
+    Controller controller;  // The controller, whose `folder` is the parent of the cgroup.
     std::string folder;
   };
   [[nodiscard]] std::optional<Place> find(const std::string& controller,
                                           std::string_view memberships) const;
 
-  // The folder of a cgroup with this path in /proc/PID/cgroup. Empty: it is not mounted.
+  // Returns the folder of the cgroup that /proc/PID/cgroup lists as `path`. Returns an empty string
+  // if that cgroup is not mounted.
   [[nodiscard]] std::string folder_of(const std::string& controller, const std::string& path) const;
 
-  // The number that a file begins with. None: there is no number.
+  // Returns the number at the beginning of the file, or nullopt if there is no number.
   [[nodiscard]] static std::optional<std::uint64_t> read_number(const std::string& path);
-  // The number after `key` in a file of lines `key number`.
+  // Returns the number after `key` in a file whose lines have the form `key number`, or nullopt if
+  // the key is missing.
   [[nodiscard]] static std::optional<std::uint64_t> read_number(const std::string& path,
                                                                 std::string_view key);
-  // If the kernel refuses the value, the old one stays.
+  // Writes `value` to a cgroup file. If the kernel refuses the value, the old value stays and no
+  // error is reported.
   static void write(const std::string& path, const std::string& value);
-  // A descriptor that counts events of version 1: those of `file`, such as `memory.oom_control`,
-  // and the removal of the cgroup. -1: the kernel refuses.
+  // Returns an eventfd that counts events of a version 1 cgroup: the events of `file`, such as
+  // `memory.oom_control`, and the removal of the cgroup. Returns -1 if the kernel refuses.
   [[nodiscard]] static int event(const std::string& folder, const std::string& file,
                                  const std::string& which = "");
 
  private:
   struct Mount {
     std::string folder;
-    std::string top;  // The path of the cgroup that is mounted. Empty: the root.
+    // The path of the cgroup that is mounted at `folder`. It is empty for the root cgroup.
+    std::string top;
   };
   [[nodiscard]] Result<Controller> enable_second(const std::string& controller) const;
 
-  std::map<std::string, Mount, std::less<>> first_;  // By controller, version 1.
-  Mount second_;                                     // Of version 2, if any.
+  // The mounts of cgroups version 1, by the name of the controller.
+  std::map<std::string, Mount, std::less<>> first_;
+  // The mount of cgroups version 2. Its `folder` is empty if there is no such mount.
+  Mount second_;
   std::string root_;
   CgroupHome home_;
 };
 
-// The container's cgroup for a controller. Adds one to the plan if there is none in that hierarchy.
+// Returns the plan's entry for the container's cgroup in the hierarchy of `controller`. Adds the
+// entry if the plan does not have it yet.
 [[nodiscard]] ContainerPlan::Cgroup& cgroup_in(const Cgroups::Controller& controller,
                                                const std::string& container, ContainerPlan& plan);
-// Null: the container has no cgroup for that controller.
+// Returns the container's cgroup for `controller`, or null if the plan has no such cgroup.
 [[nodiscard]] const ContainerPlan::Cgroup* find_cgroup(const Cgroups::Controller& controller,
                                                        const ContainerPlan& plan);
 

@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// Rounded up, so that a small amount does not become 0, which means no limit.
+// Converts megabytes to bytes. The amount is rounded up to whole megabytes, so that a small amount
+// does not become 0, which means no limit.
 std::int64_t whole_bytes(Quantity megabytes) { return (megabytes.milli + 999) / 1'000 << 20U; }
 
 std::vector<std::uint32_t> numbers_of_cards(const Cards& cards) {
@@ -70,7 +71,8 @@ std::int64_t cpus_limit_milli(const ContainerConfig& container, bool has_quota) 
 }
 
 std::int64_t updated_memory_max(const ContainerConfig& container) {
-  constexpr std::int64_t kMegabytesMax = 1 << 30;  // The Docker engine cannot remove a limit.
+  // This huge value stands for "no limit", because the Docker engine cannot remove a limit.
+  constexpr std::int64_t kMegabytesMax = 1 << 30;
   const std::int64_t most = std::min(container.wants.mem_max.value_or(0) / 1'000, kMegabytesMax);
   return std::max({most << 20U, container.mem_bytes, kMemoryMin});
 }

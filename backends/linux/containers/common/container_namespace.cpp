@@ -25,8 +25,11 @@ Result<TcpSettings> read_tcp_settings() {
 }
 
 struct NamespacePattern {
-  NetworkNamespace parent;  // A namespace decides which tables those have that are made in it.
-  TcpSettings changes;      // Where the host differs from a new namespace.
+  // The namespace from which the namespaces of containers are created. Its settings decide whether
+  // they get their own tables of TCP sockets.
+  NetworkNamespace parent;
+  // The settings in which the host differs from a new namespace, with the host's values.
+  TcpSettings changes;
 };
 
 Result<NamespacePattern> make_pattern() {

@@ -1,8 +1,9 @@
-// make_container_namespace() makes a network namespace with the settings that tasks expect.
+// make_container_namespace() creates a network namespace with the settings that tasks expect.
 //
-// A new namespace has the kernel's defaults. This one has the TCP settings that the host had when
-// the process made its first. It also has its own table of TCP sockets, which Linux can give since
-// 6.1: otherwise the statistics of each container walk through the sockets of all.
+// A new network namespace normally has the kernel's default settings. This function instead applies
+// the TCP settings that the host had when the function was first called. The namespace also gets
+// its own table of TCP sockets, which Linux supports since 6.1. Without its own table, reading the
+// statistics of one container would walk through the sockets of all containers.
 #pragma once
 
 #include "backends/linux/io/os/network_namespace.hpp"

@@ -1,23 +1,24 @@
 // ContainerSteps are the steps in the life of a container, with their times and failures.
 //
-//     prepare    makes the sandbox, and plans the container with the isolators
-//     mount      lets a plugin mount a volume; `unmount` follows after `wait`
-//     fields     only as a failure: the container runs without a field that it has
-//     launch     writes the plan down, connects the network, and starts the init
-//     isolate    makes cgroups and namespaces
-//     pull       pulls or unpacks the image; left out if none is needed
-//     fetch      brings the task's files
+//     prepare    creates the sandbox, and lets the isolators plan the container
+//     mount      lets a plugin mount a volume; the step `unmount` follows after `wait`
+//     fields     only recorded as a failure: the container runs, but one of its fields is ignored
+//     launch     stores the plan, connects the network, and starts meseta-init
+//     isolate    creates cgroups and namespaces
+//     pull       pulls or unpacks the image; left out if that is not needed
+//     fetch      fetches the task's files into the sandbox
 //     execute    mounts file systems, sets limits, and runs the program
-//     network    adapts the network after an update or a recovery; only if it has its own
-//     ports      only as a failure: it listens on ports of others, and is not killed for that
-//     wait       from the start of the program to the end of the container
-//     destroy    ends processes that are left
-//     cleanup    removes what was made for the container, in reverse order
-//     modules    lets modules remove what they have made; only if it has any
+//     network    adapts the container's own network, if any, after an update or a recovery
+//     ports      only recorded as a failure: the container listens on ports that are not its own,
+//                and is not killed for that
+//     wait       lasts from the start of the program to the end of the container
+//     destroy    kills the remaining processes
+//     cleanup    removes what was created for the container, in reverse order
+//     modules    lets the container's modules, if any, remove what they have created
 //
-// Any thread that does a step records it here; the launcher then reports it, on the reactor's
-// thread. A step that was under way when the agent's process ended is not reported by the next
-// process.
+// The thread that performs a step records it here. The launcher then reports the step on the
+// reactor's thread. If the agent's process ends during a step, the next agent process does not
+// report that step.
 #pragma once
 
 #include <chrono>
@@ -35,14 +36,15 @@ namespace meseta {
 struct ContainerStep {
   std::string name;
   Duration took;
-  std::string failure;  // Why it failed; empty: it was done.
+  std::string failure;  // The reason why the step failed, or empty if the step succeeded.
 };
 
 struct ContainerSteps {
-  std::string container;  // Its id; empty: there is no sandbox yet.
+  std::string container;  // The id of the container, or empty if its sandbox does not exist yet.
   std::vector<ContainerStep> list;
 
-  // Does the `work` of a step, which returns a Result.
+  // Runs `work`, which returns a Result, and records its duration and error as the step `name`.
+  // Returns the result of `work`.
   template <class Work>
   auto take(const char* name, const Work& work) {
     const auto begin = std::chrono::steady_clock::now();
@@ -51,7 +53,8 @@ struct ContainerSteps {
     list.push_back({name, {took.count()}, result ? "" : result.error().message});
     return result;
   }
-  // Adds the steps of an init's report (see init_protocol.hpp). True: the program runs.
+  // Adds the steps that meseta-init lists in `report` (see init_protocol.hpp). Returns true if the
+  // report says that the task's program has started.
   bool read(std::string_view report);
   void append(ContainerSteps more);
 };

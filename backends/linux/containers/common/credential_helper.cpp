@@ -32,9 +32,10 @@ constexpr std::size_t kHelperAnswerBytesMax = 1'000'000;
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);  // A task can read `stderr`.
+  // Discard the helper's standard error, because the task could read it in its file `stderr`.
+  dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
   std::vector<char*> environment = pointers(variables);
-  environ = environment.data();  // The PATH of these variables is searched.
+  environ = environment.data();  // Setting `environ` makes execlp() search the PATH in `variables`.
   if (chdir("/") == 0) execlp(program.c_str(), program.c_str(), "get", nullptr);
   const char* const why = strerror(errno);
   [[maybe_unused]] const ssize_t written = write(STDOUT_FILENO, why, std::strlen(why));
@@ -43,7 +44,7 @@ constexpr std::size_t kHelperAnswerBytesMax = 1'000'000;
 
 Result<RegistryLogin> login_in_helper_answer(const std::string& answer, int status) {
   if (status != 0 && answer.starts_with("credentials not found")) return {};
-  // An answer that begins as JSON can have the secret.
+  // An answer that begins like JSON can contain the secret, so it is not quoted in the error.
   const bool is_shown = !answer.empty() && !answer.starts_with('{');
   if (status != 0)
     return refuse(is_shown ? answer.substr(0, answer.find('\n')) : "failed without a message");
@@ -58,7 +59,8 @@ Result<RegistryLogin> login_in_helper_answer(const std::string& answer, int stat
   return RegistryLogin{.basic = to_base64(text("Username") + ":" + text("Secret"))};
 }
 
-// A helper reads the name of a registry, and prints the login or an error.
+// Runs the credential helper `program` and returns its login for `server`. A helper reads the name
+// of a registry from its standard input, and prints the login or an error.
 Result<RegistryLogin> run_credential_helper(const std::string& program, const std::string& server,
                                             std::vector<std::string> variables,
                                             const HelperWait& wait) {

@@ -13,7 +13,8 @@ std::string dns_place(const JsonValue& value) {
   return "column " + std::to_string(value.column) + ": ";
 }
 
-// A key with a typing error would silently leave containers with other name servers.
+// Returns an error unless `object` is a JSON object whose keys are all in `keys`. Without this
+// check, a mistyped key would silently leave containers with the wrong name servers.
 Result<void> check_dns_keys(const JsonValue& object, const std::vector<std::string>& keys) {
   const auto is_known = [&](const std::string& key) { return std::ranges::count(keys, key) > 0; };
   if (object.kind == JsonValue::Kind::Object && std::ranges::all_of(object.keys, is_known))
@@ -23,7 +24,8 @@ Result<void> check_dns_keys(const JsonValue& object, const std::vector<std::stri
   return refuse(dns_place(object) + "expected an object whose keys are among " + list);
 }
 
-// Returns an empty text for a null `value`.
+// Returns the text of `value`, which must be a JSON string of one word. Returns an empty string if
+// `value` is null.
 Result<std::string> dns_word(const JsonValue* value) {
   if (value == nullptr) return std::string();
   const auto is_visible = [](unsigned char letter) { return letter > ' '; };

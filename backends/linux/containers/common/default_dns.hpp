@@ -1,9 +1,9 @@
-// DefaultDns is the value of --default-container-dns: the name servers of containers that get none
-// from their task or from their network.
+// DefaultDns is the value of --default-container-dns. It lists the name servers for containers that
+// get no name servers from their task or from their network.
 //
 //     {"mesos":  [{"network_mode": "CNI", "network_name": "blue", "dns": {"nameservers": [...]}}],
-//      "docker": [{"network_mode": "BRIDGE", "dns": {...}}, {"network_mode": "USER", "dns":
-//      {...}}]}
+//      "docker": [{"network_mode": "BRIDGE", "dns": {...}},
+//                 {"network_mode": "USER", "dns": {...}}]}
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,7 @@ class DefaultDns {
     std::vector<std::string> nameservers;
     std::vector<std::string> search;
     std::vector<std::string> options;
-    std::string domain;  // Docker has no such setting.
+    std::string domain;  // The local domain name of resolv.conf(5). Docker has no such setting.
 
     // Returns the settings in the format of resolv.conf(5).
     [[nodiscard]] std::string text() const;
@@ -33,8 +33,8 @@ class DefaultDns {
 
   [[nodiscard]] static Result<DefaultDns> parse(std::string_view json);
 
-  // Returns the entry that names this network, or else the entry of its mode that names none. Null
-  // if there is neither.
+  // Returns the settings for `network` in `mode`. If no entry names that network, returns the entry
+  // for `mode` that has no network name. Returns null if neither entry exists.
   [[nodiscard]] const Settings* find(Mode mode, const std::string& network) const;
 
  private:

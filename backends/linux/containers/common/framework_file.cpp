@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace fs = std::filesystem;
 
-// After a crash the file may be incomplete until the next launch.
+// The file is not written atomically. After a crash it may be incomplete until the next launch
+// writes it again.
 void keep_framework(const SandboxPlace& place, const std::string& description) {
   if (description.empty() || description.size() > kFrameworkBytesMax) return;
   const fs::path file = fs::path(place.work) / "slaves" / place.agent / "frameworks" /

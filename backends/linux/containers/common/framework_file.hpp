@@ -1,4 +1,5 @@
-// keep_framework() is how an agent remembers the frameworks whose sandboxes it has, for its pages.
+// keep_framework() stores the description of a framework next to its sandboxes. The agent's HTTP
+// pages use this file to describe the frameworks whose sandboxes are still on disk.
 //
 //     WORK/slaves/AGENT/frameworks/FRAMEWORK/framework.info     see api/framework_file.hpp
 //                                           /executors/...      see sandbox.hpp
@@ -14,7 +15,8 @@ namespace meseta {
 inline constexpr const char* kFrameworkFile = "framework.info";
 inline constexpr std::size_t kFrameworkBytesMax = 16U << 10U;
 
-// There must be a sandbox at `place`. A longer description than kFrameworkBytesMax is not kept.
+// Writes `description` to the file framework.info of the framework at `place`. A sandbox must
+// already exist at `place`. A description longer than kFrameworkBytesMax is not written.
 void keep_framework(const SandboxPlace& place, const std::string& description);
 
 }  // namespace meseta

@@ -1,5 +1,6 @@
-// Health words are the HEALTHCHECK of an image as a list of texts. They begin with the five numbers
-// of api/image_check.hpp, in which 0 means Docker's default. The program and its arguments follow.
+// "Health words" are the HEALTHCHECK of an image, encoded as a list of strings. The list begins
+// with the five numbers that api/image_check.hpp describes, where 0 means Docker's default. The
+// program and its arguments follow.
 #pragma once
 
 #include <cstddef>
@@ -12,8 +13,8 @@ namespace meseta {
 
 inline constexpr std::size_t kHealthNumbers = 5;
 
-// `config` is the object `config` of an image, or `Config` of a Docker container. Returns no words
-// if it has no check.
+// Returns the HEALTHCHECK in `config` as a list of strings, or an empty list if there is no check.
+// `config` is the JSON object `config` of an image, or `Config` of a Docker container.
 [[nodiscard]] std::vector<std::string> health_words_of(const JsonValue& config);
 
 }  // namespace meseta

@@ -6,7 +6,8 @@
 
 namespace meseta {
 
-// Replaces each word of more than two characters by `***`.
+// Returns `text` with each of `words` replaced by `***`. Words of one or two characters are not
+// replaced.
 [[nodiscard]] inline std::string hide_words(std::string text,
                                             const std::vector<std::string>& words) {
   for (const std::string& word : words) {

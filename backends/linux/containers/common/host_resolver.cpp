@@ -12,12 +12,12 @@ namespace meseta {
 
 namespace {
 
-// Where local name servers list those that they ask.
+// The files in which local name servers list their upstream servers.
 constexpr std::array kUpstreamResolvers{"/run/systemd/resolve/resolv.conf",
                                         "/run/NetworkManager/no-stub-resolv.conf",
                                         "/run/dnsmasq/resolv.conf"};
 
-// Empty if the line names none.
+// Returns the address in a `nameserver` line of resolv.conf, or an empty string for any other line.
 std::string name_server_in(const std::string& line) {
   std::string keyword;
   std::string address;
@@ -25,7 +25,9 @@ std::string name_server_in(const std::string& line) {
   return keyword == "nameserver" ? address.substr(0, address.find_first_of("#;")) : "";
 }
 
-// An address of zeros means this computer, too, and one with a zone names a link of it.
+// Returns true if only the host can reach `address`. This holds for a loopback address, for the
+// all-zero address, which also means this machine, and for an address with a zone, which names an
+// interface of this machine.
 bool is_only_for_host(const std::string& address) {
   if (address.find('%') != std::string::npos) return true;
   if (in_addr old{}; inet_aton(address.c_str(), &old) != 0) {

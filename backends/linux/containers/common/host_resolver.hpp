@@ -1,7 +1,8 @@
-// HostResolver is the host's resolv.conf(5) for a container with a network of its own.
+// HostResolver is the host's resolv.conf(5), adapted for a container that has its own network.
 //
-// Such a container cannot reach name servers on the host's loopback link, so these are removed. If
-// no other remains, the servers that the host's own one asks take their place.
+// Such a container cannot reach name servers on the host's loopback interface, so these servers are
+// removed. If no server remains, the upstream servers of the host's local name server are used
+// instead.
 #pragma once
 
 #include <string>
@@ -11,9 +12,10 @@ namespace meseta {
 
 struct HostResolver {
   std::string text;
-  std::string removed;                   // Addresses, separated by commas.
-  std::string servers;                   // Those in `text`, in the same form.
-  std::vector<std::string> own_servers;  // The host asks these, in this order. It is never empty.
+  std::string removed;  // The addresses of the name servers that were removed, separated by commas.
+  std::string servers;  // The addresses of the name servers in `text`, separated by commas.
+  // The name servers that the host itself uses, in order. The list is never empty.
+  std::vector<std::string> own_servers;
 
   [[nodiscard]] static HostResolver read();
 };

@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kNameMax = 255;  // Bytes, as for Docker.
+constexpr std::size_t kNameMax = 255;  // The maximum length of a name in bytes, as in Docker.
 constexpr std::size_t kTagMax = 128;
 constexpr std::string_view kDigestKind = "sha256:";
 constexpr std::size_t kDigestDigits = 64;
@@ -24,7 +24,8 @@ bool has_only(std::string_view text, std::string_view letters, std::string_view 
   });
 }
 
-// Letters and digits, with other characters between them. So it is never `..`.
+// Returns true if `text` begins and ends with one of `letters`, and otherwise contains only
+// `letters` and characters of `between`. Such a word can never be `..`.
 bool is_word(std::string_view text, std::string_view letters, std::string_view between) {
   return !text.empty() && letters.find(text.front()) != std::string_view::npos &&
          letters.find(text.back()) != std::string_view::npos && has_only(text, letters, between);
@@ -45,7 +46,7 @@ bool is_tag(std::string_view tag) {
          has_only(tag, kLetters, "_.-");
 }
 
-// `HOST`, `HOST:PORT` or `[ADDRESS]:PORT`.
+// Returns true if `text` has the form `HOST`, `HOST:PORT` or `[ADDRESS]:PORT`.
 bool is_host(std::string_view text) {
   const std::size_t bracket = text.find(']');
   const std::size_t colon = text.find(':', bracket == std::string_view::npos ? 0 : bracket);
@@ -57,7 +58,8 @@ bool is_host(std::string_view text) {
          port.size() <= 5 && has_only(port, "0123456789", "");
 }
 
-// Otherwise the first part of a name is that of a user.
+// Returns true if `part`, the first part of an image name, is the host of a registry. Otherwise it
+// is a user name.
 bool looks_like_host(std::string_view part) {
   return part.find_first_of(".:") != std::string_view::npos || part == "localhost";
 }
@@ -160,7 +162,7 @@ bool is_loopback_registry(std::string_view registry) {
   const std::string host(registry.substr(0, registry.rfind(':')));
   constexpr std::uint32_t kLoopback = 127;
   in_addr address{};
-  // A host can be called `127.example`.
+  // Parse the address instead of comparing a prefix, because a host can be named `127.example`.
   const bool number = inet_pton(AF_INET, host.c_str(), &address) == 1;
   return registry == "localhost" || host == "localhost" || host == "[::1]" || registry == "[::1]" ||
          (number && ntohl(address.s_addr) >> 24U == kLoopback);

@@ -1,9 +1,9 @@
-// ImageReference is the name of a Docker or OCI image, in its parts.
+// ImageReference is the name of a Docker or OCI image, split into its parts.
 //
 //     registry.example:5000/team/app:1.2     HOST[:PORT]/REPOSITORY[:TAG][@DIGEST]
-//     debian                                 of the default registry, with the tag `latest`
+//     debian                                 is in the default registry, with the tag `latest`
 //
-// Part of meseta-pull: standard library only.
+// This file is part of meseta-pull, so it uses only the standard library.
 #pragma once
 
 #include <string>
@@ -14,41 +14,49 @@
 
 namespace meseta {
 
-// The registry of Docker. `docker.io` means it, too.
+// The host name of Docker Hub's registry. The name `docker.io` means the same registry.
 inline constexpr const char* kDockerHub = "registry-1.docker.io";
 
 struct ImageReference {
-  std::string registry;    // `HOST` or `HOST:PORT`.
-  std::string repository;  // In Docker's own registry, names without a user begin with `library/`.
+  std::string registry;  // The image registry, as `HOST` or `HOST:PORT`.
+  // The image's path in the registry. On Docker Hub, a name without a user gets the prefix
+  // `library/`.
+  std::string repository;
   std::string tag;
-  std::string digest;  // `sha256:` and 64 digits. Empty: the tag decides which image it is.
+  // The image's digest: `sha256:` and 64 hexadecimal digits. If empty, the tag selects the image.
+  std::string digest;
 
   friend bool operator==(const ImageReference&, const ImageReference&) = default;
 };
 
-// `registry`: that of names without one, as from parse_registry().
+// Splits the image name `name` into its parts. `registry` is used if the name contains no registry,
+// and has the form that parse_registry() returns.
 [[nodiscard]] Result<ImageReference> parse_image_reference(std::string_view name,
                                                            const std::string& registry);
 [[nodiscard]] std::string to_string(const ImageReference& image);
 
-// A repository is asked for at `ROOT/v2/REPOSITORY`.
+// RepositoryPlace is the location of a repository on a registry's server. The repository is
+// requested at the URL path `ROOT/v2/REPOSITORY`.
 struct RepositoryPlace {
-  std::string root;  // Empty, or a path that begins with a slash.
+  std::string root;  // The part of the URL path before `/v2`. It is empty or begins with a slash.
   std::string repository;
 };
 
-// Where its registry may have the image of a valid `name`, the most likely place first. There are
-// several if `registry` is used for it: that may be a mirror of Docker's, of one kind or another.
+// Returns the locations at which the registry may have the image `name`, the most likely location
+// first. `name` must be valid. There can be several locations if `name` contains no registry,
+// because the default `registry` may be a mirror of Docker Hub, and mirrors differ in their layout.
 [[nodiscard]] std::vector<RepositoryPlace> repository_places(std::string_view name,
                                                              const std::string& registry);
 
-// Whether the text is `sha256:` and 64 lower-case hexadecimal digits.
+// Returns true if `text` is `sha256:` followed by 64 lower-case hexadecimal digits.
 [[nodiscard]] bool is_image_digest(std::string_view text);
 
-// `HOST[:PORT][/PATH]` of an address that can begin with `https://`, or with `http://` for this
-// computer. `v2` at either end of the path is left out.
+// Returns the registry address `address` in the form `HOST[:PORT][/PATH]`. The address may begin
+// with `https://`, or with `http://` if the host is this machine. A `v2` at either end of the path
+// is removed.
 [[nodiscard]] Result<std::string> parse_registry(std::string_view address);
-// Whether `HOST[:PORT]` is this computer.
+// Returns true if `registry`, which has the form `HOST[:PORT]`, is a loopback address or
+// `localhost`.
 [[nodiscard]] bool is_loopback_registry(std::string_view registry);
 
 }  // namespace meseta

@@ -43,7 +43,7 @@ std::optional<InitStatus> parse_init_status(const std::string& text) {
 }
 
 Result<void> InitFolder::reserve_status() const {
-  constexpr off_t kStatusBytes = 4'096;  // As long as the status may be.
+  constexpr off_t kStatusBytes = 4'096;  // The maximum size of the `status` file.
   const std::string path = path_ + protocol::kStatusFile + protocol::kDraft;
   const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
   const int reason = file < 0 ? errno : posix_fallocate(file, 0, kStatusBytes);
@@ -53,7 +53,8 @@ Result<void> InitFolder::reserve_status() const {
 }
 
 Result<void> InitFolder::write_plan(const ContainerPlan& plan) const {
-  // It gets its name when it is complete, so no reader finds a part of it.
+  // The plan is written under a temporary name and then renamed, so a reader never sees a partial
+  // plan.
   const std::string path = path_ + protocol::kPlanFile;
   const std::string draft = path + protocol::kDraft;
   std::ofstream file(draft);
@@ -74,7 +75,8 @@ bool InitFolder::attended() const { return is_locked(path_ + protocol::kLockFile
 std::optional<int> InitFolder::pid() const {
   const auto text = read_file(path_ + protocol::kPidFile);
   const int pid = text ? std::atoi(text->c_str()) : 0;
-  return pid > 0 ? std::optional(pid) : std::nullopt;  // A signal to 0 or -1 reaches many.
+  // Never return 0 or a negative number, because a signal to such a pid reaches many processes.
+  return pid > 0 ? std::optional(pid) : std::nullopt;
 }
 
 bool InitFolder::runs() const {

@@ -1,4 +1,5 @@
-// InitFolder is what a container's init and the agents leave for each other on the disk.
+// InitFolder reads and writes the files through which the agent and the meseta-init of a container
+// exchange state.
 //
 // See init_protocol.hpp for the files.
 #pragma once
@@ -13,16 +14,16 @@
 
 namespace meseta {
 
-// How the init says that a container ended.
+// InitStatus says how a container ended, as recorded by its meseta-init.
 struct InitStatus {
   enum class How : std::uint8_t { Exited, Signaled, Unlaunchable };
   How how = How::Exited;
-  int code = 0;         // The exit code, or the signal.
-  bool killed = false;  // The end was asked for.
-  std::string message;  // Why the container could not be launched.
+  int code = 0;         // The exit code, or the number of the signal that ended the program.
+  bool killed = false;  // True if the container was asked to stop.
+  std::string message;  // The reason why the container could not be launched.
 };
 
-// None: the text is not a status.
+// Parses the text of the `status` file. Returns nullopt if the text is not a valid status.
 [[nodiscard]] std::optional<InitStatus> parse_init_status(const std::string& text);
 
 class InitFolder {
@@ -31,22 +32,27 @@ class InitFolder {
 
   [[nodiscard]] const std::string& path() const { return path_; }
 
-  // Reserves room for the status, so that it can be written even if the disk is full by then.
+  // Reserves disk space for the `status` file, so that meseta-init can write it even if the disk is
+  // full by then.
   [[nodiscard]] Result<void> reserve_status() const;
   [[nodiscard]] Result<void> write_plan(const ContainerPlan& plan) const;
-  // Empty if there is none.
+  // Returns the stored plan, or an empty plan if the file is missing or invalid.
   [[nodiscard]] ContainerPlan plan() const;
 
-  // A descriptor that holds the lock. A process that inherits it holds it, too.
+  // Locks the folder and returns a descriptor that holds the lock. A process that inherits the
+  // descriptor also holds the lock.
   [[nodiscard]] Result<int> lock() const;
-  // The init lives, or is being started.
+  // Returns true if the container's meseta-init is running or is being started.
   [[nodiscard]] bool attended() const;
   [[nodiscard]] std::optional<int> pid() const;
-  // False: it is a Docker container whose program does not run yet.
+  // Returns false if the task's program has not started yet, because it waits for another task of
+  // its group or because its Docker container is still being created. Returns true otherwise.
   [[nodiscard]] bool runs() const;
-  // Of a Docker container in a network of its own. Empty: it has that of the host.
+  // Returns the IP address of a Docker container that has its own network. Returns an empty string
+  // if the container uses the host's address.
   [[nodiscard]] std::string address() const;
-  // The path of the container's network namespace; empty: it has no network of its own.
+  // Returns the path of the container's network namespace, or an empty string if the container has
+  // no network of its own.
   [[nodiscard]] std::string network() const;
   [[nodiscard]] std::optional<InitStatus> status() const;
 

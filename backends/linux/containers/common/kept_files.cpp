@@ -22,11 +22,13 @@ namespace meseta {
 namespace {
 
 struct KeptFile {
-  std::string cache;  // Its folder; empty: it is a layer.
+  // The folder of the fetch cache that holds the file, or empty if the file is an image layer.
+  std::string cache;
   std::string name;
 };
 
-// Each use changes the time of the inode.
+// The removable files, ordered by the ctime of their inode. Each use of a file updates its ctime,
+// so the least recently used file comes first.
 using KeptByUse = std::multimap<std::pair<std::int64_t, std::int64_t>, KeptFile>;
 
 std::vector<std::string> kept_in(const std::string& folder) {
@@ -42,7 +44,8 @@ bool is_sha256(std::string_view name) {
          name.find_first_not_of("0123456789abcdef") == std::string_view::npos;
 }
 
-// A pull refuses a store whose folders are links, or belong to another user.
+// Returns true if `path` is a real folder, not a link, and belongs to the user of this process.
+// meseta-pull refuses a layer store whose folders fail this test.
 bool is_own_folder(const std::string& path) {
   struct stat about {};
   return lstat(path.c_str(), &about) == 0 && S_ISDIR(about.st_mode) && about.st_uid == geteuid();
@@ -63,7 +66,8 @@ std::set<std::string> layers_in_use(const KeptFiles& kept) {
   return used;
 }
 
-// Also removes what killed processes have left.
+// Adds the layers on `disk` that no container uses to `all`. Also removes the `.old` and `.new`
+// folders that killed processes have left behind.
 void add_unused_layers(const KeptFiles& kept, dev_t disk, KeptByUse& all) {
   const std::string layers = kept.layers + "/layers/";
   const std::set<std::string> used = layers_in_use(kept);
@@ -73,7 +77,8 @@ void add_unused_layers(const KeptFiles& kept, dev_t disk, KeptByUse& all) {
     if (name.ends_with(".old")) {
       remove_tree(layers + name);
     } else if (name.ends_with(".new")) {
-      // A process that is unpacking the layer holds the lock.
+      // The folder is abandoned if its lock is free, because a process holds that lock while it
+      // unpacks the layer.
       const auto lock = lock_layers(kept.layers, unpack_lock(name), LayerLock::IfFree);
       if (lock) remove_tree(layers + name);
     } else if (!used.contains(name)) {
@@ -93,7 +98,8 @@ void add_cached_files(const std::string& caches, dev_t disk, KeptByUse& all) {
   }
 }
 
-// False: a container has begun to use it.
+// Removes the layer `name`. Returns false if a container has started to use the layer in the
+// meantime, or if the removal fails.
 bool remove_layer(const KeptFiles& kept, const std::string& name) {
   const std::string path = kept.layers + "/layers/" + name;
   {
@@ -119,7 +125,8 @@ void forget_images_with(const std::vector<std::string>& layers, const std::strin
 bool is_cached_name(std::string_view name) {
   constexpr std::string_view kDigest = "sha256:";
   if (name.starts_with(kDigest)) return is_sha256(name.substr(kDigest.size()));
-  // A path, a URL, or what a killed fetcher has left.
+  // The name is an encoded path, an encoded URL, or a temporary file that a killed fetcher has left
+  // behind.
   return name.starts_with("%2F") || name.find(":%2F") != std::string_view::npos ||
          name.starts_with(".meseta-fetch-");
 }
@@ -128,7 +135,8 @@ void make_room(const KeptFiles& kept, int place, const std::function<bool()>& en
   struct stat disk {};
   if (fstat(place, &disk) != 0 || enough()) return;
   KeptByUse all;
-  // Otherwise a process would give up while another is still removing the last layer.
+  // Only one process removes layers at a time. Otherwise this process could find nothing to remove
+  // and give up while another process is still removing the last layer.
   const Result<Descriptor> turn =
       kept.layers.empty() || !is_own_folder(kept.layers + "/layers")
           ? refuse("no store")
@@ -147,7 +155,8 @@ void make_room(const KeptFiles& kept, int place, const std::function<bool()>& en
     }
   }
   if (!removed.empty()) forget_images_with(removed, kept.layers);
-  if (!all.empty() && !enough()) syncfs(place);  // Some file systems count freed blocks only then.
+  // Some file systems count freed blocks as free only after a sync.
+  if (!all.empty() && !enough()) syncfs(place);
 }
 
 void keep_disk_free(const KeptFiles& kept, std::int64_t free_milli,

@@ -1,7 +1,9 @@
-// KeptFiles is what an agent keeps only to save later tasks a download: layers that no container
-// uses (pull/layer_store.hpp), and the caches of fetched files (fetch/cache_entry.hpp).
+// KeptFiles are the files that an agent keeps only so that later tasks need not download them
+// again: image layers that no container uses (pull/layer_store.hpp), and the caches of fetched
+// files (fetch/cache_entry.hpp).
 //
-// They are removed by need, the least recently used first. Several processes may do so at once.
+// These files are removed when disk space is needed, the least recently used first. Several
+// processes may remove them at the same time.
 #pragma once
 
 #include <atomic>
@@ -14,20 +16,23 @@
 namespace meseta {
 
 struct KeptFiles {
-  std::string layers;                 // The store; empty: none.
-  std::string fetched;                // The folder with a cache for each user; empty: none.
-  std::set<std::string> wanted = {};  // Names of layers that stay, as if a container used them.
+  std::string layers;  // The folder of the layer store, or empty if there is no store.
+  // The folder that contains one fetch cache for each user, or empty if there are no caches.
+  std::string fetched;
+  // The names of layers that must not be removed, even though no container uses them.
+  std::set<std::string> wanted = {};
 };
 
-// Whether meseta-fetch gives this name to a file in a cache. The operator may have chosen a folder
-// that has other things, too.
+// Returns true if `name` is a name that meseta-fetch gives to files in a cache. The check is needed
+// because the operator may have chosen a cache folder that also contains other files.
 [[nodiscard]] bool is_cached_name(std::string_view name);
 
-// Removes those on the disk of the open file `place` until `enough` is true, or none is left.
+// Removes unused layers and cached files until `enough` returns true or none is left. Only files on
+// the same disk as the open descriptor `place` are removed.
 void make_room(const KeptFiles& kept, int place, const std::function<bool()>& enough);
 
-// Removes them until `free_milli` thousandths of the bytes and of the inodes are free on their
-// disks. Returns early when another thread sets `stopped`.
+// Removes unused layers and cached files until `free_milli` thousandths of the bytes and of the
+// inodes are free on their disks. Returns early when another thread sets `stopped`.
 void keep_disk_free(const KeptFiles& kept, std::int64_t free_milli,
                     const std::atomic<bool>& stopped = false);
 

@@ -15,7 +15,8 @@ namespace {
 constexpr timespec kMoment{.tv_sec = 0, .tv_nsec = 1'000'000};
 constexpr int kFreezeMoments = 100;
 
-// How a cgroup is frozen, by version.
+// Freezer names the files and values that freeze and thaw a cgroup. kFreezers has one entry for
+// each cgroup version.
 struct Freezer {
   const char* file;
   const char* freeze;
@@ -63,12 +64,14 @@ void kill_each(const std::string& processes) {
 
 void kill_cgroup(const std::string& folder) {
   const std::string processes = folder + "/cgroup.procs";
-  const bool at_once = write_to(folder + "/cgroup.kill", "1");  // Version 2, since Linux 5.14.
+  // `cgroup.kill` exists in cgroups version 2, since Linux 5.14.
+  const bool at_once = write_to(folder + "/cgroup.kill", "1");
   const Freezer* const freezer = at_once ? nullptr : freezer_of(folder);
   if (!at_once && freezer == nullptr) return;
   while (!text_of(processes).empty()) {
     if (freezer != nullptr) {
-      // While the cgroup is frozen, no process in it can fork, and the signals arrive first.
+      // While the cgroup is frozen, its processes cannot fork. They receive SIGKILL before they can
+      // run again.
       write_to(folder + freezer->file, freezer->freeze);
       const std::string state = folder + freezer->state;
       for (int i = 0; i < kFreezeMoments; ++i) {

@@ -1,14 +1,14 @@
-// Ends all processes of a cgroup, even if they keep forking.
+// kill_cgroup() kills all processes of a cgroup, even if they keep forking.
 //
-// Part of meseta-init: standard library only.
+// This file is part of meseta-init, so it uses only the standard library.
 #pragma once
 
 #include <string>
 
 namespace meseta {
 
-// Returns when the cgroup has no processes. Does nothing if the cgroup can be neither killed nor
-// frozen.
+// Kills the processes of the cgroup at `folder`, and returns when none is left. Does nothing if the
+// cgroup has neither `cgroup.kill` nor a freezer.
 void kill_cgroup(const std::string& folder);
 
 }  // namespace meseta

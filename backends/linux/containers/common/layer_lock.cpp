@@ -9,7 +9,7 @@
 namespace meseta {
 
 off_t unpack_lock(const std::string& name) {
-  constexpr std::size_t kDigits = 15;  // 60 bits.
+  constexpr std::size_t kDigits = 15;  // The first 15 digits of the name give an offset of 60 bits.
   constexpr int kHexadecimal = 16;
   return static_cast<off_t>(std::strtoull(name.substr(0, kDigits).c_str(), nullptr, kHexadecimal));
 }

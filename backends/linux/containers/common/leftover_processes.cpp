@@ -23,10 +23,13 @@ namespace {
 
 constexpr std::chrono::seconds kLeftoverPatience{10};
 
-// How the processes of a task are recognized. A program can clear or overwrite its environment.
+// Marks are the signs by which the processes of a task are recognized. The environment alone is not
+// enough, because a program can clear or overwrite it.
 struct Marks {
-  std::string variable;  // In the environment, between the ends of other variables.
-  std::string output;    // What the paths of the task's `stdout` and `stderr` begin with.
+  // The task's MESOS_SANDBOX variable with a zero byte on each side, as it appears in
+  // /proc/PID/environ.
+  std::string variable;
+  std::string output;  // The common prefix of the paths of the task's `stdout` and `stderr`.
   int session = 0;
 };
 
@@ -42,7 +45,7 @@ bool is_marked(int pid, const ProcessStat& process, const Marks& marks) {
   });
 }
 
-// What a process of the task has started belongs to the task, too.
+// Returns the pids of the processes that match `marks`, and of all their descendants.
 std::set<int> find_processes(const Marks& marks) {
   std::map<int, ProcessStat> others = read_processes();
   std::erase_if(others, [](const auto& process) {
@@ -72,7 +75,8 @@ bool kill_those_found(const Marks& marks) {
 void kill_leftover_processes(const std::string& sandbox, int init) {
   if (sandbox.empty()) return;
   std::error_code error;
-  const fs::path folder = fs::weakly_canonical(sandbox, error);  // As the kernel names it.
+  // Resolve symbolic links, because /proc shows the canonical paths of open files.
+  const fs::path folder = fs::weakly_canonical(sandbox, error);
   const Marks marks{.variable = '\0' + ("MESOS_SANDBOX=" + sandbox) + '\0',
                     .output = (folder / "std").string(),
                     .session = init};

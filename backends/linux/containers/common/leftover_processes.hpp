@@ -1,17 +1,18 @@
-// kill_leftover_processes() ends the processes of a task that has no cgroups, after its init was
-// killed.
+// kill_leftover_processes() kills the remaining processes of a task that has no cgroups, after the
+// task's meseta-init was killed.
 #pragma once
 
 #include <string>
 
 namespace meseta {
 
-// Kills the processes that belong to the task with this sandbox, and all that they have started.
-// They are found by their environment, by their output, and by the session of their init, whose
-// process id is `init`. 0: it ended so long ago that the number may be that of another session.
+// Kills the processes of the task that has this sandbox, and all their descendants. The processes
+// are recognized by their environment, by their output files, and by belonging to the session of
+// the task's meseta-init, whose pid is `init`. Pass 0 if meseta-init ended so long ago that its pid
+// may identify another session.
 //
-// Returns when none is found, or after ten seconds: the kernel ends no process that waits for a
-// broken disk.
+// Returns when no such process is left, or after ten seconds, because the kernel cannot kill a
+// process that waits for a broken disk.
 void kill_leftover_processes(const std::string& sandbox, int init);
 
 }  // namespace meseta

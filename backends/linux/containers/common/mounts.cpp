@@ -23,13 +23,15 @@ bool is_absolute(std::string_view path) {
   return path.starts_with('/') && is_plain_path(path.substr(1));
 }
 
-// A folder of the sandbox can only be mounted at an absolute path.
+// Returns true if the volume's target path is valid. The target may be relative to the sandbox,
+// unless the volume itself comes from the sandbox.
 bool is_target(const Volume& volume) {
   return is_absolute(volume.target) ||
          (volume.from != Volume::From::Sandbox && is_plain_path(volume.target));
 }
 
-// See sandbox.hpp.
+// Returns true if `path`, relative to an executor's sandbox, is in a folder that is reserved for
+// the sandboxes of the group's tasks. See sandbox.hpp.
 bool is_of_members(std::string_view path) {
   return path_holds(kMemberSandboxes, path) || path_holds(kMemberLinks, path);
 }
@@ -76,7 +78,8 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
   return {};
 }
 
-// Outer volumes come before those inside them, and those in the sandbox last.
+// Returns the sort key of a mount. Outer volumes are mounted before the volumes inside them, and
+// volumes whose target is in the sandbox are mounted last.
 auto order_of(const ContainerPlan::Mount& mount) {
   return std::pair(!mount.target.starts_with('/'),
                    std::count(mount.target.begin(), mount.target.end(), '/'));
@@ -126,7 +129,8 @@ bool is_missing_device(const api::Container& wants, const Volume& volume) {
   if (wants.image.empty() || volume.from != Volume::From::Host || !path.starts_with("/dev/") ||
       stat("/dev", &devices) != 0 || stat(path.c_str(), &found) == 0)
     return false;
-  // Other file systems are mounted below /dev, such as /dev/shm.
+  // Check that the nearest existing parent folder is on the file system of /dev, because other file
+  // systems, such as /dev/shm, are mounted below /dev.
   while (!path.empty() && stat(path.c_str(), &found) != 0) path.resize(path.rfind('/'));
   return found.st_dev == devices.st_dev;
 }
@@ -152,7 +156,8 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
     plan.namespaces |= CLONE_NEWNS;
     if (volume.propagation == Volume::Propagation::None) continue;
     mounts.back().follows = true;
-    // Later mounts can have set-uid programs.
+    // The file systems that the host mounts later can contain set-uid programs, so the task must
+    // not gain privileges.
     if (container.owner && container.owner->uid != 0) plan.no_new_privileges = true;
   }
   for (const auto& [path, bytes] : container.wants.tmpfs) {
@@ -160,8 +165,9 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
       return refuse("tmpfs " + path + ": expected an image, and a few absolute paths without ..");
     mounts.push_back({.kind = ContainerPlan::Mount::Kind::Memory, .target = path, .size = bytes});
   }
-  // The sandbox stays visible below a volume that covers it, such as /mnt in an image, if it can
-  // get a folder there.
+  // If a volume covers the path of the sandbox, such as a volume at /mnt in an image, the sandbox
+  // is mounted again inside that volume. The volume must be writable, so that the mount point can
+  // be created.
   const std::string sandbox = has_own_root(plan) ? plan.folder : tidy_path(container.sandbox);
   const auto hides = [&](const auto& mount) {
     return !mount.read_only && mount.target != sandbox && path_holds(mount.target, sandbox);

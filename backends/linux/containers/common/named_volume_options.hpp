@@ -9,9 +9,10 @@ namespace meseta {
 
 struct NamedVolumeOptions {
   std::string plugin_folders = "/run/docker/plugins:/etc/docker/plugins:/usr/lib/docker/plugins";
-  Duration plugin_timeout = minutes(2);  // Of each call.
-  bool chown = false;                    // The folder of a plugin goes to the program's user.
-  // The `driver_options` that other users than root can set, separated by commas.
+  Duration plugin_timeout = minutes(2);  // The timeout for each call to a volume plugin.
+  // If true, the user of the task's program becomes the owner of the folder that a plugin provides.
+  bool chown = false;
+  // The `driver_options` that users other than root may set, separated by commas.
   std::string user_options = "size";
 };
 

@@ -61,12 +61,13 @@ Result<void> NetworkFolder::make(const std::string& task, bool with_namespace) c
   return made->keep_at(namespace_path());
 }
 
-// Other containers have copies of the mount. The kernel removes them together with the file.
+// The mount namespaces of other containers hold copies of the namespace's mount. The kernel removes
+// these copies when the mount point is deleted.
 void NetworkFolder::remove() const {
   umount2(namespace_path().c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
-  // In the private network, the hosts file is a mount.
+  // For a container in the private network, the `hosts` file is also a mount point.
   umount2((path_ + "/hosts").c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
-  // An update of the names can add files meanwhile.
+  // Try several times, because an update of the host names can add files during the removal.
   constexpr int kAttemptsMax = 4;
   for (int i = 0; i < kAttemptsMax && exists(); ++i) remove_tree(path_);
 }

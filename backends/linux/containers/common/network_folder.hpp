@@ -1,12 +1,13 @@
-// NetworkFolder is where the network of a container is kept, if it has its own.
+// NetworkFolder is the folder that holds the state of a container's own network.
 //
-//     /run/meseta/networks/CONTAINER/task         link to the folder of its task (TaskFolder)
-//                                   /namespace    its network namespace is mounted here
-//                                   /...          files of the isolator
+//     /run/meseta/networks/CONTAINER/task         a link to the task's folder (TaskFolder)
+//                                   /namespace    the mount point of the network namespace
+//                                   /...          the files of the network isolator
 //
-// The namespace outlives the container's processes, so what leads packets there can be removed
-// first. The folder is made before anything else of the network and removed last. Like the network,
-// it is gone when the computer restarts.
+// The mount keeps the namespace alive after the container's processes have ended, so the links and
+// rules that lead packets into it can be removed first. The folder is created before any other part
+// of the network, and is removed last. Like the network, the folder disappears when the machine
+// restarts.
 #pragma once
 
 #include <string>
@@ -23,10 +24,11 @@ class NetworkFolder {
  public:
   explicit NetworkFolder(std::string path) : path_(std::move(path)) {}
   [[nodiscard]] static NetworkFolder of(const std::string& container);
-  // Folders that the agent in `work` has made, and whose container it has no record of.
-  // Those of groups are always among them: see NetworkMembers.
+  // Returns the network folders that the agent with the work folder `work` has created, and whose
+  // container the agent has no record of. The result always includes the networks of task groups,
+  // even if they are in use. See NetworkMembers.
   [[nodiscard]] static std::vector<NetworkFolder> orphans(const std::string& work);
-  // Makes kNetworkFolders, which only root can enter.
+  // Creates the folder kNetworkFolders, which only root can enter.
   [[nodiscard]] static Result<void> make_parent();
 
   [[nodiscard]] const std::string& path() const { return path_; }
@@ -34,7 +36,9 @@ class NetworkFolder {
   [[nodiscard]] std::string namespace_path() const;
   [[nodiscard]] bool exists() const;
 
-  // `task`: the path of the task's folder. A container of Docker brings its own namespace.
+  // Creates the folder, with a link to `task`, the path of the task's folder. Also creates a
+  // network namespace, unless `with_namespace` is false, as for a Docker container, which has its
+  // own namespace.
   [[nodiscard]] Result<void> make(const std::string& task, bool with_namespace = true) const;
   void remove() const;
 

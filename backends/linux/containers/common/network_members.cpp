@@ -21,7 +21,8 @@ namespace {
 constexpr const char* kNetworkMembers = "/members/";
 constexpr const char* kConnectedMark = "/connected";
 
-// Plugins can take long, so networks do not wait for each other.
+// BusyNetworks is the set of network folders that are currently locked. Each network is locked
+// separately, because a network plugin can take a long time.
 struct BusyNetworks {
   std::mutex mutex;
   std::condition_variable freed;

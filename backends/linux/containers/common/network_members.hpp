@@ -1,10 +1,11 @@
 // NetworkMembers are the containers that share the network of their executor.
 //
-// The executor of a group has no process, so its first task makes the network and its last one
-// removes it. The network's folder (network_folder.hpp) is named after the executor's container:
+// The executor of a task group has no process, so the group's first task creates the network and
+// its last task removes it. The network's folder (network_folder.hpp) is named after the executor's
+// container, and contains:
 //
-//     members/CONTAINER    link to the folder of its task
-//     connected            there from the end of the setup until the removal begins
+//     members/CONTAINER    a link to the folder of the member's task
+//     connected            exists from the end of the network's setup until its removal begins
 #pragma once
 
 #include <cstdint>
@@ -15,10 +16,11 @@
 
 namespace meseta {
 
-// Gives a task of a group the network of its executor.
+// Plans that a task of a task group uses the network of its executor.
 void plan_shared_network(const ContainerConfig& container, ContainerPlan::Network& network);
 
-// Only one exists for a folder at a time: the constructor waits for the end of another.
+// A NetworkMembers object also locks its network folder within this process. The constructor waits
+// until no other object exists for the same folder.
 class NetworkMembers {
  public:
   explicit NetworkMembers(std::string folder);
@@ -27,14 +29,16 @@ class NetworkMembers {
   ~NetworkMembers();
 
   [[nodiscard]] bool connected() const;
-  // After the setup. `task`: the path of the task's folder.
+  // Adds `container` as a member, and marks the network as connected. Call this function after the
+  // network is set up. `task` is the path of the task's folder.
   [[nodiscard]] Result<void> add(const std::string& container, const std::string& task) const;
-  // True: no member is left, and the network counts as disconnected. `container` can be empty.
+  // Removes `container` from the members. Returns true if no member is left, and then marks the
+  // network as disconnected. If `container` is empty, no member is removed.
   [[nodiscard]] bool remove(const std::string& container) const;
   [[nodiscard]] std::uint64_t cpus_milli() const;
 
  private:
-  // The folders of the members that the agent has a record of.
+  // Returns the task folders of the members that the agent still has a record of.
   [[nodiscard]] std::vector<std::string> tasks() const;
 
   std::string folder_;

@@ -1,4 +1,5 @@
-// CniOptions and PortWatchOptions are the options of `network/cni` and `network/ports`.
+// CniOptions and PortWatchOptions are the options of the isolators `network/cni` and
+// `network/ports`.
 #pragma once
 
 #include <string>
@@ -19,8 +20,10 @@ struct CniOptions {
 
 struct PortWatchOptions {
   Duration interval = seconds(30);
-  bool enforced = false;        // Otherwise a container is only reported.
-  std::vector<Range> isolated;  // The ports that are checked; empty: all.
+  // If true, a container that listens on a port that is not its own is stopped. Otherwise it is
+  // only reported.
+  bool enforced = false;
+  std::vector<Range> isolated;  // The ports that are checked. If empty, all ports are checked.
   bool agent_ports_only = false;
   std::vector<Range> agent_ports;
 };

@@ -15,7 +15,7 @@
 namespace meseta {
 
 struct NetworkUsage {
-  // A limit of the bandwidth.
+  // Limit holds the traffic control state of a bandwidth limit in one direction.
   struct Limit {
     netlink::HtbClass rate;
     netlink::QdiscState shaper;
@@ -23,32 +23,37 @@ struct NetworkUsage {
   };
   // The SNMP counters of a protocol, with the kernel's names.
   struct Protocol {
-    std::string name;  // `ip`, `icmp`, `tcp` or `udp`.
+    std::string name;  // The name of the protocol: `ip`, `icmp`, `tcp` or `udp`.
     std::vector<std::pair<std::string, std::int64_t>> counters;
   };
-  // The distribution of the recent rates, with the names of Mesos' RateStatistics.
+  // Rates is the distribution of the recently sampled traffic rates. The figures are named as in
+  // Mesos' RateStatistics.
   struct Rates {
     using Figures = std::vector<std::pair<const char*, std::uint64_t>>;
     Duration window{};
     Duration interval{};
-    std::vector<std::pair<const char*, Figures>> series;  // Empty until there is a sample.
+    // The figures for each kind of rate. The list is empty until the first sample is taken.
+    std::vector<std::pair<const char*, Figures>> series;
   };
   static constexpr std::array<unsigned, 4> kPercentiles{50, 90, 95, 99};
 
-  // Sums over all links but loopback.
+  // The traffic counters, summed over all network interfaces except loopback.
   netlink::Link::Counters received;
   netlink::Link::Counters sent;
   std::uint64_t tcp_active = 0;
   std::uint64_t tcp_time_wait = 0;
-  // Over the established connections, for each of kPercentiles. None: there is no connection.
+  // The round-trip times of the established TCP connections in microseconds, one value for each of
+  // kPercentiles. It is nullopt if there is no connection.
   std::optional<std::array<std::uint32_t, kPercentiles.size()>> round_trip_us;
   std::vector<Protocol> protocols;
-  // With port mapping only.
+  // The ephemeral ports and the bandwidth limits are set only with the isolator
+  // `network/port_mapping`.
   std::optional<Range> ephemeral_ports;
   std::optional<Limit> egress;
   std::optional<Limit> ingress;
-  bool shared = false;         // Other tasks of its group have the same network.
-  std::optional<Rates> rates;  // Empty unless the agent samples rates.
+  bool shared = false;  // True if other tasks of the task's group share this network.
+  // The recent traffic rates, or nullopt if the agent does not sample rates.
+  std::optional<Rates> rates;
 };
 
 }  // namespace meseta

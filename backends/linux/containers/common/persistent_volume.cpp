@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// The resources say which volumes there are. Each use of one counts.
+// Returns the persistent volumes in `resources`, with the paths and modes that `info` asks for. A
+// volume that `info` uses several times appears once for each use.
 template <class Info>
 std::vector<PersistentVolume> volumes_as_asked(const Resources& resources, const Info& info) {
   const std::vector<PersistentVolume> held = persistent_volumes_in(resources);

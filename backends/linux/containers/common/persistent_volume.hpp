@@ -1,5 +1,5 @@
-// PersistentVolume is a persistent volume as a folder of an agent. Unlike a Resource, it can pass
-// from one thread to another.
+// PersistentVolume describes a persistent volume and its folder on an agent. Unlike a Resource, it
+// can be passed from one thread to another.
 #pragma once
 
 #include <cstdint>
@@ -12,24 +12,27 @@
 namespace meseta {
 
 struct PersistentVolume {
-  std::string role;  // For which it is reserved.
+  std::string role;  // The role for which the volume is reserved.
   std::string id;
   DiskSource source = DiskSource::Root;
-  std::string root;    // Of a Path or Mount disk. A relative one is below WORK.
-  std::string target;  // Its `container_path`.
+  // The root folder of a PATH or MOUNT disk. A relative path starts at the agent's work folder.
+  std::string root;
+  std::string target;  // The path at which the container sees the volume (its `container_path`).
   std::int64_t bytes = 0;
   bool shared = false;
   bool read_only = false;
-  // In whose resources a container has it.
+  // Holder says whose resources contain the volume: those of the container itself, of its task
+  // group's executor, or of one of its tasks.
   enum class Holder : std::uint8_t {
     Container,
-    Group,  // The executor of the container's group.
-    Task,   // A task of the custom executor that runs in the container.
+    Group,  // The volume belongs to the executor of the container's task group.
+    Task,   // The volume belongs to a task of the custom executor that runs in the container.
   };
   Holder holder = Holder::Container;
 
-  // Where Mesos has its data. `work` is the agent's folder. WORK is --work-dir for the first agent
-  // of a process, and `work` for the others.
+  // Returns the folder that holds the volume's data, which is the same path as in Mesos. `work` is
+  // the agent's folder. In the table, WORK is --work-dir for the first agent of a process, and
+  // `work` for the other agents.
   //
   //     root disk   WORK/volumes/roles/ROLE/ID, with a space for each slash of the role
   //     PATH        ROOT/volumes/roles/ROLE/ID
@@ -38,9 +41,11 @@ struct PersistentVolume {
 };
 
 [[nodiscard]] std::vector<PersistentVolume> persistent_volumes_in(const Resources& resources);
-// These have the paths and modes that are asked for, which only the payloads know.
+// Returns the persistent volumes of `task`, with the container paths and access modes that the task
+// asks for. These come from the task's original message, because Resources does not keep them.
 [[nodiscard]] std::vector<PersistentVolume> persistent_volumes_of_task(const TaskInfo& task);
-// `process`: a task with a command, or the process of a custom executor.
+// Returns the persistent volumes of the container that runs `process`, which is either a task with
+// a command or the process of a custom executor.
 [[nodiscard]] std::vector<PersistentVolume> persistent_volumes_of_container(
     const TaskInfo& process);
 

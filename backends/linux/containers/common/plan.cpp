@@ -16,7 +16,8 @@ using Mount = ContainerPlan::Mount;
 constexpr std::array<std::string_view, 9> kMounts{
     "host", "sandbox", "proc", "sys", "devices", "memory", "shared", "agent", "provided"};
 
-// Lists of texts, with a line for each text.
+// The keywords of the plan's lists of strings, in the order of lists_of(). Each string of a list is
+// written on its own line.
 constexpr std::array<std::string_view, 12> kLists{
     "layer",         "fetch",          "pull",   "pull_variable", "image_entrypoint",
     "image_command", "image_variable", "module", "image_volume",  "local_volume",
@@ -37,7 +38,7 @@ auto lists_of(Plan& plan) {
                     &plan.image.health};
 }
 
-// The words of one line, each taken in its turn.
+// Words reads the words of one line of a plan, one after the other.
 class Words {
  public:
   explicit Words(std::string_view line) : left_(line) {}
@@ -74,7 +75,8 @@ Mount read_mount(std::size_t kind, Words& words) {
   return mount;
 }
 
-// False: the line is about something else.
+// Reads a plan line with the keyword `name` into `network`. Returns false if the keyword is not
+// about the network.
 bool read_network(std::string_view name, Words& words, ContainerPlan::Network& network) {
   if (name == "network") {
     network.folder = words.text();
@@ -136,7 +138,8 @@ std::string volume_words(const PlannedVolume& its) {
   return words + std::to_string(its.bytes) + " " + std::to_string(static_cast<int>(its.state));
 }
 
-// False: the line is about something else.
+// Reads a plan line with the keyword `name` into `cni`. Returns false if the keyword is not about
+// CNI.
 bool read_cni(std::string_view name, Words& words, ContainerPlan::Cni& cni) {
   if (name == "cni") {
     cni.timeout_ms = words.number();
@@ -159,7 +162,8 @@ std::string cni_text(const ContainerPlan::Cni& cni) {
   return text;
 }
 
-// False: the line is about something else.
+// Reads a plan line about the image or about how the program runs. Returns false if `name` is any
+// other keyword.
 bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
   if (name == "image_owner") {
     plan.image.owner = words.text();
@@ -185,7 +189,7 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
   return true;
 }
 
-// False: the line is about something else.
+// Reads a plan line about GPUs. Returns false if `name` is any other keyword.
 bool read_gpus(std::string_view name, Words& words, ContainerPlan& plan) {
   if (name == "gpus") {
     plan.devices = words.text();
@@ -197,7 +201,8 @@ bool read_gpus(std::string_view name, Words& words, ContainerPlan& plan) {
   return true;
 }
 
-// False: the line is about something else.
+// Reads a plan line about a persistent volume or a sysctl. Returns false if `name` is any other
+// keyword.
 bool read_volume_or_sysctl(std::string_view name, Words& words, ContainerPlan& plan) {
   if (name == "sysctl") {
     const std::string setting = words.text();
@@ -223,8 +228,9 @@ std::string volumes_and_sysctls_text(const ContainerPlan& plan) {
   return text;
 }
 
-// The score is written like a setting of the last cgroup. An earlier release cannot read a plan
-// with a new kind of line, but it ignores the settings of a container that already runs.
+// The OOM score is written as if it were a setting of the last cgroup, with this name. This keeps
+// the plan readable for an earlier release, which rejects an unknown kind of line, but ignores the
+// settings of a container that already runs.
 constexpr const char* kOomScore = "oom_score_adj";
 
 std::string cgroups_text(const ContainerPlan& plan) {
@@ -392,7 +398,8 @@ std::optional<ContainerPlan> parse_container_plan(std::string_view text) {
   ContainerPlan plan;
   while (!text.empty()) {
     const std::size_t end = text.find('\n');
-    if (end == std::string_view::npos) return std::nullopt;  // Not complete.
+    // A last line without a newline means that the text is incomplete.
+    if (end == std::string_view::npos) return std::nullopt;
     Words words(text.substr(0, end));
     read_line(plan, words);
     if (!words.good()) return std::nullopt;

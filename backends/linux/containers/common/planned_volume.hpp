@@ -1,6 +1,6 @@
-// PlannedVolume is one place at which a container has a persistent volume.
+// PlannedVolume is one mount of a persistent volume in a container.
 //
-// Part of meseta-init: standard library only.
+// This file is part of meseta-init, so it uses only the standard library.
 #pragma once
 
 #include <cstdint>
@@ -11,23 +11,29 @@ namespace meseta {
 struct PlannedVolume {
   enum class State : std::uint8_t {
     Given,
-    Early,     // For a task that has not reached its executor. It may ask for another path or mode.
-    Changing,  // The agent is adding or removing it.
+    // The volume was added for a task that has not reached its executor yet. That task may still
+    // ask for another path or mode.
+    Early,
+    Changing,  // The agent is currently adding or removing the volume.
   };
 
   std::string role;
   std::string id;
-  std::string folder;     // On the host, without links.
-  std::string inner;      // The part of it that is at this place; empty: all.
-  std::string target;     // In the container, or, if not absolute, in the sandbox.
-  std::string disk_root;  // Empty: the root disk.
+  std::string folder;  // The volume's folder on the host, as a path without symbolic links.
+  // The path within the volume that is mounted. If empty, the whole volume is mounted.
+  std::string inner;
+  // The mount point: an absolute path in the container, or a path relative to the sandbox.
+  std::string target;
+  // The root folder of the volume's disk, or empty if the volume is on the agent's root disk.
+  std::string disk_root;
   std::uint64_t bytes = 0;
-  bool whole_disk = false;  // Of a MOUNT disk.
+  bool whole_disk = false;  // True if the volume is a whole MOUNT disk.
   bool read_only = false;
-  bool shared = false;  // Other containers can have it at the same time.
+  bool shared = false;  // True if other containers can use the volume at the same time.
   State state = State::Given;
-  // The folder below source() that is mounted in its place. Empty: source() is mounted. Containers
-  // can turn this path into a link at any time, so only init::open_subpath() may follow it.
+  // A folder below source() that is mounted instead of source(). If empty, source() itself is
+  // mounted. A container can replace this path by a symbolic link at any time, so only
+  // init::open_subpath() may open it.
   std::string subpath = {};
 
   [[nodiscard]] bool in_sandbox() const { return !target.starts_with('/'); }

@@ -1,11 +1,13 @@
-// The pull protocol is what meseta-init and meseta-pull share beyond the arguments and the plan.
+// The pull protocol consists of the constants on which meseta-init and meseta-pull agree, in
+// addition to the arguments and the plan.
 //
 // This file is part of both programs, so it uses only the standard library.
 #pragma once
 
 namespace meseta::pull_protocol {
 
-// This variable has the path of the task's own configuration of Docker. The file can be missing.
+// This environment variable holds the path of the task's own Docker configuration. The file may not
+// exist.
 inline constexpr const char* kTaskLoginsVariable = "MESETA_TASK_LOGINS";
 
 // meseta-pull exits with this status if the registry refuses the pull for lack of a login.

@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-// The registry that an entry is for, such as `https://registry.example/v2/`.
+// Returns the registry that a key of the Docker configuration, such as
+// `https://registry.example/v2/`, refers to. Returns an empty string if the key is invalid.
 std::string registry_of(std::string_view key) {
   const std::size_t scheme = key.find("://");
   if (scheme != std::string_view::npos) key.remove_prefix(scheme + 3);
@@ -25,7 +26,8 @@ const JsonValue* entry_for(const std::string& registry, const JsonValue* entries
   return nullptr;
 }
 
-// What comes into a header must not begin another one.
+// Returns true if `text` has only visible ASCII characters. A login is sent in an HTTP header,
+// where a line break would start another header.
 bool is_one_word(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return '!' <= c && c <= '~'; });
 }
@@ -35,8 +37,8 @@ bool is_one_word(std::string_view text) {
 Result<RegistryLogin> find_login(std::string_view config, const std::string& registry) {
   if (config.empty()) return {};
   const auto json = parse_json(config);
-  if (!json)
-    return refuse("Docker's configuration: invalid JSON");  // The reason can quote a secret.
+  // The parser's error is left out, because it can quote a secret.
+  if (!json) return refuse("Docker's configuration: invalid JSON");
   const auto text = [](const JsonValue* value) { return value == nullptr ? "" : value->text; };
   RegistryLogin login;
   const JsonValue* const helper = entry_for(registry, json->find("credHelpers"));

@@ -1,7 +1,7 @@
-// RegistryLogin is the login for a registry in Docker's configuration: config.json, or the older
-// .dockercfg.
+// RegistryLogin is the login for an image registry, read from Docker's configuration file
+// config.json or the older .dockercfg.
 //
-// Part of meseta-pull and meseta-docker, so it links little.
+// This file is linked into meseta-pull and meseta-docker, so it has few dependencies.
 #pragma once
 
 #include <string>
@@ -11,21 +11,28 @@
 
 namespace meseta {
 
-// A configuration with this member and the value `true` has private logins.
+// If a Docker configuration has this key with the value `true`, its logins are private. See
+// RegistryLogin::is_private.
 inline constexpr const char* kPrivateLoginsKey = "mesetaPrivate";
 
 struct RegistryLogin {
-  std::string basic;  // `USER:PASSWORD` in base64, as HTTP has it; empty: none.
-  std::string token;  // Exchanged for tokens that are valid for a short time; empty: none.
-  // The program `docker-credential-HELPER` keeps the login; empty: none does.
+  // `USER:PASSWORD` in base64, as for HTTP basic authentication. Empty if there is no password.
+  std::string basic;
+  // An identity token, which is exchanged for short-lived access tokens. Empty if there is no
+  // token.
+  std::string token;
+  // The NAME of the program `docker-credential-NAME` that stores the login, or empty if no
+  // credential helper is configured.
   std::string helper;
-  // True if an image that is pulled with this login stays closed to other frameworks.
+  // True if other frameworks may not use an image that was pulled with this login.
   bool is_private = false;
 
   [[nodiscard]] bool empty() const { return basic.empty() && token.empty(); }
 };
 
-// `config`: the text of the configuration; empty: there is none. `registry`: as in ImageReference.
+// Returns the login for `registry` from `config`, the text of a Docker configuration. The login is
+// empty if `config` is empty or has no entry for the registry. `registry` has the form
+// `HOST[:PORT]`.
 [[nodiscard]] Result<RegistryLogin> find_login(std::string_view config,
                                                const std::string& registry);
 

@@ -1,6 +1,6 @@
 // Resolver lines are the lines of resolv.conf(5) that a container asks for.
 //
-// Part of meseta-init: standard library only.
+// This file is part of meseta-init, so it uses only the standard library.
 #pragma once
 
 #include <algorithm>
@@ -10,14 +10,16 @@
 
 namespace meseta {
 
-// Returns `text` with `lines`, each of which replaces all lines of `text` that have its keyword. As
-// in Docker, `search .` only removes.
+// Returns the resolv.conf `text` with `lines` added. Each added line replaces all lines of `text`
+// that have the same keyword. As in Docker, the line `search .` removes the search domains and is
+// not added itself.
 [[nodiscard]] inline std::string with_resolver_lines(std::string_view text,
                                                      const std::vector<std::string>& lines) {
   if (lines.empty()) return std::string(text);
   const auto keyword_of = [](std::string_view line) {
     const std::string_view word = line.substr(0, line.find_first_of(" \t"));
-    return word == "domain" ? std::string_view("search") : word;  // It is the older form.
+    // `domain` is the older form of `search`.
+    return word == "domain" ? std::string_view("search") : word;
   };
   std::string made;
   while (!text.empty()) {

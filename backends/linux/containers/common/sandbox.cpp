@@ -23,7 +23,8 @@ namespace {
 
 constexpr int kAttempts = 10;
 
-// Protects what the agent itself has in the sandboxes of executors.
+// Returns the mutex that protects the folders and links that the agent creates in the sandboxes of
+// task group executors.
 std::mutex& members_mutex() {
   static std::mutex mutex;
   return mutex;
@@ -47,19 +48,22 @@ Result<void> give_to_owner(const fs::path& sandbox, const std::optional<Owner>& 
   return refuse("cannot give the sandbox to its user: " + std::string(strerror(errno)));
 }
 
-// Lets all users pass through a folder of the agent. One that an agent of an earlier version has
-// made has the mode of that agent's umask.
+// Allows all users to traverse a folder of the agent. A folder that an earlier version of the agent
+// has created may not allow that, because its mode came from that agent's umask.
 void open_passage(const fs::path& folder) {
   constexpr mode_t kPass = S_IXGRP | S_IXOTH;
   struct stat about {};
   if (stat(folder.c_str(), &about) != 0 || (about.st_mode & kPass) == kPass) return;
-  if ((about.st_mode & S_ISVTX) != 0 && folder.filename() == "runs") return;  // It hides sandboxes.
+  // A `runs` folder with the sticky bit was closed on purpose, to hide the sandboxes in it.
+  if ((about.st_mode & S_ISVTX) != 0 && folder.filename() == "runs") return;
   chmod(folder.c_str(), (about.st_mode & 07777U) | kPass);
 }
 
-// Up to `agents`. The mode of --work-dir is the operator's choice.
+// Allows all users to traverse the folders above the sandbox `run`, up to and including the folder
+// `agents`. The mode of --work-dir itself is left to the operator.
 void open_way_to(const fs::path& run) {
-  constexpr int kDepth = 8;  // WORK/slaves/AGENT/frameworks/FRAMEWORK/executors/EXECUTOR/runs.
+  // The number of folders in WORK/slaves/AGENT/frameworks/FRAMEWORK/executors/EXECUTOR/runs.
+  constexpr int kDepth = 8;
   std::vector<fs::path> way{run.parent_path()};
   for (int i = 0; i < kDepth; ++i) way.push_back(way.back().parent_path());
   if (way.back().filename() != "agents" || way[kDepth - 2].filename() != "slaves") return;
@@ -70,11 +74,12 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
   const fs::path runs = run.parent_path();
   std::error_code error;
   int reason = ENOENT;
-  // SandboxGc may be removing the folders above at the same time, as they are empty.
+  // Try several times, because SandboxGc can remove the empty parent folders at the same time.
   for (int i = 0; i < kAttempts && reason == ENOENT; ++i) {
     fs::create_directories(runs, error);
     reason = mkdir(run.c_str(), 0700) == 0 ? 0 : errno;
-    // EEXIST: a folder was removed between two steps, too.
+    // create_directories() can also fail with EEXIST if a folder is removed between two of its
+    // steps, so that error is retried too.
     if (reason == ENOENT && error && error.value() != EEXIST) reason = error.value();
   }
   if (reason != 0)
@@ -109,13 +114,14 @@ std::string new_sandbox_path(const SandboxPlace& place) {
   return (runs_at(place) / new_secret()).string();
 }
 
-// Only the agent writes into the executor's sandbox, so no task can have put a link there.
+// Only the agent writes to the executor's sandbox, so these paths are safe to follow: no task can
+// have put a symbolic link there.
 Result<std::string> make_member_sandbox(const std::string& executor, const std::string& task,
                                         const std::optional<Owner>& owner,
                                         const std::string& container) {
   const std::scoped_lock lock(members_mutex());
   std::error_code error;
-  if (fs::exists(executor, error)) {  // It may be old, and is needed again.
+  if (fs::exists(executor, error)) {  // The executor's sandbox is in use again, so reset its age.
     fs::last_write_time(executor, fs::file_time_type::clock::now(), error);
   } else
     TRY(make_at(executor, std::nullopt));
@@ -126,7 +132,8 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
   fs::create_directory(all, error);
   if (!error) fs::create_directory(links, error);
   if (!error && mkdir(sandbox.c_str(), 0700) != 0) error.assign(errno, std::system_category());
-  if (!error) fs::remove(link, error);  // Of an earlier task of the same name.
+  // Remove the link of an earlier task that had the same name.
+  if (!error) fs::remove(link, error);
   if (!error) {
     fs::create_directory_symlink(fs::path("..") / kMemberSandboxes / sandbox.filename(), link,
                                  error);
@@ -168,7 +175,8 @@ std::string executor_sandbox(const std::string& sandbox) {
 }
 
 std::string fetch_cache_of(const std::optional<Owner>& owner, const std::string& cache) {
-  static std::mutex making;  // No other thread finds the folder before it has its owner.
+  // The mutex prevents other threads from using the folder before its owner is set.
+  static std::mutex making;
   const std::scoped_lock lock(making);
   std::error_code error;
   const fs::path all = fs::absolute(cache, error);

@@ -27,7 +27,7 @@ std::set<std::string> recent_sandboxes(const std::string& work, std::size_t ende
     std::error_code error;
     const std::string runs = executor + "/runs/";
     const std::string sandbox = runs + fs::read_symlink(runs + "latest", error).string();
-    if (error) return;  // The sandbox is being made.
+    if (error) return;  // The link `latest` is missing while the sandbox is being created.
     if (needed && needed->has(sandbox)) {
       recent.insert(sandbox);
     } else {

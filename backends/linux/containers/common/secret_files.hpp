@@ -1,17 +1,18 @@
-// SecretFiles are the secrets of one container that are files, in a folder on a tmpfs.
+// SecretFiles are the secrets that a container gets as files. They are stored in one folder on a
+// tmpfs.
 //
-//     TMPFS/meseta-secrets-RANDOM/volume-N           a file or a folder that is mounted into the
-//     container
-//                                /login              Docker's configuration, for the pull
-//                                /health_check       its variables, each ended by a zero
-//                                /check              the same
+//     TMPFS/meseta-secrets-RANDOM/volume-N       a file or folder that the container mounts
+//                                /login          the Docker configuration for pulling the image
+//                                /health_check   the health check's variables, zero-terminated
+//                                /check          the other check's variables, zero-terminated
 //
-//   1. Only the agent's user can enter the folder, so a file can be open to all users of its
-//      container.
-//   2. The plan names the folder before it is made.
-//   3. The init removes it before it writes the status. If the init is killed, an agent does.
+//   1. Only the agent's user can enter the folder, so a file in it can safely be readable for all
+//      users of the container.
+//   2. The container's plan names the folder before the folder is created.
+//   3. meseta-init removes the folder before it writes the container's status. If meseta-init is
+//      killed, the agent removes the folder.
 //
-// Part of meseta-init: standard library only.
+// This file is part of meseta-init, so it uses only the standard library.
 #pragma once
 
 #include <dirent.h>
@@ -27,15 +28,16 @@ inline constexpr const char* kSecretLogin = "login";
 
 struct SecretFiles {
   struct File {
-    std::string name;  // It can lead through folders.
+    std::string name;  // The file's path relative to `folder`. It can contain subfolders.
     std::string content;
     mode_t mode = 0400;
   };
-  std::string folder;  // Empty: there are no files.
+  std::string folder;  // The folder that holds the files, or empty if there are no files.
   std::vector<File> files;
 };
 
-// Once the folder is gone, any user can put a link in its place.
+// Removes `folder` and its contents without following symbolic links. This matters because any user
+// can put a link at that path once the folder has been removed.
 inline void remove_secret_files(const std::string& folder, int above = AT_FDCWD) {
   if (folder.empty() || folder == "." || folder == "..") return;
   DIR* const files =

@@ -1,9 +1,10 @@
-// kSensitiveCommandVariable is how an agent tells meseta-init that the task's command is sensitive.
+// kSensitiveCommandVariable is the environment variable by which an agent tells meseta-init that
+// the task's command is sensitive.
 //
-// The init then does not quote the command in its messages, which it writes to disk. The task does
-// not get the variable.
+// meseta-init then does not quote the command in its messages, which are written to disk. The task
+// does not get the variable.
 //
-// Part of meseta-init: standard library only.
+// This file is part of meseta-init, so it uses only the standard library.
 #pragma once
 
 namespace meseta {

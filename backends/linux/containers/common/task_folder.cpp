@@ -48,7 +48,7 @@ void TaskFolder::drop_copies(const std::string& work) {
   const fs::path here = fs::canonical(work, error);
   for (const TaskFolder& folder : leftovers(work, true)) {
     const fs::path sandbox = fs::canonical(folder.sandbox(), error);
-    if (error) continue;  // The sandbox was removed, or moved with the folder.
+    if (error) continue;  // The sandbox was removed, or it was moved together with the work folder.
     const bool below =
         std::mismatch(here.begin(), here.end(), sandbox.begin(), sandbox.end()).first == here.end();
     if (!below) fs::remove_all(folder.path(), error);
@@ -110,15 +110,16 @@ std::string TaskFolder::containerizer() const {
   return read_file(path_ + kContainerizerFile).value_or("");
 }
 
-// Tasks of groups that an earlier version launched have their sandbox beside that of their
-// executor, and only the plan says which that is.
+// The plan is also consulted, for tasks of groups that an earlier version has launched. Their
+// sandbox is next to the executor's sandbox instead of inside it, so only the plan identifies the
+// executor's sandbox.
 std::vector<std::string> TaskFolder::needed() const {
   const std::string own = sandbox();
   return {own, executor_sandbox(own), InitFolder(path_).plan().parent};
 }
 
-// The folder appears under its name with all its contents, so the next agent always knows whether
-// the container should have ended.
+// The folder is filled under a temporary name and then renamed. So the next agent never finds a
+// partial folder, and always knows whether the container should have ended.
 Result<void> TaskFolder::make(const Contents& contents) const {
   std::error_code error;
   const TaskFolder draft = another();
@@ -134,7 +135,8 @@ Result<void> TaskFolder::make(const Contents& contents) const {
 Result<void> TaskFolder::fill(const Contents& contents) const {
   std::error_code error;
   fs::create_directories(path_, error);
-  // The plan has the addresses of the task's files, which may be secret.
+  // Only the agent's user may read the folder, because the plan contains the URIs of the task's
+  // files, which may be secret.
   if (!error) fs::permissions(path_, fs::perms::owner_all, error);
   if (!error) fs::create_directory_symlink(contents.sandbox, path_ + kSandboxLink, error);
   if (error) return refuse(path_ + ": " + error.message());
@@ -153,14 +155,16 @@ TaskFolder TaskFolder::another() const {
 TaskFolder TaskFolder::put_away() const {
   TaskFolder away = another();
   std::error_code error;
-  // Before the folder moves: SandboxGc may look while it is in neither place.
+  // Reset the age of the sandboxes before the folder is renamed, because a scan by SandboxGc during
+  // the rename can miss the folder in both places.
   for (const std::string& sandbox : needed()) {
     fs::last_write_time(sandbox, fs::file_time_type::clock::now(), error);
   }
   fs::create_directories(fs::path(away.path_).parent_path(), error);
   fs::rename(path_, away.path_, error);
   fault_point("end: folder put away");
-  // If there was no folder, the next task of this name may make one, which must stay.
+  // Return the old path only if the rename failed and the folder still exists. If there was no
+  // folder, a later task of this name may create one, and the caller must not remove that folder.
   return error && exists() ? *this : away;
 }
 

@@ -1,5 +1,6 @@
-// ContainerUsage is what a container uses. The names are those of Mesos' ResourceStatistics; the
-// blkio fields are sums over all disks. Fields that are not measured are empty.
+// ContainerUsage is the measured resource usage of a container. The fields are named as in Mesos'
+// ResourceStatistics, and the blkio fields are sums over all disks. A field that was not measured
+// is empty.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +17,10 @@ namespace meseta {
 
 // The events that the kernel has counted for a container during one sample.
 struct PerfSample {
-  Duration began{};     // The time since 1970.
-  Duration duration{};  // Zero until the first sample is complete.
-  // The keys are the fields of Mesos' PerfStatistics. The two clocks count nanoseconds.
+  Duration began{};     // The time at which the sample began, as a duration since 1970.
+  Duration duration{};  // The length of the sample. It is zero until the first sample is complete.
+  // The count of each event, keyed by its field name in Mesos' PerfStatistics. The values of the
+  // two clock events are in nanoseconds.
   std::map<std::string, std::uint64_t> counts;
 };
 
@@ -52,20 +54,27 @@ struct ContainerUsage {
   Number blkio_write_bytes;
   Number blkio_reads;
   Number blkio_writes;
-  Result<NetworkUsage> network = refuse("not measured");  // visit_fields() leaves it out.
+  // The container's network traffic, or the reason why it was not measured. visit_fields() skips
+  // this field.
+  Result<NetworkUsage> network = refuse("not measured");
   struct Volume {
     PlannedVolume volume;
     std::uint64_t used_bytes = 0;
   };
-  std::vector<Volume> volumes;  // The persistent ones. visit_fields() leaves them out, too.
+  // The usage of the container's persistent volumes. visit_fields() skips this field.
+  std::vector<Volume> volumes;
   std::optional<double> cpus_soft_limit;
-  Number mem_shared_bytes;  // Of `mem_cache_bytes`. visit_fields() leaves it out.
-  // Of a program that starts again in its container. visit_fields() leaves them out.
+  // The part of `mem_cache_bytes` that is shared memory. visit_fields() skips this field.
+  Number mem_shared_bytes;
+  // How often the program was restarted inside its container, and how often it was killed for lack
+  // of memory. They are set only for a program that restarts in its container. visit_fields() skips
+  // both fields.
   Number restarts;
   Number memory_kills;
   Number mem_kmem_usage_bytes;
   Number mem_kmem_tcp_usage_bytes;
-  std::optional<PerfSample> perf;  // visit_fields() leaves it out.
+  // The latest sample of perf events, if any. visit_fields() skips this field.
+  std::optional<PerfSample> perf;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -1,4 +1,5 @@
-// Environment variables as texts of the form `NAME=value`, and as modules see them.
+// These functions convert environment variables between `NAME=value` strings and the name-value
+// pairs that modules use.
 #pragma once
 
 #include <string>
