@@ -22,7 +22,8 @@ namespace meseta {
 
 namespace {
 
-// A command that still runs after this time is stuck, for example because somebody has stopped it.
+// How long a check command may continue after its timeout, or after it was asked to end. A command
+// that runs longer is stuck, for example because it received SIGSTOP, and is killed.
 constexpr Duration kStuck = seconds(5);
 
 void kill_with_children(int pid) {
@@ -111,7 +112,8 @@ void Checks::finish(std::uint64_t number, std::optional<std::int32_t> value) {
   const auto command = commands_.extract(number);
   const Command& its = command.mapped();
   if (its.answer) its.answer(value);
-  if (its.ended) end(its.init, its.ended);  // There may be another.
+  // The container may have more check commands to wait for.
+  if (its.ended) end(its.init, its.ended);
 }
 
 std::map<std::uint64_t, Checks::Command>::iterator Checks::first_of(int init) {

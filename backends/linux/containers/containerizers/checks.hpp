@@ -1,7 +1,8 @@
-// Checks are the health checks and other checks of tasks that run at the moment.
+// Checks runs the health checks and other checks of tasks, and tracks the check commands that are
+// currently running.
 //
-// A command runs in the task's container (init/exec_in_container.hpp), and ends before the
-// container counts as ended.
+// A check command runs in the task's container (init/exec_in_container.hpp). The container does not
+// count as ended until its check commands have ended.
 #pragma once
 
 #include <cstdint>
@@ -21,27 +22,32 @@ namespace meseta {
 
 class Checks {
  public:
-  // `program`: path of meseta-init.
+  // `program` is the path of meseta-init.
   Checks(Reactor& reactor, std::string program) : reactor_(reactor), program_(std::move(program)) {}
 
-  // `init`: pid of the container's init. Calls `answer` once, unless the container ends: within
-  // `timeout` and a moment, or at any time if that is 0. `output`: see
-  // Containerizer::check_quietly(); null: it goes to the task's `stderr`.
+  // Starts `check` for the container whose meseta-init has the pid `init`. Calls `answer` once with
+  // the result, unless the container ends first. The call comes at most a few seconds after
+  // `timeout`, and a timeout of 0 means no limit. `output` receives the check's output as in
+  // Containerizer::check_quietly(). If `output` is null, the output goes to the task's `stderr`.
   void begin(int init, const api::Check& check, Duration timeout,
              const std::shared_ptr<std::string>& output, CheckAnswer answer);
-  // The container has ended. Calls `ended` when none of its commands is left.
+  // Stops the check commands of a container that has ended, and calls `ended` when none of them is
+  // left. `init` is the pid of the container's meseta-init.
   void end(int init, std::function<void()> ended);
-  // The same, but blocks until then.
+  // Stops the check commands of the container whose meseta-init has the pid `init`, and blocks
+  // until they have ended.
   void end_now(int init);
 
  private:
   struct Command {
-    int init = 0;                    // Of its container.
-    Duration timeout;                // 0: none.
-    std::future<Result<int>> start;  // Valid until the command has been started.
+    int init = 0;      // The pid of the meseta-init of the command's container.
+    Duration timeout;  // The check's timeout, or 0 for no limit.
+    // Yields the command's pid. The future is valid until the command has been started.
+    std::future<Result<int>> start;
     int pid = 0;
-    CheckAnswer answer;           // None: the container has ended.
-    std::function<void()> ended;  // Waits for the end of this command.
+    CheckAnswer answer;  // Receives the check's result. It is null if the container has ended.
+    // The callback of end() that is waiting for this command to end, or null.
+    std::function<void()> ended;
   };
 
   void ask_to_end(std::uint64_t number);

@@ -41,7 +41,7 @@ constexpr const char* kConfinedCalls =
     "llistxattr flistxattr removexattr lremovexattr fremovexattr inotify_init inotify_init1 "
     "inotify_add_watch inotify_rm_watch io_setup io_destroy io_submit io_cancel io_getevents "
     "io_pgetevents "
-    // Memory, and what processes share.
+    // Memory and communication between processes.
     "brk mmap munmap mremap mprotect madvise mincore msync mlock mlock2 munlock mlockall "
     "munlockall membarrier memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmdt "
     "shmctl semget semop semtimedop semctl msgget msgsnd msgrcv msgctl mq_open mq_unlink "
@@ -71,7 +71,7 @@ constexpr const char* kConfinedCalls =
     "epoll_pwait2 eventfd eventfd2 socketpair bind listen accept accept4 connect shutdown "
     "getsockname getpeername getsockopt setsockopt sendto sendmsg sendmmsg recvfrom recvmsg "
     "recvmmsg "
-    // The names that some of these calls have for 32-bit x86 programs.
+    // The names that some of the allowed calls have in 32-bit x86 programs.
     "_llseek _newselect chown32 clock_getres_time64 clock_gettime64 clock_nanosleep_time64 "
     "fadvise64_64 fchown32 fcntl64 fstat64 fstatat64 fstatfs64 ftruncate64 futex_time64 getegid32 "
     "geteuid32 getgid32 getgroups32 getresgid32 getresuid32 getuid32 io_pgetevents_time64 ipc "
@@ -91,8 +91,9 @@ std::string allowed_if(const std::string& call, const std::string& comparison, u
          std::to_string(value) + "}]}";
 }
 
-// Other calls seem to be missing. So a C library falls back on older ones, as from clone3 on clone,
-// whose flags a filter can see.
+// Returns the seccomp profile for confined tasks, as JSON. Calls that are not allowed fail with
+// ENOSYS, as if the kernel did not have them. So a C library falls back to older calls, for example
+// from clone3 to clone, whose flags a filter can inspect.
 std::string confined_profile() {
   std::vector<std::string> names;
   std::istringstream list(kConfinedCalls);
@@ -108,13 +109,15 @@ std::string confined_profile() {
          json_array(rules) + "}";
 }
 
-// A 32-bit x86 program can also make a socket with socketcall(2), whose arguments no filter can
-// read. libseccomp then allows every family. These instructions come before its filter, and leave
-// such a program only socket(2).
+// Returns BPF instructions that forbid creating a socket with socketcall(2), so that a 32-bit x86
+// program has to use socket(2). No filter can read the arguments of socketcall(2), so libseccomp
+// would allow every address family through it. These instructions are placed before libseccomp's
+// filter.
 std::string socketcall_filter() {
   constexpr std::uint32_t kSocketcall = 102;
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS;
-  constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;  // Or else skip `jf` instructions.
+  // Continues if the loaded value equals `k`, and otherwise skips `jf` instructions.
+  constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
   constexpr auto kCode = std::to_array<sock_filter>({
       {.code = kLoad, .k = offsetof(seccomp_data, arch)},
       {.code = kIfEqual, .jf = 5, .k = AUDIT_ARCH_I386},
@@ -142,7 +145,8 @@ std::mutex& closing_mutex() {
   return mutex;
 }
 
-// The sticky bit tells open_passage() to leave it so.
+// Returns true if close_folder() has closed `folder` to other users. A closed folder is marked by
+// the sticky bit, which tells open_passage() not to open it again.
 bool is_closed(const std::filesystem::path& folder) {
   struct stat about {};
   return stat(folder.c_str(), &about) == 0 && (about.st_mode & S_ISVTX) != 0;
@@ -153,7 +157,8 @@ Result<void> close_folder(const std::filesystem::path& folder) {
   return refuse("cannot close " + folder.string() + " to other users: " + strerror(errno));
 }
 
-// The folders above a disk are the operator's, so they are only looked at.
+// Returns an error unless one of the folders above the volume's disk can be entered only by root.
+// These folders belong to the operator, so their modes are checked but never changed.
 Result<void> check_disk_is_hidden(const PlannedVolume& volume) {
   const auto above = std::filesystem::path(volume.folder).parent_path();
   for (auto folder = above; folder.has_relative_path(); folder = folder.parent_path()) {
@@ -167,14 +172,17 @@ Result<void> check_disk_is_hidden(const PlannedVolume& volume) {
                              volume.folder + "; mount that disk in a folder with the mode 700"));
 }
 
-// A user of an image can have the number of one of the machine. Only a task without an image
-// reaches its sandbox by the machine's path.
+// Closes the folder above the container's sandbox to the users of the machine. The task's own user
+// keeps access only if the task has no image, because only then does it reach its sandbox by the
+// host path. A user of an image gets no access, since its uid can belong to an unrelated user of
+// the machine.
 Result<void> hide_sandbox(const ContainerConfig& container) {
   const bool passes = container.owner && container.wants.image.empty();
   const auto above = std::filesystem::path(container.sandbox).parent_path();
   const std::scoped_lock lock(closing_mutex());
   if (container.parent.empty()) return passes ? Result<void>() : close_folder(above);
-  // The sandbox of a group is the agent's. That of an executor was dealt with at its start.
+  // The agent owns the sandbox of a task group, so it is closed here. Any other parent sandbox
+  // belongs to a custom executor, and was handled when that executor started.
   const auto group = above.parent_path();
   struct stat about {};
   if (above.filename() != kMemberSandboxes || stat(group.c_str(), &about) != 0 || about.st_uid != 0)
@@ -204,7 +212,8 @@ Result<void> confine(ContainerPlan& plan, std::uint64_t added) {
   TRY(kFilter);
   if (plan.seccomp.empty() && added == 0) plan.seccomp = socketcall_filter() + *kFilter;
   plan.no_new_privileges = true;
-  if (geteuid() != 0) return {};  // Then the task has no capabilities anyway.
+  // Under an agent that is not root, the task has no capabilities anyway.
+  if (geteuid() != 0) return {};
   plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & (confined_capabilities() | added);
   if (plan.capabilities) *plan.capabilities &= *plan.bounding;
   return {};
@@ -215,7 +224,7 @@ Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPla
   namespace fs = std::filesystem;
   using Mount = ContainerPlan::Mount;
   constexpr std::uint64_t kBytesOfMountPoints = 64U << 10U;
-  // The tasks of a group share the sandbox of their executor.
+  // A task of a task group needs its executor's whole sandbox, which the group's tasks share.
   const fs::path own = container.parent.empty() ? container.sandbox : container.parent;
   const fs::path work = container.work;
   std::error_code error;
@@ -223,7 +232,8 @@ Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPla
   if (error) return refuse("cannot find the sandbox " + own.string() + ": " + error.message());
   std::vector<Mount> mounts;
   fs::path hidden;
-  // An operator can have replaced each of these folders by a link to another disk.
+  // Each of these folders is hidden separately if needed, because an operator can have replaced any
+  // of them by a link to another disk.
   for (const fs::path& folder :
        {work.parent_path().filename() == "agents" ? work.parent_path() : work, work,
         work / "slaves"}) {

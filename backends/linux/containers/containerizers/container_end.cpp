@@ -36,14 +36,16 @@ ContainerEnd read_end(const InitFolder& folder, const std::string& sandbox, int 
   ContainerEnd end = status ? end_of(*status) : ContainerEnd();
   end.limitation = isolation.limitation(plan, alarmed);
   if (status) {
-    // Its ports are offered again when the end is known. A failure shows when the rest is removed.
+    // Disconnect the network first, because the container's ports are offered again as soon as its
+    // end is reported. If this fails, the error is reported when the rest of the container is
+    // removed.
     if (disconnect_network(plan) && !plan.cni.networks.empty()) {
-      plan.cni = {};  // So the plugins do not run again.
+      plan.cni = {};  // This prevents the CNI plugins from running a second time.
       static_cast<void>(folder.write_plan(plan));
     }
     return end;
   }
-  // The init was killed, so it could not end the container's other processes.
+  // Without a status, meseta-init was killed and could not stop the container's other processes.
   docker::kill_processes(folder.path());
   end.steps = remove_container(plan);
   if (plan.cgroups.empty()) kill_leftover_processes(sandbox, init);
@@ -52,7 +54,8 @@ ContainerEnd read_end(const InitFolder& folder, const std::string& sandbox, int 
 
 ContainerSteps remove_ended(const TaskFolder& task, const Isolation& isolation) {
   const InitFolder folder(task.path());
-  // Without a status, the container was removed when its end was read, or there never was one.
+  // Steps are reported only if there is a status. Without a status, read_end() has already removed
+  // the container, or the container never existed.
   const bool has_status = folder.status().has_value();
   const ContainerPlan plan = folder.plan();
   ContainerSteps steps = remove_container(plan);

@@ -1,4 +1,5 @@
-// What a Containerizer gets to launch a container, and what it reports about it.
+// This file defines the data that a Containerizer receives to launch a container, and the data that
+// it reports about the container.
 #pragma once
 
 #include <any>
@@ -20,39 +21,44 @@
 
 namespace meseta {
 
-// Whether a containerizer runs a container.
+// Preparation is a containerizer's decision on whether it will run a container.
 struct Preparation {
   enum class Answer : std::uint8_t {
     Accepted,
-    PassedOn,  // It lacks what the task asks for; another containerizer may have it.
-    Refused,   // The task may not have what it asks for, whichever containerizer runs it.
+    // This containerizer lacks a feature that the task asks for. Another containerizer may have it.
+    PassedOn,
+    // The task is not allowed to have what it asks for, so no other containerizer is tried.
+    Refused,
   };
   Answer answer = Answer::Accepted;
-  std::string why;  // Unless accepted.
-  std::any plan;    // For launch().
+  std::string why;  // The reason why the container was not accepted.
+  std::any plan;    // The containerizer's plan for the container, which is passed to launch().
 };
 
 struct ContainerLaunch {
   ContainerConfig container;
   TaskFolder folder;
   api::Command command;
-  // Of the environment, before those that the command sets. The containerizer adds MESOS_SANDBOX
-  // and MESOS_DIRECTORY, the path of the sandbox as the task sees it.
+  // The environment variables of the task, which the command's own variables override. The
+  // containerizer adds MESOS_SANDBOX and MESOS_DIRECTORY, which both hold the path of the sandbox
+  // as the task sees it.
   std::vector<std::string> variables;
   SandboxOptions sandboxes;
-  // None: the container ends with the agent's process.
+  // Survival says how long a container keeps running without an agent. If `survival` is nullopt,
+  // the container ends with the agent's process.
   struct Survival {
-    std::string agent_lock;  // Path of a file that is locked while there is an agent.
-    Duration timeout;        // The container ends when there was no agent for so long.
+    std::string agent_lock;  // The path of a file that is locked as long as an agent is running.
+    Duration timeout;  // The container is stopped when no agent has been running for this long.
   };
   std::optional<Survival> survival;
   SecretFiles secrets;
 };
 
 struct ContainerStatus {
-  std::optional<int> pid;  // Of a process that lives as long as the container, on the host.
-  std::string ip;          // Empty: it has the address of the agent.
-  std::string network;     // The path of its network namespace; empty: it has none of its own.
+  std::optional<int> pid;  // The host pid of a process that lives as long as the container.
+  std::string ip;          // The container's IP address, or empty if it uses the agent's address.
+  // The path of the container's network namespace, or empty if it has no network of its own.
+  std::string network;
   std::vector<api::NetworkStatus> cni;
 };
 
@@ -62,14 +68,15 @@ struct ContainerEnd {
     Signaled,
     Unlaunchable,  // The program never ran.
     Unknown,       // The container ended and left no status.
-    NotFound,      // Nothing is known of a container that should be recovered.
+    NotFound,      // A container should have been recovered, but nothing is known about it.
   };
   How how = How::Unknown;
-  int code = 0;                          // The exit code, or the signal.
-  bool killed = false;                   // The end was asked for.
-  std::string message;                   // Why it could not be launched, or was killed.
-  std::optional<Limitation> limitation;  // The limit by which it had to end.
-  ContainerSteps steps;                  // Already done to remove it.
+  int code = 0;         // The exit code, or the number of the signal that ended the program.
+  bool killed = false;  // True if the container was asked to stop.
+  std::string message;  // The reason why the container could not be launched or was killed.
+  // The exceeded limit for which the container was stopped, if any.
+  std::optional<Limitation> limitation;
+  ContainerSteps steps;  // The steps that have already been taken to remove the container.
 };
 
 }  // namespace meseta

@@ -18,11 +18,14 @@ namespace meseta {
 
 namespace {
 
-constexpr const char* kStuckFile = "/stuck";  // In the network's folder.
+// This file in a network's folder holds the error of a failed removal.
+constexpr const char* kStuckFile = "/stuck";
 
 Result<void> remove_network(const ContainerPlan& plan) {
   const NetworkFolder folder(plan.network.folder);
-  TRY(CniNetworks(plan).remove());  // Its addresses can outlast the folder.
+  // Leave the CNI networks even if the folder is gone, because their address allocations can
+  // outlive the folder.
+  TRY(CniNetworks(plan).remove());
   if (!folder.exists()) return {};
   TRY(private_network::Membership::disconnect(folder.path()));
   TRY(port_mapping::PortMapping::disconnect(folder));

@@ -1,4 +1,4 @@
-// disconnect_network() removes the network of a container, unless others still share it.
+// disconnect_network() removes the network of a container, unless other containers still share it.
 #pragma once
 
 #include <string>
@@ -12,22 +12,26 @@ namespace meseta {
 
 class NetworkMembers;
 
-// It needs no isolator, as the agent may have other flags by now. It also removes a network that is
-// half made or half removed. Refused: the network's folder stays, so that it is found as an orphan.
+// Removes the container's network, even if it is only partly created or partly removed. No isolator
+// is needed, because the agent may have been restarted with other flags. If an error is returned,
+// the network's folder stays, so that it is later found as an orphan.
 [[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan);
 [[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan,
                                               const NetworkMembers& members);
 
-// Those that have a name.
+// Returns the status of the named networks that the container has joined: the private network, or
+// its CNI networks.
 [[nodiscard]] std::vector<api::NetworkStatus> joined_networks(const ContainerPlan& plan);
 
-// Returns the IPv6 address of a running Docker container in the network in which it has the address
-// `ip`. Empty if it has none. `folder` is the folder of its task.
+// Returns the IPv6 address of a running Docker container in the network in which its IPv4 address
+// is `ip`. Returns an empty string if the container has no IPv6 address there. `folder` is the path
+// of the task's folder.
 [[nodiscard]] std::string docker_ip6(const std::string& folder, const std::string& ip);
 
-// Removes the networks that the agent in `work` has made and has no record of.
+// Removes the networks that the agent with the work folder `work` has created, and whose containers
+// it has no record of.
 void disconnect_orphans(const std::string& work);
-// The folders of the networks that disconnect_network() has failed to remove.
+// Returns the folders of the networks that disconnect_network() has failed to remove.
 [[nodiscard]] std::vector<std::string> stuck_networks(const std::string& work);
 
 }  // namespace meseta

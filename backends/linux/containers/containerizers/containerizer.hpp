@@ -4,25 +4,27 @@
 //                   |  wait, check, update, usage, status, kill  |
 //     (next agent) recover --> started ------------------> ended ----> destroy
 //
-// A container has an id (ContainerConfig) and a folder (TaskFolder). The launcher makes the folder
-// before launch(), and the containerizer keeps there what the next agent's process needs.
+// A container has an id (ContainerConfig) and a folder (TaskFolder). The launcher creates the
+// folder before launch(). The containerizer stores there whatever the next agent process needs to
+// recover the container.
 //
-// What every implementation owes:
-//   1. All functions but prepare(), destroy_now() and forget() are called on the reactor's thread
-//      and return at once. What takes long is done in the background or by another daemon.
-//      Callbacks are called on the reactor's thread, after the function that got them has returned.
-//   2. `started` comes at most once, and before `ended`. Each wait() is answered by one `ended`:
-//      when no process of the container is left, or when it could not be launched or recovered.
-//   3. Every function may be called as soon as launch() or recover() has returned, while the
-//      container is still being made. A kill or destroy then ends it as soon as that is possible.
-//   4. A container whose folder says `outlives` goes on without the agent's process. Its end, and
-//      how it ended, can be recovered until it is destroyed.
-//   5. destroy() removes all that was made for the container, and its folder last: as long as
-//      anything is left, the next process must find the folder. It may be called again meanwhile.
-//   6. For a container that is unknown or has ended, all functions but destroy() do nothing but
-//      answer. Only check() does not answer after the end.
-//   7. When the agent's process ends, the reactor no longer runs. launch(), wait() and kill() may
-//      still be called then, each time followed by forget(), which completes them.
+// Every implementation must follow these rules:
+//   1. All functions except prepare(), destroy_now() and forget() are called on the reactor's
+//      thread and return at once. Slow work is done in the background or by another daemon. A
+//      callback is called on the reactor's thread, after the function that took it has returned.
+//   2. `started` is called at most once, and before `ended`. The `ended` of each wait() is called
+//      once: when no process of the container is left, or when the launch or recovery has failed.
+//   3. Every function may be called as soon as launch() or recover() has returned, even while the
+//      container is still being created. kill() and destroy() then stop it as soon as possible.
+//   4. A container whose folder was created with `outlives` keeps running without the agent's
+//      process. Until it is destroyed, recover() can find out whether and how it ended.
+//   5. destroy() removes everything that was created for the container, and the folder last, so
+//      that the next agent process finds the folder as long as anything is left. destroy() may be
+//      called again while it is in progress.
+//   6. For a container that is unknown or has ended, all functions except destroy() only call their
+//      callback. The exception is check(), which does not call back after the container has ended.
+//   7. While the agent's process shuts down, the reactor does not run. launch(), wait() and kill()
+//      may still be called then. Each such call is followed by forget(), which completes it.
 #pragma once
 
 #include <any>
@@ -46,8 +48,9 @@ class Containerizer {
   using Ids = std::vector<std::string>;
 
   struct Callbacks {
-    Callback<const ContainerSteps&> progress;  // Steps of the launch, as soon as they are done.
-    Callback<> started;                        // The task's program runs.
+    // Receives the steps of the launch as soon as they are done.
+    Callback<const ContainerSteps&> progress;
+    Callback<> started;  // Called when the task's program has started.
   };
 
   Containerizer() = default;
@@ -55,62 +58,73 @@ class Containerizer {
   Containerizer& operator=(const Containerizer&) = delete;
   virtual ~Containerizer() = default;
 
-  // As in --containerizers, and in the folders of its containers.
+  // Returns the containerizer's name, as it appears in --containerizers and in task folders.
   [[nodiscard]] virtual std::string_view name() const = 0;
-  // The path of the program that stays with each container, and runs commands in it.
+  // Returns the path of the program that supervises each container and runs commands in it, such as
+  // meseta-init.
   [[nodiscard]] virtual const std::string& init_program() const = 0;
 
-  // Decides whether the container can be run, and how. Changes nothing. Any thread may call it.
+  // Decides whether this containerizer can run the container, and plans how. This function has no
+  // side effects, and any thread may call it.
   [[nodiscard]] virtual Preparation prepare(const ContainerConfig& container) const = 0;
-  // `plan`: of the Preparation that accepted the container.
+  // Starts the container. `plan` comes from the Preparation that accepted the container.
   virtual void launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) = 0;
-  // Takes over the container that an earlier process launched.
+  // Takes over the container that an earlier agent process has launched with this task folder.
   virtual void recover(const TaskFolder& folder, Callbacks callbacks) = 0;
 
-  // Several may wait, from when launch() or recover() has returned until the container has ended.
+  // Calls `ended` when the container has ended. Several callers may wait for the same container, at
+  // any time from the return of launch() or recover() until the container's end.
   virtual void wait(const std::string& id, Callback<const ContainerEnd&> ended) = 0;
-  // Gives the container other resources. Of several updates the last one counts.
+  // Changes the resources of the container. If there are several updates, the last one wins.
   virtual void update(const std::string& id, const ContainerConfig& resources) = 0;
-  // For each id. None: the container is unknown, or there is no process of it yet.
+  // Calls `done` with the resource usage of each container in `ids`. An entry is nullopt if the
+  // container is unknown or has no process yet.
   virtual void usage(const Ids& ids, Callback<std::vector<std::optional<ContainerUsage>>> done) = 0;
-  // The same, but it need not measure disks and networks, which cost the most.
+  // Works like usage(), but may skip disks and networks, which are the most expensive to measure.
   virtual void cheap_usage(const Ids& ids,
                            Callback<std::vector<std::optional<ContainerUsage>>> done) {
     usage(ids, std::move(done));
   }
   virtual void status(const Ids& ids,
                       Callback<std::vector<std::optional<ContainerStatus>>> done) = 0;
-  // Of status(), if it is known at once.
+  // Returns what status() would report for the container if that is known without waiting, and
+  // nullopt otherwise.
   [[nodiscard]] virtual std::optional<ContainerStatus> known_status(
       const std::string& /*id*/) const {
     return std::nullopt;
   }
-  // Answers within `timeout` (0: no limit), but not after the container has ended. None: the check
-  // got no answer, or the container is unknown. A command runs in the container, and ends before
-  // the container counts as ended.
+  // Runs `check` for the container and calls `answer` with the result within `timeout`, where 0
+  // means no limit. `answer` is not called after the container has ended. The result is nullopt if
+  // the check got no answer or the container is unknown. A check command runs inside the container,
+  // and the container does not count as ended until the command has ended.
   virtual void check(const std::string& id, const api::Check& check, Duration timeout,
                      Callback<std::optional<std::int32_t>> answer) = 0;
-  // The same, but the task's files get no output. Before the answer, `output` gets the end of what
-  // a command has written, or the beginning of the body of an HTTP answer that is an error.
+  // Works like check(), but writes nothing to the task's output files. Instead, before `answer` is
+  // called, `output` receives the end of the command's output, or the beginning of the body of an
+  // HTTP error response.
   virtual void check_quietly(const std::string& id, const api::Check& asked, Duration timeout,
                              const std::shared_ptr<std::string>& /*output*/,
                              Callback<std::optional<std::int32_t>> answer) {
     check(id, asked, timeout, std::move(answer));
   }
 
-  // Asks the container to end, and ends it after `grace`, also if the agent is gone by then.
+  // Asks the container to stop, and kills it after `grace`, even if the agent is not running by
+  // then.
   virtual void kill(const std::string& id, Duration grace) = 0;
-  // Ends the container if it still runs (`ended` comes first), and removes all that is left of it.
+  // Kills the container if it still runs, removes everything that is left of it, and then calls
+  // `done`. The `ended` callbacks of wait() are called before `done`.
   virtual void destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) = 0;
 
-  // When an agent's process begins or ends there is no reactor that could call back. Blocks until
-  // the container is destroyed. Any thread may call it, of a container that is forgotten.
+  // Destroys the container and blocks until that is done. This function is for the startup and
+  // shutdown of the agent's process, when no reactor runs that could call back. Any thread may call
+  // it, but only for a container that the containerizer does not track, for example after forget().
   virtual void destroy_now(const TaskFolder& folder) const = 0;
-  // Removes containers of the agent in `work` that have no folder any more, because they could not
-  // be removed with it. Any thread may call it.
+  // Removes the containers of the agent in `work` that have no task folder, because their removal
+  // failed when the folder was removed. Any thread may call this function.
   virtual void sweep(const std::string& /*work*/) const {}
-  // The agent's process ends, so no callback is called from now on. The container goes on, and a
-  // launch that has begun is completed. Returns when the next process could recover the container.
+  // Stops tracking the container because the agent's process is ending. No callback is called
+  // afterwards. The container keeps running, and a launch that has begun is completed. Returns when
+  // the next agent process would be able to recover the container.
   virtual void forget(const std::string& id) = 0;
 };
 

@@ -28,7 +28,8 @@ constexpr std::array kNames{kMesos, "process", kDocker};
 constexpr const char* kExpected =
     "expected some of mesos, process and docker, or modules that --modules loads";
 
-// The path of another program that is installed beside meseta-init.
+// Returns the path of the program `name`, which is installed in the same folder as meseta-init
+// (`init`).
 std::string beside(const std::string& init, const char* name) {
   return init.substr(0, init.rfind('/') + 1) + name;
 }
@@ -48,7 +49,9 @@ api::fields::Column column_of(const Containerizer& containerizer) {
   return api::fields::column_named(containerizer.name());
 }
 
-// If not, it says so itself, and the other fields do not matter.
+// Returns true if the containerizer handles the container's type, Docker or not. For the wrong
+// type, the containerizer's own prepare() reports the mismatch, and the task's other fields do not
+// matter.
 bool runs_type(const Containerizer& containerizer, const api::Container& wants) {
   return (containerizer.name() == kDocker) == (wants.type == api::Container::Type::Docker);
 }
@@ -60,7 +63,8 @@ Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig
     return {.answer = Preparation::Answer::PassedOn, .why = met.error().message};
   }
   Preparation preparation = containerizer.prepare(container);
-  // The task was passed on for lack of an isolator, and --isolation alone would not help.
+  // The `process` containerizer passed the task on because an isolator is missing. Adding the
+  // isolator to --isolation would not be enough, so the message also names the containerizer.
   if (column == api::fields::Column::Process &&
       preparation.answer == Preparation::Answer::PassedOn &&
       check_beyond_isolators(container.wants)) {
@@ -69,7 +73,8 @@ Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig
   return preparation;
 }
 
-// A task of a group that sets the field asks for the namespace of its executor, not of the agent.
+// Returns an error if the container asks for the agent's PID namespace. A task of a task group may
+// set `share_pid_namespace`, because it then asks for its executor's namespace.
 Result<void> check_leaves_agent_pid_namespace(const ContainerConfig& container) {
   const auto not_allowed = [](const std::string& field) {
     return refuse(field +
@@ -79,7 +84,8 @@ Result<void> check_leaves_agent_pid_namespace(const ContainerConfig& container) 
   if (container.wants.share_pid_namespace && container.parent.empty())
     return not_allowed("container.linux_info.share_pid_namespace");
   for (const auto& [name, value] : container.wants.docker.parameters) {
-    // The value can also name another container, which can have the namespace of the agent.
+    // Any value is refused, because it can also name another container, which may be in the agent's
+    // PID namespace.
     if (name == "pid" && !value.empty()) return not_allowed("container.docker.parameters: 'pid'");
   }
   return {};
@@ -125,7 +131,8 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   IsolationOptions own = options;
   if (own.logins.empty()) own.logins = docker.config;
   TRY(check_capabilities(isolated ? isolation : "", options));
-  // A module after `mesos` is there for the tasks that --isolation cannot serve.
+  // A module that is listed after `mesos` is meant for the tasks that the isolators of --isolation
+  // cannot serve. So by default `mesos` then adds no isolators on request.
   const auto is_module = [&](const auto& name) { return options.containerizers.contains(name); };
   const bool yields =
       std::any_of(std::find(tried.begin(), tried.end(), kMesos), tried.end(), is_module);
@@ -195,7 +202,9 @@ const Containerizer* Containerizers::foresee(const ContainerConfig& container,
                                              const api::fields::UnmetFields& fields) const {
   using api::fields::Column;
   const Containerizer* module = nullptr;
-  const Containerizer* linking = nullptr;  // Some volumes become links when there is a sandbox.
+  // The fallback for a container with volumes. A containerizer that cannot mount volumes may still
+  // accept it, because some volumes become symbolic links once the sandbox exists.
+  const Containerizer* linking = nullptr;
   for (const Containerizer* const each : tried_) {
     const Column column = column_of(*each);
     if (!runs_type(*each, container.wants) || !fields.check(column)) continue;
@@ -203,7 +212,8 @@ const Containerizer* Containerizers::foresee(const ContainerConfig& container,
     if (column == Column::Mesos && !of_mesos_->check(container.wants)) continue;
     if (column == Column::Process && !of_process_->check(container.wants)) continue;
     if (column != Column::Module) return module == nullptr ? each : nullptr;
-    module = each;  // All modules have the same warnings.
+    // It does not matter which module is chosen, because all modules give the same warnings.
+    module = each;
   }
   return module == nullptr ? linking : module;
 }
@@ -230,8 +240,9 @@ Containerizer& Containerizers::of(const TaskFolder& folder) const {
   return named(folder.containerizer());
 }
 
-// `mesos` can also recover the containers of an earlier version, which have no name, and those of a
-// module that is no longer loaded.
+// Returns the containerizer called `name`, or `mesos` if there is no such containerizer. `mesos`
+// can recover the containers of an earlier version, which recorded no name, and the containers of a
+// module that is not loaded any more.
 Containerizer& Containerizers::named(const std::string& name) const {
   const auto found = std::find_if(all_.begin(), all_.end(),
                                   [&](const auto& each) { return each->name() == name; });

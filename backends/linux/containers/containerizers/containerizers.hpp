@@ -5,10 +5,11 @@
 //     docker     by the Docker engine, for tasks that ask for it
 //     a module   by a command that the module chooses
 //
-// A containerizer that lacks what a task asks for passes it on to the next. What it refuses for
-// another reason is refused: the next would run the task with less isolation.
+// A containerizer that lacks a feature that a task asks for passes the task on to the next
+// containerizer. If it refuses the task for another reason, the launch fails, because the next
+// containerizer would run the task with less isolation.
 //
-// All of them are there for recovery, also those that run no new tasks.
+// All containerizers are available for recovery, including those that run no new tasks.
 #pragma once
 
 #include <any>
@@ -32,16 +33,18 @@ struct Abilities;
 
 class Containerizers {
  public:
-  // `init`: path of meseta-init.
+  // A Factory creates the containerizers of one agent. `init` is the path of meseta-init.
   using Factory = std::function<std::shared_ptr<Containerizers>(Reactor&, const std::string& init)>;
 
-  // `names` as in `mesos,process`; `isolation` as in Isolation::make(). Checks all of it, so that
-  // the factory cannot fail.
+  // Checks the configuration and returns a factory, which then cannot fail. `names` lists the
+  // containerizers, as in `mesos,process`. `isolation` lists the isolators, as for
+  // Isolation::make().
   [[nodiscard]] static Result<Factory> make(std::string_view names, std::string_view isolation,
                                             const IsolationOptions& options,
                                             const DockerOptions& docker = {});
   [[nodiscard]] static Factory plain_processes();
-  // Refused: `names` has `docker`, and this installation is without that part.
+  // Returns an error if `names` includes `docker`, but meseta-docker is not installed next to
+  // `init`, the path of meseta-init.
   [[nodiscard]] static Result<void> check_programs(const std::string& names,
                                                    const std::string& init);
 
@@ -49,24 +52,28 @@ class Containerizers {
     Containerizer* containerizer = nullptr;
     std::any plan;
   };
-  // Refused: says why each containerizer did not take it. Any thread may call it.
+  // Returns the first containerizer that accepts the container, with its plan. If none accepts, the
+  // error lists the reason of each containerizer that was tried. Any thread may call this function.
   [[nodiscard]] Result<Accepted> prepare(const ContainerConfig& container,
                                          const api::fields::UnmetFields& fields = {}) const;
-  // The containerizer that prepare() will choose, if any. Null: a module decides.
+  // Predicts which containerizer prepare() will choose. Returns null if no containerizer fits, or
+  // if the choice depends on the decision of a module.
   [[nodiscard]] const Containerizer* foresee(const ContainerConfig& container,
                                              const api::fields::UnmetFields& fields) const;
-  // About what the container asks for and `chosen` ignores. It needs no sandbox.
+  // Returns a warning for each thing that the container asks for and that `chosen` ignores. The
+  // container does not need to have a sandbox yet.
   [[nodiscard]] std::vector<std::string> warnings(const Containerizer& chosen,
                                                   const ContainerConfig& container,
                                                   const api::fields::UnmetFields& fields) const;
   [[nodiscard]] services::Abilities abilities() const;
-  // The one that runs the container of that folder.
+  // Returns the containerizer that runs the container recorded in `folder`.
   [[nodiscard]] Containerizer& of(const TaskFolder& folder) const;
-  // See Containerizer::sweep(). Without the Docker engine it has nothing to do.
+  // Returns true if sweep() has anything to do, which is only the case if the `docker`
+  // containerizer is enabled. See Containerizer::sweep().
   [[nodiscard]] bool sweeps() const { return sweeps_; }
   void sweep(const std::string& work) const;
   [[nodiscard]] const NamedVolumeOptions& named_volumes() const { return named_volumes_; }
-  // What tasks ask for that describe no container.
+  // Returns the container description for tasks that have none of their own.
   [[nodiscard]] const api::Container& default_container() const { return default_container_; }
 
  private:

@@ -11,8 +11,9 @@ namespace meseta {
 
 namespace {
 
-// The program runs as the user of the task, who can read its environment. So it gets only variables
-// that say where things are, and none with a key.
+// Adds the arguments that tell meseta-fetch how to run `hadoop`. `hadoop` runs as the task's user,
+// who can read its environment. So it gets only variables that hold paths, and no variables with
+// credentials.
 void add_hadoop(std::string home, std::vector<std::string>& arguments) {
   const char* const usual_home = std::getenv("HADOOP_HOME");
   if (home.empty() && usual_home != nullptr) home = usual_home;
@@ -32,7 +33,8 @@ void add_hadoop(std::string home, std::vector<std::string>& arguments) {
 // Returns the absolute path for a relative URI that stays below `home`. Any other URI is returned
 // unchanged, and the fetcher refuses it if it is relative.
 std::string resolve_relative_uri(const std::string& home, const std::string& uri) {
-  const std::size_t start = uri.find_first_not_of(" \t\r\n");  // The fetcher skips these, too.
+  // The fetcher also skips leading whitespace.
+  const std::size_t start = uri.find_first_not_of(" \t\r\n");
   if (home.empty() || start == std::string::npos) return uri;
   const std::string path = uri.substr(start, uri.find("#sha256=") - start);
   if (path.empty() || path.starts_with('/') || path.find("://") != std::string::npos ||

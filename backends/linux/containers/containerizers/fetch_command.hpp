@@ -1,4 +1,5 @@
-// The command that brings a task's files into its sandbox, before its program runs.
+// fetch_command() builds the command that fetches a task's files into its sandbox before the task's
+// program starts.
 #pragma once
 
 #include <optional>
@@ -11,9 +12,10 @@
 
 namespace meseta {
 
-// Program and arguments, to be run in the sandbox on the host as `owner`; empty: there are no
-// files. `programs`: the folder of meseta-fetch, with a slash. Makes the owner's folder in the
-// cache.
+// Returns the program and arguments that fetch `files`, or an empty list if there are no files. The
+// command must run on the host, in the sandbox, as `owner`. `programs` is the folder of
+// meseta-fetch, with a trailing slash. If a file is to be cached, this function also creates the
+// owner's folder in the fetch cache.
 [[nodiscard]] std::vector<std::string> fetch_command(const std::string& programs,
                                                      const std::vector<api::Command::File>& files,
                                                      const SandboxOptions& sandboxes,

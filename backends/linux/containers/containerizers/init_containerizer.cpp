@@ -22,11 +22,13 @@ namespace meseta {
 
 namespace {
 
-// An init that still runs after this time is stuck, for example because somebody has stopped it. It
-// is killed, and this process ends its container.
+// How long meseta-init may take beyond the expected time, for example after the grace period of a
+// kill. A meseta-init that takes longer is stuck, perhaps because it received SIGSTOP. It is
+// killed, and the agent then stops the container itself.
 constexpr Duration kPatience = seconds(5);
 
-// For an init that is stuck before it has written its pid. The folder is its first argument.
+// Kills a meseta-init that is stuck and has not written its pid yet. The process is found by its
+// first argument, which is the path of `folder`.
 void kill_init_of(const InitFolder& folder) {
   const std::string argument = '\0' + folder.path() + '\0';
   for (const auto& [pid, process] : read_processes()) {
@@ -35,7 +37,8 @@ void kill_init_of(const InitFolder& folder) {
   }
 }
 
-// The init writes its pid soon after it has locked the folder. None: it has ended.
+// Waits for the pid that meseta-init writes to `folder` soon after its start. Returns nullopt if
+// meseta-init has ended.
 std::optional<int> await_pid(const InitFolder& folder) {
   const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kPatience.ns);
   while (folder.attended()) {
@@ -46,7 +49,8 @@ std::optional<int> await_pid(const InitFolder& folder) {
   return std::nullopt;
 }
 
-// The init sees to the grace, also if this process is gone by then.
+// Tells the meseta-init `pid` to stop its container. meseta-init enforces the grace period itself,
+// even if the agent has exited by then.
 void ask_to_end(int pid, Duration grace) {
   constexpr std::int64_t kMost = std::numeric_limits<int>::max();
   const sigval span{.sival_int = static_cast<int>(std::min(grace / milliseconds(1), kMost))};
@@ -56,9 +60,10 @@ void ask_to_end(int pid, Duration grace) {
 
 }  // namespace
 
-// The task can already run, and its executor can report that, while the thread that has started the
-// init still waits for a processor. The init writes its pid before it starts the task. The pid in a
-// recovered folder is not used here, because that process may have ended long ago.
+// While the launch is in progress, the pid is read from the folder. The task can already be
+// running, and its executor can report that, while the thread that has started meseta-init is still
+// waiting for a CPU. meseta-init writes its pid before it starts the task. The pid in a recovered
+// folder is not used here, because that process may have ended long ago.
 int InitContainerizer::Container::visible_pid() const {
   return init.valid() && !recovered ? folder.pid().value_or(0) : pid;
 }
@@ -91,7 +96,8 @@ void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
                       .sandbox = folder.sandbox(),
                       .callbacks = std::move(callbacks),
                       .steps = std::make_shared<ContainerSteps>()};
-  // The agent may tell the master about the task before the init is found.
+  // Read the addresses at once, because the agent may report the task to the master before
+  // meseta-init is found.
   container.recovered = true;
   container.ip = its.address();
   container.ip6 = docker_ip6(its.path(), container.ip);
@@ -131,7 +137,8 @@ void InitContainerizer::begun(const std::string& id) {
   watch(id, init->pid);
 }
 
-// An init that an earlier process has started may still be pulling the image.
+// Polls until the program of a recovered container has started. The container's meseta-init may
+// still be pulling the image.
 void InitContainerizer::await_program(const std::string& id, int pid) {
   Container* const its = find(id, pid);
   if (its == nullptr) return;
@@ -152,7 +159,8 @@ void InitContainerizer::read_report(const std::string& id, int report) {
   });
 }
 
-// The program of such a container waits until it is connected.
+// Connects a Docker container to the private network in the background. The container's program
+// waits until that is done.
 void InitContainerizer::connect_docker(const std::string& id, Container& its) {
   const auto connected = std::make_shared<Result<void>>();
   reactor_.run_in_background(
@@ -189,7 +197,8 @@ InitContainerizer::Container* InitContainerizer::find(const std::string& id, int
   return found != containers_.end() && found->second.pid == pid ? &found->second : nullptr;
 }
 
-// Some limits do not end the container by themselves.
+// Starts watching the limits that do not stop the container by themselves, and stops the container
+// when it exceeds one of them.
 void InitContainerizer::watch_limits(const std::string& id, Container& its) {
   const ContainerPlan plan = its.folder.plan();
   const int pid = its.pid;
@@ -205,10 +214,12 @@ void InitContainerizer::watch_limits(const std::string& id, Container& its) {
     ::kill(pid, SIGQUIT);
   };
   reactor_.read_once(alarm, [passed](std::string_view) { passed(); });
-  if (isolation_->limitation(plan, false)) passed();  // Before the alarm was set.
+  // The container may have exceeded the limit before the alarm was set up.
+  if (isolation_->limitation(plan, false)) passed();
 }
 
-// Others have to be looked for.
+// Every `interval`, checks the limits that can only be detected by polling, such as disk usage.
+// Stops the container if it has exceeded one of them.
 void InitContainerizer::inspect(const std::string& id, int pid, Duration interval) {
   reactor_.after(interval, [this, id, pid, interval] {
     const Container* const container = find(id, pid);
@@ -240,10 +251,13 @@ void InitContainerizer::watch_ports(const std::string& id, const Container& its)
 }
 
 void InitContainerizer::watch(const std::string& id, int pid) {
-  // Its checks are part of the container. The pid stays taken until they have ended, too.
+  // Check commands count as part of the container. meseta-init is reaped only after they have
+  // ended, so that its pid cannot be reused before then.
   reactor_.when_exited(pid, [this, id, pid] {
     checks_.end(pid, [this, id, pid] {
-      waitpid(pid, nullptr, WNOHANG);  // It is no child of this process if it was recovered.
+      // This call fails harmlessly for a recovered meseta-init, which is not a child of this
+      // process.
+      waitpid(pid, nullptr, WNOHANG);
       Container* const its = find(id, pid);
       if (its == nullptr) return;
       its->over = true;
@@ -252,10 +266,12 @@ void InitContainerizer::watch(const std::string& id, int pid) {
   });
 }
 
-// `seen`: this process has seen the init. Otherwise there may never have been a container.
+// Reads how the container ended, and reports that to all callers of wait(). `seen` is true if this
+// process has seen meseta-init running. If it is false, the container may never have existed.
 void InitContainerizer::ended(const std::string& id, bool seen) {
   Container& its = containers_.at(id);
-  const int init = std::exchange(its.pid, 0);  // The number may soon be that of another process.
+  // Forget the pid, because another process may soon reuse it.
+  const int init = std::exchange(its.pid, 0);
   ports_.remove(init);
   const auto end = std::make_shared<ContainerEnd>();
   reactor_.run_in_background(
@@ -290,13 +306,14 @@ void InitContainerizer::wait(const std::string& id, Callback<const ContainerEnd&
 void InitContainerizer::update(const std::string& id, const ContainerConfig& resources) {
   const auto found = containers_.find(id);
   if (found == containers_.end()) return;
-  // Its folder is read and written at once, as another container may soon have the path.
+  // Read and write the plan synchronously, because the folder's path may soon belong to another
+  // container.
   const InitFolder& folder = found->second.folder;
   const ContainerPlan before = folder.plan();
   ContainerPlan plan = before;
   if (!plan.disk_folder.empty()) plan.disk_max = static_cast<std::uint64_t>(resources.disk_bytes);
   if (!plan.network.ports.empty()) plan_network_resources(resources, plan.network);
-  // If the disk is full, the limit of the sandbox stays as it was.
+  // If the write fails because the disk is full, the sandbox keeps its previous limit.
   if (plan != before) static_cast<void>(folder.write_plan(plan));
   if (!plan.devices.empty()) update_cards(id, resources);
   reconnect(id, found->second.pid, plan);
@@ -321,8 +338,8 @@ void InitContainerizer::reconnect(const std::string& id, int pid, const Containe
       });
 }
 
-// Not in the background: the executor gets its new task next, and another task may get the old
-// card.
+// The cards are changed synchronously, because the executor receives its new task right afterwards,
+// and another task may get the card that was released.
 void InitContainerizer::update_cards(const std::string& id, const ContainerConfig& resources) {
   const auto found = containers_.find(id);
   if (found == containers_.end() || found->second.over) return;
@@ -387,7 +404,8 @@ void InitContainerizer::check_quietly(const std::string& id, const api::Check& c
   if (known && found->second.over) return;
   const int pid = known ? found->second.pid : 0;
   if (pid == 0) return reactor_.after({}, [answer = std::move(answer)] { answer(std::nullopt); });
-  // The ports of a container that has ended are closed, which must not make it unhealthy.
+  // The answer is dropped if the container has ended in the meantime. Its ports are closed then,
+  // and that must not make the task unhealthy.
   api::Check its = check;
   its.host = found->second.ip;
   if (!found->second.cni.empty()) its.network = found->second.network;
@@ -408,7 +426,8 @@ void InitContainerizer::kill(const std::string& id, Duration grace) {
     });
   }
   std::optional<Duration>& known = found->second.grace;
-  known = std::min(known.value_or(grace), grace);  // As the init does: see Grace.
+  // The shortest grace period wins, as it does in meseta-init (see Grace).
+  known = std::min(known.value_or(grace), grace);
 }
 
 void InitContainerizer::destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) {

@@ -1,7 +1,8 @@
 // InitContainerizer runs each container under a meseta-init of its own.
 //
-// It is both `mesos`, with the isolators of --isolation, and `process`, with none. The init stays
-// with the container from its first to its last process, and writes down how it ended.
+// This class implements both the containerizer `mesos`, which uses the isolators of --isolation,
+// and `process`, which uses no isolators. meseta-init supervises the container from its first to
+// its last process, and records how the container ended.
 #pragma once
 
 #include <future>
@@ -23,7 +24,8 @@ namespace meseta {
 
 class InitContainerizer : public Containerizer {
  public:
-  // `init`: path of meseta-init. The reactor must outlive this, and not run when this is gone.
+  // `init` is the path of meseta-init. The reactor must outlive this object, and must not run after
+  // this object is destroyed.
   InitContainerizer(Reactor& reactor, std::string name, std::string init,
                     std::shared_ptr<const Isolation> isolation)
       : reactor_(reactor),
@@ -54,7 +56,8 @@ class InitContainerizer : public Containerizer {
   void forget(const std::string& id) override;
 
  protected:
-  // Ends the container if it would keep other cards than these.
+  // Gives the container the GPU cards in `resources`. If its cards cannot be changed, the container
+  // is killed.
   void update_cards(const std::string& id, const ContainerConfig& resources);
 
  private:
@@ -66,29 +69,41 @@ class InitContainerizer : public Containerizer {
     InitFolder folder;
     std::string sandbox;
     Callbacks callbacks;
-    std::shared_ptr<ContainerSteps> steps;  // Taken by the thread that starts the init.
-    std::future<Found> init;                // Valid until the reactor's thread has its result.
-    int pid = 0;                            // Of the init; 0: not known yet, or ended.
-    std::string ip;                         // Empty: that of the agent.
-    std::string ip6;                        // Set for a Docker container that has one beside `ip`.
-    std::string network;                    // See ContainerStatus.
-    std::vector<api::NetworkStatus> cni;    // The networks that it has joined.
-    bool reporting = false;                 // The report pipe has not been read yet.
-    bool over = false;                      // The init has ended.
-    std::optional<Duration> grace;          // Of a kill that came before the pid was known.
-    bool alarmed = false;                   // It passed a limit that Isolator::alarm() told of.
-    std::optional<Limitation> limitation;   // Found by an inspection.
-    std::shared_ptr<const void> counts;     // See Isolator::count().
+    // The launch steps, recorded by the thread that starts meseta-init.
+    std::shared_ptr<ContainerSteps> steps;
+    // The result of starting or finding meseta-init. The future is valid until the reactor's thread
+    // has taken the result.
+    std::future<Found> init;
+    // The pid of meseta-init, or 0 if the pid is not known yet or meseta-init has ended.
+    int pid = 0;
+    std::string ip;   // The container's IP address, or empty if it uses the agent's address.
+    std::string ip6;  // The IPv6 address of a Docker container that has one in addition to `ip`.
+    // The path of the container's network namespace, or empty if it has no network of its own.
+    std::string network;
+    std::vector<api::NetworkStatus> cni;  // The named networks that the container has joined.
+    bool reporting = false;               // True while the report pipe has not been read yet.
+    bool over = false;                    // True if meseta-init has ended.
+    // The grace period of a kill() that was called before the pid was known.
+    std::optional<Duration> grace;
+    // True if the descriptor from Isolator::alarm() has signaled that the container exceeded a
+    // limit.
+    bool alarmed = false;
+    // The reason for which this containerizer has stopped the container, such as a limit that an
+    // inspection found exceeded.
+    std::optional<Limitation> limitation;
+    // Keeps the counting of perf events alive. See Isolator::count().
+    std::shared_ptr<const void> counts;
     std::vector<Callback<const ContainerEnd&>> waiting;
     std::string private_address;
-    bool connected = false;  // By connect_docker().
-    bool recovered = false;  // True if an earlier process has launched the container.
+    bool connected = false;  // True once connect_docker() has finished for this container.
+    bool recovered = false;  // True if an earlier agent process has launched the container.
 
-    // Returns the pid of the init, or 0 if there is no init yet or it has ended.
+    // Returns the pid of meseta-init, or 0 if meseta-init has not started yet or has ended.
     [[nodiscard]] int visible_pid() const;
   };
 
-  // Finds or starts the init in the background.
+  // Starts tracking `container`, and runs `find_init` in the background to start or find its
+  // meseta-init.
   void begin(const std::string& id, Container container, std::function<Found()> find_init);
   void begun(const std::string& id);
   void read_report(const std::string& id, int report);
@@ -102,15 +117,16 @@ class InitContainerizer : public Containerizer {
   void inspect(const std::string& id, int pid, Duration interval);
   void ended(const std::string& id, bool seen);
   void finish(const std::string& id, const ContainerEnd& end);
-  // Null: the container is unknown, or that process is no longer its init.
+  // Returns the container `id`, or null if it is unknown or `pid` is not the current pid of its
+  // meseta-init.
   [[nodiscard]] Container* find(const std::string& id, int pid);
 
   Reactor& reactor_;
   std::string name_;
   std::string init_;
   std::shared_ptr<const Isolation> isolation_;
-  std::map<std::string, Container> containers_;  // By id, until they have ended.
-  // Callbacks of destroy(), by id.
+  std::map<std::string, Container> containers_;  // The containers that have not ended yet, by id.
+  // The callbacks of the destroy() calls that are in progress, by container id.
   std::map<std::string, std::vector<Callback<const ContainerSteps&>>> removing_;
   Checks checks_{reactor_, init_};
   PortWatch ports_{reactor_, isolation_->listening_ports()};

@@ -34,41 +34,48 @@ namespace meseta {
 
 namespace {
 
-// The open files that an init begins with.
+// InitFiles are the open files that meseta-init inherits.
 struct InitFiles {
-  Descriptor output;  // `stdout` of the task.
-  Descriptor errors;  // `stderr` of the task.
-  Descriptor report;  // The others: see init_protocol.hpp.
+  Descriptor output;  // The task's `stdout` file.
+  Descriptor errors;  // The task's `stderr` file.
+  // The write end of the report pipe. init_protocol.hpp describes this descriptor and the following
+  // ones.
+  Descriptor report;
   Descriptor lock;
   Descriptor output_times;
   Descriptor error_times;
 
-  // Without `report` and `lock` the agent would never know of the init.
+  // Returns true if all descriptors are open. meseta-init must not start otherwise, because without
+  // `report` and `lock` the agent could not track it.
   [[nodiscard]] bool complete() const {
     return std::min({output.get(), errors.get(), report.get(), lock.get(), output_times.get(),
                      error_times.get()}) >= 0;
   }
 };
 
-// A copy above the descriptors that an init expects, so that moving one there closes no other.
+// Duplicates `file` to a number above the descriptors that meseta-init expects. Moving one file to
+// its expected number then cannot close another file.
 Descriptor moved_up(const Descriptor& file) {
   return Descriptor(fcntl(file.get(), F_DUPFD_CLOEXEC, 10));
 }
 
-// Makes a file for the output of a task. It belongs to the task's user.
+// Creates the output file `name` in the sandbox. The file belongs to the task's user.
 Result<Descriptor> make_output(const ContainerConfig& container, const char* name) {
   const std::string path = container.sandbox + "/" + name;
-  // The sandbox is new: a file or link that is already there was put there by another process.
+  // Fail if the file exists. The sandbox is new, so an existing file or link was put there by
+  // another process.
   constexpr int kAppend = O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_NOFOLLOW | O_CLOEXEC;
   const Descriptor file(open(path.c_str(), kAppend, 0644));
   const std::optional<Owner>& owner = container.owner;
-  // By its descriptor: the user may have put something else at the path by now.
+  // Change the owner through the descriptor, because the user may already have replaced the file at
+  // that path.
   const bool made = file.get() >= 0 && (!owner || fchown(file.get(), owner->uid, owner->gid) == 0);
   if (!made) return refuse("cannot make " + path + ": " + strerror(errno));
   return moved_up(file);
 }
 
-// A task runs also if there is no room for the times of its output.
+// Creates the file for the timestamps of the output file `name`. Falls back to /dev/null, so that
+// the task still runs if the disk is full.
 Descriptor make_times(const ContainerConfig& container, const char* name) {
   constexpr int kAppend = O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_NOFOLLOW | O_CLOEXEC;
   const Descriptor file(open(times_path(container.sandbox, name).c_str(), kAppend, 0600));
@@ -87,7 +94,8 @@ void hand_over(const std::string& sandbox, const InitFiles& files, Spawn& spawn)
   posix_spawn_file_actions_adddup2(actions, files.error_times.get(), init_protocol::kErrorTimes);
 }
 
-// Of several variables with the same name only the last, which is that of the task.
+// Removes duplicate environment variables. For each name the last variable is kept, which is the
+// one that the task has set.
 std::vector<std::string> without_repetitions(std::vector<std::string> variables) {
   std::set<std::string> names;
   std::vector<std::string> kept;
@@ -100,7 +108,7 @@ std::vector<std::string> without_repetitions(std::vector<std::string> variables)
   return kept;
 }
 
-// `inside`: path of the sandbox as the task sees it.
+// Returns the task's environment. `inside` is the path of the sandbox as the task sees it.
 std::vector<std::string> environment_of(const ContainerLaunch& launch, const std::string& inside) {
   std::vector<std::string> all = launch.variables;
   all.insert(all.end(), {"MESOS_SANDBOX=" + inside, "MESOS_DIRECTORY=" + inside});
@@ -112,7 +120,7 @@ void add_download_variables(std::vector<std::string>& variables) {
   for (const char* const name : kDownloadVariables) {
     const char* const value = std::getenv(name);
     if (value == nullptr || *value == '\0') continue;
-    // A relative path would lead into the sandbox.
+    // Make paths absolute, because a relative path would be resolved in the sandbox.
     const bool is_path = std::string_view(name).starts_with("SSL_");
     std::error_code error;
     variables.push_back(std::string(name) + "=" +
@@ -126,7 +134,8 @@ Result<void> InitStart::write_plan() {
   const InitFolder folder(launch.folder.path());
   TRY(folder.reserve_status());
   const std::string programs = init.substr(0, init.rfind('/') + 1);
-  if (launch.container.wants.confined) plan.no_new_privileges = true;  // Also for Docker's fetcher.
+  // This is also set for a Docker container, where it applies to the fetcher.
+  if (launch.container.wants.confined) plan.no_new_privileges = true;
   plan.fetch =
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;
@@ -177,13 +186,14 @@ std::vector<std::string> InitStart::arguments() const {
   std::vector<std::string> all{init, launch.folder.path(), to_string(launch.container.owner), life,
                                output};
   const auto& words = plan.by_image ? launch.command.words : launch.command.argv;
-  if (plan.by_image) all.emplace_back();  // Instead of the program's name.
+  // An empty argument takes the place of the program's name.
+  if (plan.by_image) all.emplace_back();
   all.insert(all.end(), words.begin(), words.end());
   return all;
 }
 
 Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
-  if (!plan.pull.empty()) {  // The image's own path counts before that of the agent.
+  if (!plan.pull.empty()) {  // The image's own PATH takes precedence over the agent's PATH.
     std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   }
   launch.variables.insert(launch.variables.end(), plan.variables.begin(), plan.variables.end());

@@ -1,4 +1,4 @@
-// InitStart starts the meseta-init of a container. Any thread may do it.
+// InitStart starts the meseta-init of a container. It can run on any thread.
 #pragma once
 
 #include <string>
@@ -12,15 +12,18 @@ namespace meseta {
 
 struct InitStart {
   struct Process {
-    int pid = 0;      // Of the init; 0: it has ended.
-    int report = -1;  // The report pipe (init_protocol.hpp); -1: the program runs already.
+    int pid = 0;  // The pid of meseta-init, or 0 if it has ended.
+    // The read end of the report pipe (init_protocol.hpp). It is -1 for a recovered container,
+    // whose meseta-init was started by an earlier agent process.
+    int report = -1;
   };
 
-  std::string init;  // Path of meseta-init. meseta-fetch is in the same folder.
+  std::string init;  // The path of meseta-init. meseta-fetch is in the same folder.
   ContainerLaunch launch;
   ContainerPlan plan;
 
-  // Returns when the init has been started. What fails later, it reports itself.
+  // Stores the plan, connects the network and starts meseta-init. Returns as soon as meseta-init
+  // has been started, which reports any later failure itself.
   [[nodiscard]] Result<Process> run(const Isolation& isolation);
 
  private:

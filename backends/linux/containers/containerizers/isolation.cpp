@@ -31,9 +31,10 @@ namespace {
 
 Result<void> remove_cgroup(const std::string& folder) {
   constexpr int kTries = 100;
-  // The kernel counts a process for a moment after its end.
+  // Retry on EBUSY, because the kernel still counts a process in its cgroup for a moment after it
+  // has ended.
   for (int i = 0; i < kTries && rmdir(folder.c_str()) != 0; ++i) {
-    if (errno == ENOENT) break;  // The init did not come so far.
+    if (errno == ENOENT) break;  // meseta-init ended before it created the cgroup.
     if (errno != EBUSY || i + 1 == kTries) return refuse(folder + ": " + strerror(errno));
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }
@@ -63,7 +64,8 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {
     const std::string_view name = take_name(names);
-    if (name == "docker/volume") continue;  // Named volumes need only what others need.
+    // This name is accepted but ignored, because named volumes need no isolator of their own.
+    if (name == "docker/volume") continue;
     if (isolation->has(name)) return refuse(prefix + std::string(name) + " is given twice");
     auto made = make_isolator(name, tools);
     if (!made) return refuse(prefix + made.error().message);
@@ -71,7 +73,8 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   }
   const bool plain = isolation->isolators_.empty();
   TRY(isolation->add_on_request(tools));
-  // Some need what others have planned, such as the task's capabilities.
+  // The order matters, because some isolators read what others have planned, such as the task's
+  // capabilities.
   std::stable_sort(isolation->isolators_.begin(), isolation->isolators_.end(),
                    [](const Named& a, const Named& b) {
                      return planning_order(a.name) < planning_order(b.name);
@@ -98,7 +101,8 @@ Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
                     "': expected all, none, or some of " + list);
     }
     if (has(name) || (name == "filesystem/shared" && mounted)) continue;
-    // In a CNI network a task would escape the limits on its traffic.
+    // With port mapping, CNI is not offered by default, because a task in a CNI network would
+    // escape the limits on its traffic.
     if (all && name == "network/cni" && has("network/port_mapping")) continue;
     if (const std::string right = missing_right(name, tools); all && !right.empty()) {
       obstacles_[name] = std::string(name) + " needs " + right;
@@ -144,11 +148,12 @@ std::string Isolation::need_of(std::string_view isolator) const {
          (obstacle.empty() ? "" : " (" + obstacle + ")");
 }
 
-// Without this, what no isolator provides would be left out silently.
+// Without this check, a feature that no isolator provides would be ignored silently.
 Result<void> Isolation::check(const api::Container& wants) const {
   TRY(check_beyond_isolators(wants));
   for (const ContainerRequest& request : container_requests()) {
-    // Where the operator has defined networks, any name can be one of them.
+    // If the operator has defined CNI networks, a network name may refer to one of them, so the
+    // request must not be ignored.
     const bool essential =
         request.essential || (networks_defined_ && request.isolator == "network/cni");
     if (essential && lacks(request, wants)) {
@@ -180,7 +185,9 @@ std::vector<std::string> Isolation::warnings(const ContainerConfig& container) c
   return all;
 }
 
-// Both isolators of the file system can mount volumes, and only one of them must.
+// Returns true if the isolator `named` takes part in planning this container. Both
+// `filesystem/shared` and `filesystem/linux` can mount volumes, and only one of them may do so for
+// a container.
 bool Isolation::plans(const Named& named, const api::Container& wants) const {
   std::string_view name = named.name;
   if (name == "filesystem/shared" && !wants.image.empty()) return false;
@@ -208,7 +215,8 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
   if (freezer_) {
     static_cast<void>(cgroup_in(*freezer_, container.id, plan));
   } else if (!plan.shared_pids.empty()) {
-    // The namespace outlives the task, so only a cgroup can end all processes of the task.
+    // The shared PID namespace outlives the task, so a cgroup is needed to kill all processes of
+    // the task.
     const auto freezer = cgroups_.enable("freezer");
     if (!freezer) {
       return refuse("container.linux_info.share_pid_namespace: a task of a group needs a cgroup: " +
@@ -221,7 +229,8 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
 
 Result<void> Isolation::connect(const ContainerPlan& plan, const std::string& task) const {
   TRY(connect_network(plan, task));
-  // The bandwidth of a group follows the CPUs of all its tasks.
+  // The bandwidth of a task group depends on the CPUs of all its tasks, so it is updated when a
+  // task joins.
   if (plan.network.port_mapping && !plan.network.member.empty()) TRY(reconnect(plan));
   for (const Named& each : isolators_) {
     if (auto made = each.isolator->create(plan); !made) {
@@ -250,7 +259,8 @@ Result<void> Isolation::connect_network(const ContainerPlan& plan, const std::st
   const NetworkFolder folder(plan.network.folder);
   const NetworkMembers members(folder.path());
   if (!members.connected()) {
-    if (folder.exists()) TRY(disconnect_network(plan, members));  // An earlier member has left it.
+    // An earlier member of the group has left an incomplete network behind, so remove that first.
+    if (folder.exists()) TRY(disconnect_network(plan, members));
     TRY(folder.make(task, plan.docker.socket.empty()));
     for (const Named& each : isolators_) {
       if (auto connected = each.isolator->connect(plan); !connected) {

@@ -1,6 +1,7 @@
 // Isolation is the list of isolators that an agent uses, in order.
 //
-// The isolators of --isolation plan each container, the others only on request (requests.hpp).
+// The isolators listed in --isolation plan every container. The other isolators plan only the
+// containers that ask for them (requests.hpp).
 #pragma once
 
 #include <map>
@@ -21,40 +22,45 @@ struct IsolatorTools;
 
 class Isolation {
  public:
-  // `names` as in `namespaces/pid,cgroups/mem`. Refused: unknown name, or this computer lacks what
-  // the isolator needs. An error about `names` begins with `prefix`.
+  // Creates the isolators in `names`, a list such as `namespaces/pid,cgroups/mem`. Returns an error
+  // if a name is unknown, or if this machine lacks what an isolator needs. An error about `names`
+  // begins with `prefix`.
   [[nodiscard]] static Result<std::shared_ptr<const Isolation>> make(
       std::string_view names, const IsolationOptions& options, const std::string& prefix = "");
 
-  // With this isolator alone.
+  // Returns an Isolation that consists only of `isolator`.
   [[nodiscard]] static std::shared_ptr<const Isolation> of(
       std::string name, std::unique_ptr<const Isolator> isolator);
 
-  // Refused: no isolator provides something that the container asks for.
+  // Returns an error if the container asks for something essential that no isolator provides.
   [[nodiscard]] Result<void> check(const api::Container& wants) const;
-  // What the container asks for and runs without. It needs no owner and no sandbox.
+  // Returns a warning for each thing that the container asks for but has to run without. The
+  // container does not need to have an owner or a sandbox yet.
   [[nodiscard]] std::vector<std::string> warnings(const ContainerConfig& container) const;
   [[nodiscard]] bool has(std::string_view name) const;
-  // Returns why the agent cannot provide the isolator on request. Empty: it has not tried to.
+  // Returns the reason why the agent cannot provide `isolator` on request. Returns an empty string
+  // if the isolator is available, or if the agent has not tried to create it.
   [[nodiscard]] std::string obstacle_to(std::string_view isolator) const;
-  // Whether containers can have volumes.
+  // Returns true if an isolator can mount volumes into containers.
   [[nodiscard]] bool mounts() const { return has("filesystem/shared") || has("filesystem/linux"); }
-  // Refused: as check(), or an isolator refuses what the container asks for.
+  // Lets the isolators plan the container, and returns the plan. Returns an error if check() fails,
+  // or if an isolator refuses what the container asks for.
   [[nodiscard]] Result<ContainerPlan> prepare(const ContainerConfig& container) const;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan, bool alarmed) const;
-  // Makes the network of the plan, if it has one, and then what modules make. `task`: the path of
-  // the task's folder.
+  // Creates the plan's network, if it has one, and then lets the modules create their parts. `task`
+  // is the path of the task's folder.
   [[nodiscard]] Result<void> connect(const ContainerPlan& plan, const std::string& task) const;
-  // Lets the modules of the plan remove what they have made, in reverse order.
+  // Lets the plan's modules remove what they have created, in reverse order.
   [[nodiscard]] Result<void> clean_up(const ContainerPlan& plan) const;
-  // See Isolator.
+  // Each of the following functions calls the function of the same name on the isolators. See
+  // Isolator.
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const;
   void resize(const ContainerPlan& plan, const ContainerConfig& container) const;
   [[nodiscard]] int alarm(const ContainerPlan& plan) const;
   [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const;
   [[nodiscard]] std::optional<Limitation> inspect(const ContainerPlan& plan) const;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const;
-  // The isolator `network/ports`, or null.
+  // Returns the isolator `network/ports`, or null if the agent does not use it.
   [[nodiscard]] std::shared_ptr<const ListeningPorts> listening_ports() const;
 
  private:
@@ -72,16 +78,18 @@ class Isolation {
     bool on_request = false;
   };
   std::vector<Named> isolators_;
-  // Finds all processes of a container that has no namespace of processes.
+  // The freezer controller, if it is available. Its cgroup is used to find all processes of a
+  // container that has no PID namespace.
   std::optional<Cgroups::Controller> freezer_;
-  Cgroups cgroups_{"", ""};  // For the controllers that only some containers need.
+  // Used to enable the cgroup controllers that only some containers need.
+  Cgroups cgroups_{"", ""};
   bool networks_defined_ = false;
-  // Why the agent cannot provide an isolator on request.
+  // For each isolator that the agent cannot provide on request, the reason.
   std::map<std::string_view, std::string> obstacles_;
 };
 
-// Removes what was made by the plan, in reverse order, after ending processes that are left: an
-// init that was killed could not end them.
+// Kills the container's remaining processes, and then removes what the plan has created, in reverse
+// order. Processes can remain if meseta-init was killed before it could stop them.
 ContainerSteps remove_container(const ContainerPlan& plan);
 
 }  // namespace meseta

@@ -71,7 +71,8 @@ Made make_pids(const Tools& tools) {
 
 Made make_blkio(const Tools& tools) {
   auto controller = tools.cgroups.enable("blkio");
-  if (!controller) controller = tools.cgroups.enable("io");  // As version 2 calls it.
+  // In cgroups version 2 this controller is called `io`.
+  if (!controller) controller = tools.cgroups.enable("io");
   TRY(controller);
   return std::make_unique<BlkioCgroup>(*controller);
 }
@@ -130,7 +131,8 @@ Made make_private_network(const Tools& tools) {
 
 Made make_ports(const Tools& tools) { return ListeningPorts::make(tools.options.port_watch); }
 
-// Root can mount, but mostly not if the agent itself runs in a container.
+// The privileges that an isolator needs. Mounting needs CAP_SYS_ADMIN in addition to root, and an
+// agent that itself runs in a container usually lacks that capability.
 enum class Needs : std::uint8_t { Nothing, Root, Mounting };
 
 struct KnownIsolator {

@@ -1,4 +1,5 @@
-// A known isolator is a name for --isolation: a built-in isolator, or a module.
+// These functions look up and create isolators by their names in --isolation. A name refers to a
+// built-in isolator or to a module.
 #pragma once
 
 #include <cstddef>
@@ -15,14 +16,17 @@ struct IsolatorTools {
   Cgroups cgroups;
 };
 
-// Refused: unknown name, or this computer lacks what the isolator needs.
+// Creates the isolator `name`. Returns an error if the name is unknown, or if this machine lacks
+// what the isolator needs.
 [[nodiscard]] Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
                                                                     const IsolatorTools& tools);
 
-// Smaller ones plan first. All modules have the largest number.
+// Returns the position of the isolator `name` in the planning order. Isolators with smaller numbers
+// plan first, and all modules share the largest number.
 [[nodiscard]] std::size_t planning_order(std::string_view name);
 
-// Returns `root` or the capability that this process lacks for the isolator, or an empty text.
+// Returns the privilege that the isolator needs and this process lacks: `root`, or the name of a
+// capability. Returns an empty string if nothing is missing.
 [[nodiscard]] std::string missing_right(std::string_view name, const IsolatorTools& tools);
 
 }  // namespace meseta

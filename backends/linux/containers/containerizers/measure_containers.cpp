@@ -17,18 +17,21 @@ void read_restarts(const InitFolder& folder, ContainerUsage& usage) {
   std::ifstream file(folder.path() + init_protocol::kRestartsFile);
   std::uint32_t restarts = 0;
   std::uint32_t memory_kills = 0;
-  if (!file) return;  // An earlier release has started it.
+  if (!file) return;  // The file is missing if an earlier release has started the container.
   file >> std::noskipws >> restarts;
   file.ignore() >> memory_kills;
   usage.restarts = restarts;
   usage.memory_kills = memory_kills;
 }
 
-// Several threads do it together. Each takes the next batch of containers.
+// Measurement measures a list of containers. Several threads call work() at the same time, and each
+// repeatedly takes the next batch of containers.
 class Measurement {
  public:
   static constexpr std::size_t kBatch = 16;
-  static constexpr std::size_t kThreadsMax = 4;  // The others of the queue are for launches.
+  // The maximum number of measuring threads. The other threads of the background queue stay free
+  // for launches.
+  static constexpr std::size_t kThreadsMax = 4;
 
   Measurement(std::shared_ptr<const Isolation> isolation,
               std::vector<std::optional<MeasuredContainer>> containers)
@@ -42,7 +45,8 @@ class Measurement {
     }
   }
 
-  // When all threads are done. What cgroups do not count comes from the processes.
+  // Returns the usages, after all threads have finished work(). Values that no cgroup provides are
+  // computed from the container's processes.
   std::vector<std::optional<ContainerUsage>> finish() {
     for (std::size_t i = 0; i < usages_.size(); ++i) {
       if (usages_[i] && lacks_cgroups(*usages_[i])) {

@@ -1,4 +1,4 @@
-// measure_containers() finds what containers use, in the background.
+// measure_containers() measures the resource usage of containers in the background.
 #pragma once
 
 #include <functional>
@@ -15,12 +15,14 @@ namespace meseta {
 
 struct MeasuredContainer {
   InitFolder folder;
-  int init = 0;         // Its process id.
-  std::string network;  // See ContainerStatus.
+  int init = 0;  // The pid of the container's meseta-init.
+  // The path of the container's network namespace. If empty, the network is not measured.
+  std::string network;
   bool with_disks = true;
 };
 
-// Calls `done` on the reactor's thread, with a usage in the place of each container.
+// Measures `containers` and calls `done` on the reactor's thread. The result has one entry for each
+// entry of `containers`, in the same order.
 void measure_containers(Reactor& reactor, std::shared_ptr<const Isolation> isolation,
                         std::vector<std::optional<MeasuredContainer>> containers,
                         std::function<void(std::vector<std::optional<ContainerUsage>>)> done);

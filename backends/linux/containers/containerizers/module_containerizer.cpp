@@ -15,7 +15,8 @@ struct ModuleLaunch {
   std::vector<std::string> command;
 };
 
-// What a task asks for and a module is not shown, so that it would be left out silently.
+// Returns the name of a feature that the task asks for but that is not passed to modules, or null
+// if there is none. A module would silently run the task without that feature.
 const char* unseen_wish(const ContainerConfig& container) {
   const api::Container& wants = container.wants;
   const auto is_other = [](const api::Container::Volume& volume) {
@@ -33,7 +34,7 @@ const char* unseen_wish(const ContainerConfig& container) {
   if (wants.capabilities || wants.bounding) return "capabilities";
   if (has_restrictions(wants) || wants.processes_max != 0) return "the restrictions of a service";
   if (!wants.seccomp.empty()) return "seccomp profiles";
-  // They would run on the host, outside of what the module's command makes.
+  // A check command would run on the host, outside the container that the module's command creates.
   if (container.checks_by_command) return "checks by a command";
   return nullptr;
 }
@@ -68,7 +69,9 @@ void ModuleContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   auto planned = std::any_cast<ModuleLaunch>(std::move(plan));
   launch.command.argv = std::move(planned.command);
   launch.command.program.clear();
-  launch.command.environment.clear();  // By LD_PRELOAD the task could replace the command.
+  // The task's variables are not passed, because LD_PRELOAD would let the task take over the
+  // module's command.
+  launch.command.environment.clear();
   InitContainerizer::launch(std::move(launch), std::move(planned.plan), std::move(callbacks));
 }
 

@@ -1,7 +1,8 @@
-// ModuleContainerizer runs containers by the command that a module chooses, under a meseta-init.
+// ModuleContainerizer runs each container with a command that a containerizer module chooses. The
+// command runs under a meseta-init.
 //
-// So output, kills, recovery and the end with the agent are those of all containers. The isolators
-// of --isolation do not apply.
+// Because of meseta-init, output, kills, recovery and stopping with the agent work as for all other
+// containers. The isolators of --isolation do not apply.
 #pragma once
 
 #include <memory>

@@ -15,7 +15,8 @@ void PortWatch::schedule() {
   if (scheduled_) reactor_.after(isolator_->options().interval, [this] { search(); });
 }
 
-// A search that fails, for example for lack of descriptors, is made up for by the next one.
+// If a search fails, for example for lack of file descriptors, the error is ignored. The next
+// search finds the same violations.
 void PortWatch::search() {
   ListeningPorts::Containers containers;
   for (const auto& [init, its] : watched_) containers.emplace(init, its.folder);

@@ -1,5 +1,6 @@
-// PortWatch is the timer of the isolator `network/ports`: one search in each interval, in the
-// background, for all containers together. Without that isolator it does nothing.
+// PortWatch periodically searches for containers that listen on ports that are not their own, for
+// the isolator `network/ports`. One search in the background covers all containers. Without that
+// isolator, PortWatch does nothing.
 #pragma once
 
 #include <functional>
@@ -14,13 +15,14 @@ namespace meseta {
 
 class PortWatch {
  public:
-  // `isolator` can be null.
+  // `isolator` is null if the agent does not use `network/ports`.
   PortWatch(Reactor& reactor, std::shared_ptr<const ListeningPorts> isolator)
       : reactor_(reactor), isolator_(std::move(isolator)) {}
 
-  // Is called again only when the ports have changed. `enforced`: the container has to end.
+  // Reports that a container listens on ports that are not its own. It is called again only when
+  // those ports change. `enforced` is true if the container must be stopped.
   using Report = std::function<void(const Limitation& violation, bool enforced)>;
-  // `init`: the pid of the container's init.
+  // Starts watching the container whose meseta-init has the pid `init`.
   void add(int init, const InitFolder& folder, Report report);
   void remove(int init) { watched_.erase(init); }
 
@@ -28,7 +30,7 @@ class PortWatch {
   struct Watched {
     InitFolder folder;
     Report report;
-    std::string reported;  // The message of its last violation.
+    std::string reported;  // The message of the last violation that was reported for the container.
   };
 
   void schedule();
@@ -38,7 +40,7 @@ class PortWatch {
   Reactor& reactor_;
   std::shared_ptr<const ListeningPorts> isolator_;
   std::map<int, Watched> watched_;
-  bool scheduled_ = false;  // A search is due or under way.
+  bool scheduled_ = false;  // True if a search is scheduled or in progress.
 };
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// ProcessUsage is what the processes of this computer use, read from /proc at one moment. It
-// measures containers without cgroups.
+// ProcessUsage is a snapshot of the resource usage of all processes on this machine, read from
+// /proc. It is used to measure containers that have no cgroups.
 #pragma once
 
 #include <map>
@@ -14,8 +14,8 @@ class ProcessUsage {
  public:
   [[nodiscard]] static ProcessUsage read();
 
-  // Sets the fields of `usage` that are not measured yet, to the sum over the process and all its
-  // descendants. CPU time of descendants that have ended counts, too.
+  // Fills the fields of `usage` that are still empty with the sums over the process `pid` and all
+  // its descendants. The CPU time includes descendants that have already ended.
   void measure(int pid, ContainerUsage& usage) const;
 
  private:

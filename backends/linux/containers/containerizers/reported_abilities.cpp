@@ -1,4 +1,5 @@
-// What the containerizers of an agent can do, in the terms of services/abilities/abilities.hpp.
+// This file reports what the containerizers of an agent can do, as the abilities that
+// services/abilities/abilities.hpp defines.
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,7 +22,7 @@ services::Abilities Containerizers::abilities() const {
   all.note(Ability::DiskLimit, limits_disk_,
            {"its agent lacks disk/du or --enforce-container-disk-quota",
             "add disk/du to --isolation, and set --enforce-container-disk-quota"});
-  // A module can run a task in any way, so its abilities are unknown.
+  // A module can run a task in any way, so with a module the remaining abilities are left unknown.
   const auto is_module = [](const Containerizer* one) {
     return api::fields::column_named(one->name()) == api::fields::Column::Module;
   };

@@ -12,14 +12,16 @@ namespace {
 
 using Wants = const api::Container&;
 
-// Frameworks such as mesos-compose name a network also where their user has chosen none.
+// Returns true if the container names a network other than `default` and `host`. Frameworks such as
+// mesos-compose send these two names even if their user has not chosen a network.
 bool chooses_network(Wants wants) {
   return std::any_of(wants.networks.begin(), wants.networks.end(), [](const auto& network) {
     return network.name != "default" && network.name != "host";
   });
 }
 
-// Airflow asks for it with each task.
+// Returns true if the Docker parameter mounts the Docker engine's socket. This parameter is
+// tolerated, because Airflow sets it for every task.
 bool mounts_engine(const std::pair<std::string, std::string>& parameter) {
   return parameter.first == "volume" && parameter.second.ends_with(":/var/run/docker.sock");
 }
@@ -41,7 +43,8 @@ constexpr ContainerRequest kContainerRequests[]{
     {"network/cni", "container.network_infos.name", chooses_network, true},
     {"network/cni", "container.network_infos.name",
      [](Wants wants) { return !wants.networks.empty(); }, false},
-    // In the host's network, others could not reach a program by its name in another network.
+    // The host name is applied only together with the named network. If the container ran in the
+    // host's network instead, other programs could not reach it by that name.
     {"network/cni", "container.hostname",
      [](Wants wants) { return !wants.hostname.empty() && !wants.networks.empty(); }, false},
     {"network/private", "labels: meseta.private_address",
@@ -56,7 +59,8 @@ constexpr ContainerRequest kContainerRequests[]{
      [](Wants wants) { return !wants.seccomp.empty(); }, true}};
 // clang-format on
 
-// The plan has the container's limits, in their order.
+// Returns an error if the container asks for a hard resource limit that is higher than the agent's
+// own. `plan.limits` must hold the container's limits in the same order as `wants.limits`.
 Result<void> check_not_raised(Wants wants, const ContainerPlan& plan) {
   for (std::size_t i = 0; i < wants.limits.size(); ++i) {
     rlimit own{};
@@ -89,12 +93,14 @@ Result<void> keep_rights(std::string_view isolator, const ContainerConfig& conta
   if (isolator == "linux/capabilities" && plan.capabilities.value_or(0) != 0) {
     return not_granted("container.linux_info.effective_capabilities:");
   }
-  // A new /proc would show the processes that the host hides with `hidepid`.
+  // An image gets a new /proc. In the host's PID namespace, that /proc would show the processes
+  // that the host hides with `hidepid`.
   if (isolator == "filesystem/linux" && !container.wants.image.empty() &&
       (plan.namespaces & CLONE_NEWPID) == 0) {
     return not_granted("container.linux_info.share_pid_namespace: with an image it");
   }
-  // A set-uid program must not run in surroundings that its caller has chosen.
+  // A set-uid program must not gain privileges in an environment, such as mounts and namespaces,
+  // that the task has chosen.
   plan.no_new_privileges = true;
   return {};
 }

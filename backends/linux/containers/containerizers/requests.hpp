@@ -1,8 +1,8 @@
-// A request is a field of a container that needs an isolator.
+// A ContainerRequest is a field in a task's container description that needs a certain isolator.
 //
-// These isolators need not be in --isolation: an agent that can provide one uses it for the
-// containers that ask for it. The operator has then granted nothing, so the task of another user
-// than root gets no right that this user lacks.
+// Such an isolator does not have to be listed in --isolation. An agent that is able to provide it
+// uses it "on request", for only the containers that set the field. The operator has granted
+// nothing in that case, so a task that does not run as root gets no privilege that its user lacks.
 #pragma once
 
 #include <span>
@@ -18,18 +18,22 @@ struct ContainerRequest {
   std::string_view isolator;
   const char* field;
   bool (*made_by)(const api::Container&);
-  bool essential;  // Without it the task would lose data or isolation, or run something else.
+  // True if the field must not be ignored, because the task would lose data or isolation, or would
+  // run a different program.
+  bool essential;
 };
 
 [[nodiscard]] std::span<const ContainerRequest> container_requests();
 [[nodiscard]] bool asks_for(std::string_view isolator, const api::Container& wants);
 
-// For an isolator that is not in --isolation, when it has planned. Refused: it would give the
-// task's user more rights.
+// Makes sure that an isolator used on request gives a non-root task no privileges that its user
+// lacks. Call this function after `isolator` has added to `plan`. It returns an error if the plan
+// grants such privileges, and may set `no_new_privileges` in the plan.
 [[nodiscard]] Result<void> keep_rights(std::string_view isolator, const ContainerConfig& container,
                                        ContainerPlan& plan);
 
-// What no isolator provides: refused if it is essential, and otherwise a warning.
+// These two functions handle the fields that no isolator provides. The first returns an error for
+// an essential field, and the second returns warnings for the fields that are ignored.
 [[nodiscard]] Result<void> check_beyond_isolators(const api::Container& wants);
 [[nodiscard]] std::vector<std::string> warnings_beyond_isolators(const api::Container& wants);
 

@@ -21,7 +21,8 @@ namespace {
 bool has_namespace_of(services::SysctlScope scope, const ContainerPlan& plan) {
   switch (scope) {
     case services::SysctlScope::Network:
-      // With port mapping, containers divide the ports of the machine's address among themselves.
+      // A network with port mapping does not count, because its containers share the ports of the
+      // machine's address.
       return !plan.network.folder.empty() && !plan.network.port_mapping;
     case services::SysctlScope::Ipc:
       return (plan.namespaces & CLONE_NEWIPC) != 0;
@@ -43,7 +44,8 @@ Result<void> plan_sysctls(const api::Container& wants, ContainerPlan& plan) {
   return {};
 }
 
-// A path can be a folder of devices, such as /dev/dri.
+// Returns the numbers of the devices that the container may only read. A path can also name a
+// folder of devices, such as /dev/dri.
 std::set<DeviceNumber> read_only_device_numbers(const api::Container& wants) {
   std::set<DeviceNumber> numbers;
   const auto add = [&](const std::string& path) {
@@ -59,7 +61,8 @@ std::set<DeviceNumber> read_only_device_numbers(const api::Container& wants) {
   return numbers;
 }
 
-// A read-only mount does not keep a program from writing to a device. Only a cgroup does.
+// Makes devices read-only through the devices cgroup. A read-only mount would not prevent a program
+// from writing to a device.
 Result<void> plan_read_only_devices(const ContainerConfig& container, const Cgroups& cgroups,
                                     ContainerPlan& plan) {
   for (const std::string& path : container.wants.read_only_devices) {
@@ -85,7 +88,7 @@ bool has_restrictions(const api::Container& wants) {
 Result<void> plan_restrictions(const ContainerConfig& container, std::uint64_t added,
                                const Cgroups& cgroups, ContainerPlan& plan) {
   const api::Container& wants = container.wants;
-  // The tasks of another agent than root have no capabilities anyway.
+  // If the agent is not root, its tasks have no capabilities anyway.
   if (wants.kept_capabilities && geteuid() == 0) {
     plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & (*wants.kept_capabilities | added);
     if (plan.capabilities) *plan.capabilities &= *plan.bounding;

@@ -1,5 +1,6 @@
-// Restrictions are what the labels of api/container_labels.hpp take from a container that no Docker
-// engine runs, or set in its namespaces. They need no isolator.
+// Restrictions are settings that a task chooses with the labels of api/container_labels.hpp, such
+// as dropped capabilities, sysctls and read-only devices. This file applies them to containers that
+// are not run by Docker. They need no isolator.
 #pragma once
 
 #include <cstdint>
@@ -9,11 +10,13 @@
 
 namespace meseta {
 
-// Returns true if the container has one of these labels.
+// Returns true if the container asks for a restriction, such as dropped capabilities, a stop signal
+// or a sysctl.
 [[nodiscard]] bool has_restrictions(const api::Container& wants);
 
-// Adds the restrictions to a plan that the isolators have completed. `added` has a bit for each
-// capability that the task adds. It refuses a sysctl whose namespace the container shares.
+// Adds the container's restrictions to `plan`, which the isolators must have completed. `added` has
+// one bit for each extra capability of the task. Returns an error for a sysctl if the container
+// does not have its own namespace for that sysctl.
 [[nodiscard]] Result<void> plan_restrictions(const ContainerConfig& container, std::uint64_t added,
                                              const Cgroups& cgroups, ContainerPlan& plan);
 

@@ -1,4 +1,4 @@
-// DockerBody is the request for a container while it is put together.
+// DockerBody collects the parts of the request that creates a Docker container.
 #pragma once
 
 #include <cstdint>
@@ -12,20 +12,23 @@ namespace meseta {
 
 struct DockerBody {
   JsonObject top;
-  JsonObject host;                            // HostConfig.
-  JsonObject log;                             // HostConfig.LogConfig.
-  JsonObject health;                          // Healthcheck.
-  std::map<std::string, std::string> limits;  // HostConfig.Ulimits, by name.
-  std::vector<std::string> orders;            // See keeper_protocol.hpp.
-  std::string sandbox;                        // On the host.
+  JsonObject host;    // The request's object `HostConfig`.
+  JsonObject log;     // The request's object `HostConfig.LogConfig`.
+  JsonObject health;  // The request's object `Healthcheck`.
+  // The entries of `HostConfig.Ulimits` as JSON, by name.
+  std::map<std::string, std::string> limits;
+  // Extra instructions for meseta-docker, each as `NAME=VALUE`. See keeper_protocol.hpp.
+  std::vector<std::string> orders;
+  std::string sandbox;  // The path of the container's sandbox on the host.
 
-  // -1: no limit.
+  // Sets the ulimit `name`. A value of -1 means unlimited.
   void set_limit(const std::string& name, std::int64_t soft, std::int64_t hard);
   void order(const std::string& name, const std::string& value);
-  // Engines before version 1.`minor` of the API would ignore what the parameter asks for.
+  // Records that `parameter` needs version 1.`minor` of the Docker API. An older engine would
+  // silently ignore the parameter, so the launch fails there instead.
   void need_version(int minor, const std::string& parameter);
 
-  // The body of POST /containers/create.
+  // Returns the body for POST /containers/create.
   [[nodiscard]] std::string text() const;
 };
 

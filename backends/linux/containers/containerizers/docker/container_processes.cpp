@@ -14,7 +14,8 @@
 namespace meseta::docker {
 
 Descriptor open_process(int pid, const std::string& id) {
-  constexpr std::size_t kIdDigits = 64;  // A part of an id would match other cgroups.
+  // Only a complete id is accepted, because a partial id could match other cgroups.
+  constexpr std::size_t kIdDigits = 64;
   if (id.size() != kIdDigits) return Descriptor();
   Descriptor process(static_cast<int>(syscall(SYS_pidfd_open, pid, 0)));
   const auto cgroups = read_file("/proc/" + std::to_string(pid) + "/cgroup");
@@ -34,7 +35,8 @@ void kill_processes(const std::string& folder) {
     const Descriptor process = open_process(pid, *id);
     if (!signal_process(process, SIGKILL)) continue;
     pollfd ended{.fd = process.get(), .events = POLLIN, .revents = 0};
-    if (poll(&ended, 1, wait_ms) == 0) wait_ms = 0;  // The others may be stuck, too.
+    // After one timeout, stop waiting, because the other processes may be stuck too.
+    if (poll(&ended, 1, wait_ms) == 0) wait_ms = 0;
   }
 }
 

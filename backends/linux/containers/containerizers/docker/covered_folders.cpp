@@ -11,7 +11,9 @@ namespace meseta::docker {
 
 namespace {
 
-// The containers of earlier releases show only by their variables that they belong to a service.
+// Returns true if the container has the environment variables of a service instance. For containers
+// that earlier releases have started, these variables are the only sign that they belong to a
+// service.
 bool has_service_variables(const JsonValue& inspection) {
   const JsonValue* const config = inspection.find("Config");
   const JsonValue* const variables = config == nullptr ? nullptr : config->find("Env");

@@ -1,7 +1,8 @@
-// A covered folder is a folder of a mount at whose path the image declares a volume.
+// A covered folder is a subfolder of a container's mount at whose path the Docker image declares a
+// volume.
 //
-// The engine puts an anonymous volume there. The container's files are then in that volume and not
-// in the mount, and they end with the container.
+// The Docker engine mounts an anonymous volume over such a folder. What the container writes there
+// then goes into that volume instead of the mount, and is deleted with the container.
 //
 // This file is also a part of meseta-docker.
 #pragma once
@@ -14,26 +15,30 @@
 namespace meseta::docker {
 
 struct CoveredFolder {
-  std::string target;        // The path of the folder in the container.
-  std::string inner;         // The path of the folder in the mount.
+  std::string target;        // The path of the covered folder in the container.
+  std::string inner;         // The path of the covered folder relative to the mount.
   std::string volume;        // The name of the anonymous volume.
   std::string volume_path;   // The folder of the anonymous volume on the host.
   std::string mount_target;  // The path of the mount in the container.
   std::string mount_source;  // The path of the mount on the host.
-  bool is_bind = false;      // False if the mount is a named volume or a tmpfs.
+  // True for a bind mount, and false if the mount is a named volume or a tmpfs.
+  bool is_bind = false;
   bool read_only = false;
 
   [[nodiscard]] std::string host_path() const;
 };
 
-// Returns the path in its normal form, with a slash at its end.
+// Returns `path` as a normalized absolute path with a trailing slash.
 [[nodiscard]] std::string as_folder(const std::string& path);
 
-// Returns the covered folders of the container that has this inspection and was created with this
-// request. A folder comes before the folders below it.
+// Returns the covered folders of a container. `inspection` is the result of `docker inspect` for
+// the container, and `request` is the request that created it. A folder comes before its
+// subfolders.
 [[nodiscard]] std::vector<CoveredFolder> covered_folders(const JsonValue& inspection,
                                                          const std::string& request);
-// Returns only those covered folders in which an instance of a service can have written data.
+// Returns the covered folders in which an instance of a service may have written data, which are
+// the folders in writable bind mounts. Returns an empty list if the container is not an instance of
+// a service.
 [[nodiscard]] std::vector<CoveredFolder> covered_data(const JsonValue& inspection,
                                                       const std::string& request);
 

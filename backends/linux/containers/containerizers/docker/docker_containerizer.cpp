@@ -35,7 +35,7 @@ Preparation DockerContainerizer::prepare(const ContainerConfig& container) const
 
 void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) {
   auto its = std::any_cast<ContainerPlan>(std::move(plan));
-  // The image has its own.
+  // Drop the agent's PATH, because the image has its own.
   std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   launch.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
   const bool is_instance = std::ranges::any_of(launch.command.environment, [](const auto& one) {
@@ -47,7 +47,8 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
     launch.command.environment.push_back(keeper_protocol::kSecretCommandVariable +
                                          ("=" + json_array(launch.command.words, json_quoted)));
   }
-  // They can be secret, so they are not in the request, which is stored with the plan.
+  // The task's variables can be secret, so they are passed in meseta-docker's environment. They are
+  // not in the request, which is stored on disk with the plan.
   auto request = docker_request(launch.container, launch.command,
                                 {launch.folder.work(), launch.folder.path()}, options_);
   its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
@@ -55,18 +56,21 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   arguments = {std::to_string(options_.timeout / milliseconds(1)),
                keeper_protocol::kVariables + std::string("=own")};
   arguments.push_back(keeper_protocol::kFreeMilli + ("=" + std::to_string(options_.free_milli)));
-  // Other frameworks get TASK_FINISHED after `docker stop`, as they do from Mesos.
+  // Only for instances of services does an outside `docker stop` count as a kill. The tasks of
+  // other frameworks get TASK_FINISHED in that case, as they do in Mesos.
   if (is_instance) arguments.push_back(keeper_protocol::kTellsStops + std::string("=true"));
   if (request) {
     its.docker.request = std::move(request->body);
     arguments.insert(arguments.end(), request->orders.begin(), request->orders.end());
-  } else {  // It was possible in prepare(), but a seccomp profile can be gone.
+  } else {
+    // The request was valid in prepare(), but a seccomp profile can have been removed since.
     arguments.push_back(keeper_protocol::kRefusal + ("=" + request.error().message));
   }
   InitContainerizer::launch(std::move(launch), std::move(its), std::move(callbacks));
 }
 
-// The keeper can still be starting the container, and a rescue needs a container that exists.
+// A volume rescue needs a container that exists. If meseta-docker is still starting the container,
+// the rescue therefore begins only when the container has started.
 void DockerContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
   if (InitFolder(folder.path()).runs()) {
     rescues_.begin(folder);
@@ -115,7 +119,8 @@ void DockerContainerizer::destroy_now(const TaskFolder& folder) const {
   if (!container.socket.empty()) worker_.remove(container.name, container.socket);
 }
 
-// The process that launched the container may have had another --docker-socket.
+// Returns the socket of the Docker engine that runs the container in `folder`. The agent process
+// that launched the container may have had another --docker-socket.
 std::string DockerContainerizer::socket_of(const TaskFolder& folder) const {
   const std::string socket = InitFolder(folder.path()).plan().docker.socket;
   return socket.empty() ? options_.socket : socket;

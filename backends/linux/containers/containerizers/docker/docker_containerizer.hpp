@@ -1,8 +1,9 @@
-// DockerContainerizer runs containers by the Docker engine, each with a meseta-docker beside it.
+// DockerContainerizer runs containers through the Docker engine. Each container is supervised by
+// its own meseta-docker process, called its "keeper".
 //
-// That one speaks for the container as a meseta-init does, so that all else is the same: recovery,
-// the end with the agent, limits of the output. It also removes the container. EngineWorker does
-// that if it could not.
+// The keeper follows the same protocol as meseta-init, so recovery, stopping with the agent and
+// output limits work as for other containers. The keeper also removes its container from the
+// engine. If the keeper fails to do that, EngineWorker removes the container.
 #pragma once
 
 #include <string>
@@ -16,7 +17,7 @@ namespace meseta {
 
 class DockerContainerizer final : public InitContainerizer {
  public:
-  // `keeper`: path of meseta-docker.
+  // `keeper` is the path of meseta-docker.
   DockerContainerizer(Reactor& reactor, std::string keeper, const DockerOptions& options);
 
   [[nodiscard]] Preparation prepare(const ContainerConfig& container) const override;

@@ -13,9 +13,10 @@ namespace meseta {
 
 namespace {
 
-constexpr int kMinorVersion = 41;  // 1.41 is that of Docker 20.10, for which the requests are made.
+// The requests are written for API version 1.41, which belongs to Docker 20.10.
+constexpr int kMinorVersion = 41;
 
-// Of a version such as `1.41`.
+// Returns the minor number of an API version, such as 41 for `1.41`.
 int minor_of(const std::string& version) {
   int minor = 0;
   const std::size_t dot = std::min(version.find('.'), version.size() - 1);
@@ -127,7 +128,8 @@ Result<HttpCall> DockerEngine::upload(const std::string& target, Descriptor arch
   return call;
 }
 
-// An engine knows the versions between its oldest and its newest one.
+// Chooses the API version. An engine supports a range of versions, and the version in that range
+// that is closest to kMinorVersion is used.
 Result<void> DockerEngine::negotiate() {
   if (version_ != 0) return {};
   auto call = HttpCall::begin(socket_, "GET", "/version");

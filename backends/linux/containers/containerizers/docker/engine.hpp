@@ -1,6 +1,6 @@
 // DockerEngine sends requests to a Docker engine, or to Podman, over its socket.
 //
-// Part of meseta-docker, so it links little.
+// This file is linked into meseta-docker, so it has few dependencies.
 #pragma once
 
 #include <string>
@@ -15,12 +15,14 @@
 
 namespace meseta {
 
-// How long an answer is waited for.
+// WaitLimit says how long to wait for an answer, and how the wait can be cancelled.
 struct WaitLimit {
   Duration timeout = seconds(30);
-  int cancel = -1;  // The wait ends when this descriptor is readable; -1: none.
+  // The wait is cancelled when this descriptor becomes readable. With -1 it cannot be cancelled.
+  int cancel = -1;
 
-  // Blocks until the descriptor is ready for the `events` of poll(2).
+  // Blocks until `descriptor` is ready for the poll(2) `events`. Returns an error after the
+  // timeout, or if the wait is cancelled.
   [[nodiscard]] Result<void> await(int descriptor, short events) const;
   [[nodiscard]] bool cancelled() const;
 };
@@ -31,7 +33,8 @@ class DockerEngine {
       : socket_(std::move(socket)), wait_limit_(wait_limit) {}
 
   [[nodiscard]] WaitLimit wait_limit() const { return wait_limit_; }
-  // The same engine, with the version that was negotiated.
+  // Returns a copy of this client that uses `wait_limit`. The copy keeps the negotiated API
+  // version.
   [[nodiscard]] DockerEngine with(WaitLimit wait_limit) const;
 
   struct Answer {
@@ -39,55 +42,62 @@ class DockerEngine {
     std::string body;
 
     [[nodiscard]] bool good() const { return status / 100 == 2; }
-    [[nodiscard]] std::string message() const;  // Why the engine refuses.
-    // The value at `State.Pid`, for example; empty if there is none.
+    [[nodiscard]] std::string message() const;  // Returns the engine's error message.
+    // Returns the value at a dotted `path` in the JSON body, such as `State.Pid`, or an empty
+    // string if there is no such value.
     [[nodiscard]] std::string value(std::string_view path) const;
   };
 
-  // Blocks until the answer is complete. Refused: the engine does not answer in time.
+  // Sends a request and blocks until the answer is complete. Returns an error if the engine cannot
+  // be reached or does not answer in time.
   [[nodiscard]] Result<Answer> ask(const std::string& method, const std::string& target,
                                    const std::string& body = "");
-  // Asks to remove a container with its anonymous volumes, even if it runs.
+  // Asks the engine to remove a container and its anonymous volumes, even if the container is
+  // running.
   [[nodiscard]] Result<Answer> remove(const std::string& container);
 
-  // Begins a request whose answer takes long or never ends, such as a pull or a log. Only the first
-  // request blocks, to negotiate the version.
+  // Begins a request whose answer takes a long time or never ends, such as a pull or a log stream.
+  // This function blocks only on the first request, to negotiate the API version.
   [[nodiscard]] Result<HttpCall> begin(const std::string& method, const std::string& target,
                                        const std::string& body = "",
                                        const std::string& headers = "");
-  // Begins a POST request whose body is a tar archive of this size.
+  // Begins a POST request whose body is the tar file `archive`, which has the size `bytes`.
   [[nodiscard]] Result<HttpCall> upload(const std::string& target, Descriptor archive,
                                         std::uint64_t bytes);
-  // Blocks until the call has gone on.
+  // Blocks until `call` has sent or received more data.
   [[nodiscard]] Result<void> advance(HttpCall& call) const;
-  // Blocks until its answer is complete.
+  // Blocks until the answer to `call` is complete, and returns the answer.
   [[nodiscard]] Result<Answer> finish(HttpCall& call) const;
-  // Later requests have at least version 1.`minor` of the API. Refused: the engine is older.
+  // Makes later requests use at least version 1.`minor` of the API. Returns an error if the engine
+  // is older.
   [[nodiscard]] Result<void> need_version(int minor);
 
  private:
   [[nodiscard]] Result<void> negotiate();
 
-  // Says which engine an error is about.
+  // Returns `error` with a prefix that names the engine's socket.
   [[nodiscard]] tl::unexpected<Refusal> about(const Refusal& error) const;
 
   std::string socket_;
   WaitLimit wait_limit_;
-  int version_ = 0;  // 41 for 1.41; 0: not negotiated yet.
-  int newest_ = 0;   // That the engine knows.
+  // The negotiated minor version of the API, such as 41 for 1.41. It is 0 before the negotiation.
+  int version_ = 0;
+  int newest_ = 0;  // The newest minor version of the API that the engine supports.
 };
 
-// Reads a stream with one JSON value a line, such as events or the progress of a pull.
+// JsonLines parses a stream that has one JSON value per line, such as events or the progress of a
+// pull.
 class JsonLines {
  public:
-  // The values that are complete with this part of the stream.
+  // Adds `part` to the stream, and returns the values of the lines that it completes.
   [[nodiscard]] std::vector<JsonValue> read(std::string_view part);
 
  private:
   std::string unread_;
 };
 
-// The value at a path such as `State.Pid`, as text.
+// Returns the text of the value at a dotted `path` such as `State.Pid`, or an empty string if there
+// is no such value.
 [[nodiscard]] std::string value_at(const JsonValue& from, std::string_view path);
 
 }  // namespace meseta

@@ -25,7 +25,7 @@ namespace meseta {
 
 namespace {
 
-// The container's first process on the host; 0: it is not known.
+// Returns the host pid of the container's first process as text, or "0" if it is not known.
 std::string process_of(const ContainerPlan::Docker& container) {
   const std::string record = read_file(container.record).value_or("0");
   return record.substr(0, record.find(' '));
@@ -40,10 +40,10 @@ Result<void> EngineIsolator::prepare(const ContainerConfig& container, Container
   plan.docker = {.socket = options_.socket,
                  .name = docker_name(container.id),
                  .image = container.wants.image,
-                 .request = {},  // When the command is known.
+                 .request = {},  // The request is built at the launch, when the command is known.
                  .config = options_.config,
                  .force_pull = container.wants.docker.force_pull};
-  for (const char* const name : {"PATH", "HOME"}) {  // For credential helpers.
+  for (const char* const name : {"PATH", "HOME"}) {  // Credential helpers need these variables.
     const char* const value = std::getenv(name);
     if (value != nullptr) plan.pull_variables.push_back(std::string(name) + "=" + value);
   }
@@ -72,7 +72,8 @@ Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
   };
   if (!NetworkNamespace::open(folder.namespace_path()).and_then(is_usable)) {
     const auto inside = NetworkNamespace::open("/proc/" + process + "/ns/net");
-    // Afterwards, as the number could have passed to another process.
+    // Check that the process belongs to the container only after its namespace is open, because
+    // another process could have reused the pid.
     const std::string id = read_file(plan.docker.record + keeper_protocol::kIdFile).value_or("");
     if (!inside || docker::open_process(std::atoi(process.c_str()), id).get() < 0)
       return refuse("the agent does not see the process of the container");
@@ -98,7 +99,8 @@ std::optional<Limitation> EngineIsolator::limitation(const ContainerPlan& plan,
       .message = "Memory limit exceeded: Requested: " + std::to_string(bytes >> 20U) + "MB"};
 }
 
-// The engine's own statistics take longer, and have less.
+// Reads the container's cgroups directly, because the Docker engine's statistics are slower and
+// have fewer values.
 void EngineIsolator::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
   if (options_.volume_quota) options_.volume_quota->measure(plan, usage);
   const std::string process = process_of(plan.docker);

@@ -1,4 +1,5 @@
-// EngineIsolator plans and measures containers of the Docker engine, which isolates them itself.
+// EngineIsolator plans and measures Docker containers. The isolation itself is done by the Docker
+// engine.
 #pragma once
 
 #include <optional>
@@ -15,8 +16,9 @@ class EngineIsolator final : public Isolator {
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
-  // These two are for the private network. The engine makes the namespace of a container when it
-  // starts that, so reconnect() connects it.
+  // connect() and reconnect() add the container to the private network. The Docker engine creates a
+  // container's network namespace only when it starts the container, so the namespace is connected
+  // in reconnect(), which is called after the start.
   [[nodiscard]] Result<void> connect(const ContainerPlan& plan) const override;
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const override;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan,

@@ -20,24 +20,30 @@ namespace {
 
 constexpr int kEngineRetryMs = 1'000;
 constexpr int kImageRemovalMs = 60'000;
-constexpr Duration kLastRemoval = seconds(2);  // The agent's process ends meanwhile.
-constexpr int kRefusalsMax = 60;               // Then the container is left to the next sweep.
-constexpr std::size_t kRemovalsMax = 10'000;   // Further containers are found as orphans.
+// The timeout for the last attempt at each removal. It is short because the agent's process is
+// exiting.
+constexpr Duration kLastRemoval = seconds(2);
+// After the engine has refused a removal this often, the container is left for the next sweep.
+constexpr int kRefusalsMax = 60;
+// The maximum number of pending removals. Further containers are dropped from the list, and are
+// later found as orphans.
+constexpr std::size_t kRemovalsMax = 10'000;
 
-// Whether there is a record of a container. The label says `ID FOLDER`.
+// Returns true if the agent still has the task folder of a container. `label` is the value of the
+// container's kFolderLabel, which has the form `ID FOLDER`.
 bool has_folder(const std::string& label) {
   const std::size_t space = std::min(label.find(' '), label.size() - 1);
   return TaskFolder::records(label.substr(space + 1), label.substr(0, space));
 }
 
-// Each field of the filter has one value.
+// A filter for the Docker API, as pairs of a field name and one value.
 using DockerFilter = std::vector<std::pair<std::string, std::string>>;
 std::string query_of(const DockerFilter& filter) {
   const auto listed = [](const std::string& value) { return json_array({json_quoted(value)}); };
   return "filters=" + percent_encoded(json_object(filter, listed));
 }
 
-// For containers of agents.
+// Returns the query that selects the containers that have an agent label and also match `more`.
 std::string agents_filter(DockerFilter more) {
   more.emplace(more.begin(), "label", kAgentLabel);
   return query_of(more);
@@ -89,7 +95,7 @@ void EngineWorker::run() {
   const WaitLimit wait_limit{.timeout = options_.timeout, .cancel = stopped_.get()};
   while (await_work()) {
     take_jobs();
-    // After a restart it can have another version.
+    // Use a new client in each round, because a restarted engine can have another API version.
     DockerEngine engine(options_.socket, wait_limit);
     send_updates(engine);
     if (!jobs_.labels.empty()) follow_events(engine);
@@ -127,7 +133,8 @@ void EngineWorker::take_jobs() {
 
 void EngineWorker::follow_events(DockerEngine& engine) {
   if (!events_) {
-    // An engine may answer before it follows its events. With `since` it also sends those between.
+    // An engine may answer the request before it starts to forward events. With `since`, it also
+    // sends the events from that gap.
     const std::string path = "/events?since=" + std::to_string(std::time(nullptr)) + "&";
     auto call = engine.begin("GET", path + query_of({{"type", "container"}, {"event", "create"}}));
     if (!call) return;
@@ -136,7 +143,8 @@ void EngineWorker::follow_events(DockerEngine& engine) {
   }
   const bool subscribed = events_->status() == 200;
   const bool open = events_->send_and_receive() && !events_->done();
-  // No event tells of the containers that were created before.
+  // A new subscription has no events for containers that were created earlier, so check all
+  // containers.
   if (!subscribed && events_->status() == 200) jobs_.sweep = true;
   for (const JsonValue& event : lines_.read(events_->take())) {
     const JsonValue* const actor = event.find("Actor");
@@ -145,7 +153,8 @@ void EngineWorker::follow_events(DockerEngine& engine) {
   if (!open) events_.reset();
 }
 
-// The event of Podman 4 lacks the labels of the container.
+// Checks whether a newly created container is an orphan. If the event has no agent label, the
+// container is inspected, because the events of Podman 4 lack the container's labels.
 void EngineWorker::note_created(DockerEngine& engine, const std::string& id,
                                 const JsonValue* labels) {
   if (labels != nullptr && labels->find(kAgentLabel) != nullptr) return note_if_orphan(id, labels);
@@ -156,7 +165,8 @@ void EngineWorker::note_created(DockerEngine& engine, const std::string& id,
     note_if_orphan(id, config->find("Labels"));
 }
 
-// Page by page, the newest containers first, as an answer can have only kJsonSizeMax bytes.
+// Checks all containers of agents for orphans. They are listed page by page, the newest first,
+// because an answer may have at most kJsonSizeMax bytes.
 void EngineWorker::sweep(DockerEngine& engine) {
   constexpr std::size_t kPage = 50;
   const std::string list = "/containers/json?all=1&limit=" + std::to_string(kPage) + "&";
@@ -193,7 +203,8 @@ void EngineWorker::send_updates(DockerEngine& engine) {
     const std::string path = "/containers/" + update->first;
     const auto state = engine.ask("GET", path + "/json");
     if (!state) return;
-    if (!state->good()) continue;  // Its image is still being pulled.
+    // The container does not exist yet, because its image is still being pulled.
+    if (!state->good()) continue;
     const std::int64_t limit = std::atoll(state->value("HostConfig.Memory").c_str());
     if (!engine.ask("POST", path + "/update", docker_update(update->second, limit, options_)))
       return;
@@ -202,7 +213,7 @@ void EngineWorker::send_updates(DockerEngine& engine) {
 }
 
 void EngineWorker::send_removals(WaitLimit wait_limit) {
-  std::set<std::string> away;  // Sockets.
+  std::set<std::string> away;  // The sockets of the engines that did not answer in this round.
   std::erase_if(jobs_.removals, [&](const auto& removal) {
     const auto& [name, socket] = removal;
     if (away.contains(socket)) return false;
@@ -211,7 +222,8 @@ void EngineWorker::send_removals(WaitLimit wait_limit) {
       away.insert(socket);
       return false;
     }
-    // A refusal can pass, as when a file system of the container is busy.
+    // Retry a refused removal, because the cause can be temporary, such as a busy file system of
+    // the container.
     if (!answer->good() && answer->status != 404 && ++refusals_[name] < kRefusalsMax) return false;
     refusals_.erase(name);
     return true;

@@ -1,10 +1,12 @@
-// EngineWorker is the only thread of an agent that talks to the Docker engine.
+// EngineWorker runs the only thread of an agent that talks to the Docker engine.
 //
-// So an engine that hangs delays no other containerizer. All functions return at once, and any
-// thread may call them. A request that fails is repeated, so work goes on when the engine is back.
+// An engine that hangs therefore does not delay the other containerizers. All functions return at
+// once, and any thread may call them. A failed request is retried, so the work continues when the
+// engine is available again.
 //
-// The worker follows the engine's events. They show a container that the engine creates after its
-// task has ended, and their end shows that the engine restarts.
+// The worker subscribes to the engine's events. An event reveals a container that the engine
+// creates after its task has already ended. The end of the event stream shows that the engine is
+// restarting.
 #pragma once
 
 #include <chrono>
@@ -27,29 +29,34 @@ class EngineWorker {
   explicit EngineWorker(DockerOptions options);
   EngineWorker(const EngineWorker&) = delete;
   EngineWorker& operator=(const EngineWorker&) = delete;
-  ~EngineWorker();  // Tries the removals once more.
+  ~EngineWorker();  // Makes one last attempt at the pending removals.
 
-  // Gives the container other resources, as soon as it exists.
+  // Changes the resources of the container `name`, as soon as the container exists.
   void update(const std::string& name, const ContainerConfig& resources);
-  // Makes sure that the engine at `socket` has no such container.
+  // Removes the container `name` from the Docker engine at `socket`, if it exists there.
   void remove(const std::string& name, const std::string& socket);
-  // From now on removes containers that have this label (agent_label) and no folder.
+  // From now on, removes every container that has the agent label `label` (see agent_label()) but
+  // no task folder.
   void remove_orphans(const std::string& label);
-  // From now on removes the pulled images of the agent in this folder when the disk fills up.
+  // From now on, removes the images that the agent with the folder `work` has pulled, whenever the
+  // disk fills up.
   void limit_images(const std::string& work);
 
  private:
   struct Jobs {
-    std::map<std::string, ContainerConfig> updates;  // By the name of the container.
-    std::map<std::string, std::string> removals;     // Sockets by the name of the container.
+    std::map<std::string, ContainerConfig> updates;  // The new resources, by container name.
+    // The containers to remove. Each name maps to the socket of the container's engine.
+    std::map<std::string, std::string> removals;
     std::set<std::string> labels;
     std::set<std::string> works;
-    bool sweep = false;  // All containers have to be looked at.
+    bool sweep = false;  // True if all containers must be checked for orphans.
   };
 
-  void wake();  // The mutex is held.
+  // Wakes the worker's thread, and starts it if necessary. The caller must hold the mutex.
+  void wake();
   void run();
-  [[nodiscard]] bool await_work();  // False: the worker stops.
+  // Waits until there may be work to do. Returns false if the worker must stop.
+  [[nodiscard]] bool await_work();
   void take_jobs();
   void follow_events(DockerEngine& engine);
   void sweep(DockerEngine& engine);
@@ -60,16 +67,18 @@ class EngineWorker {
   void send_removals(WaitLimit wait_limit);
 
   DockerOptions options_;
-  Descriptor woken_;    // An eventfd.
-  Descriptor stopped_;  // An eventfd.
+  Descriptor woken_;    // An eventfd that signals new jobs.
+  Descriptor stopped_;  // An eventfd that tells the thread to stop.
   std::mutex mutex_;
-  Jobs incoming_;       // Guarded by the mutex.
-  std::thread thread_;  // Started by the first job. It owns the members below.
+  Jobs incoming_;  // The jobs that the thread has not taken yet, guarded by `mutex_`.
+  // The worker's thread, which the first job starts. Only this thread uses the members below.
+  std::thread thread_;
   Jobs jobs_;
-  std::map<std::string, int> refusals_;  // Of removals, by the name of the container.
+  // How often the engine has refused to remove each container, by container name.
+  std::map<std::string, int> refusals_;
   std::optional<HttpCall> events_;
   std::chrono::steady_clock::time_point next_image_removal_;
-  JsonLines lines_;  // Of the events.
+  JsonLines lines_;  // The parser for the event stream in `events_`.
 };
 
 }  // namespace meseta

@@ -17,7 +17,8 @@ namespace {
 constexpr const char* kOtherCards =
     "it reaches GPUs that are not allocated to the task; ask for the resource gpus instead";
 
-// `all`, or the number of the task's cards, stands for these cards.
+// Checks the value of the Docker parameter `gpus`. It must be `all` or the number of the task's
+// allocated cards, and in both cases it means exactly those cards.
 Result<void> check_gpus_parameter(const std::string& value, std::size_t cards) {
   if (cards == 0) return refuse(kOtherCards);
   const std::string count = value.starts_with("count=") ? cut_at(value, '=').second : value;
@@ -25,7 +26,8 @@ Result<void> check_gpus_parameter(const std::string& value, std::size_t cards) {
   return refuse("the resource gpus decides on the cards; expected all or " + std::to_string(cards));
 }
 
-// The engine takes all devices in a folder.
+// Returns true if `path` would give access to one of the `foreign` devices. For a folder, the
+// Docker engine passes all devices in it to the container.
 bool path_reaches(const std::string& path, const std::set<DeviceNumber>& foreign) {
   const auto is_foreign = [&](const std::string& file) {
     const auto number = device_at(file);
@@ -41,7 +43,8 @@ bool path_reaches(const std::string& path, const std::set<DeviceNumber>& foreign
   return static_cast<bool>(error);
 }
 
-// `c 195:* rwm`. What is no number counts as any number.
+// Returns true if a device cgroup rule, such as `c 195:* rwm`, would give access to one of the
+// `foreign` devices. A major or minor that is not a plain number is assumed to match every number.
 bool rule_reaches(const std::string& rule, const std::set<DeviceNumber>& foreign) {
   const std::vector<std::string> words = split_at(rule, ' ');
   const auto covers = [](const std::string& text, std::int64_t number) {
@@ -63,7 +66,8 @@ bool parameter_reaches(const Pair& parameter, const Gpus& gpus,
   if (name == "device" && value.starts_with('/')) {
     return path_reaches(cut_at(value, ':').first, foreign);
   }
-  // Names of CDI. A vendor can have several kinds for the same cards.
+  // These parameters hold CDI device names. Any name with the same vendor is treated as a match,
+  // because a vendor can list the same cards under several kinds.
   const bool named = name == "device" || (name == "annotation" && value.starts_with("cdi.k8s.io/"));
   return named && value.find(cut_at(gpus.kind(), '/').first + "/") != std::string::npos;
 }

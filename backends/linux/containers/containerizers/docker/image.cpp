@@ -27,7 +27,8 @@ std::string login_header(const RegistryLogin& login, const std::string& registry
   }
   header.set_text("serveraddress", login_server(registry));
   std::string text = to_base64(header.text());
-  std::replace(text.begin(), text.end(), '+', '-');  // The engine expects the form for URLs.
+  // The Docker engine expects the URL-safe variant of base64.
+  std::replace(text.begin(), text.end(), '+', '-');
   std::replace(text.begin(), text.end(), '/', '_');
   return "X-Registry-Auth: " + text + "\r\n";
 }

@@ -1,4 +1,5 @@
-// How the Engine API names an image to pull, and the login for its registry.
+// These functions build the parts of a Docker API request that pulls an image: the URL and the
+// login header.
 #pragma once
 
 #include <string>
@@ -8,10 +9,11 @@
 
 namespace meseta::docker {
 
-// The path and the query of the request that pulls the image.
+// Returns the URL path and query of the request that pulls `image`.
 [[nodiscard]] std::string pull_target(const ImageReference& image);
 
-// The header line of a pull. Empty: there is no login.
+// Returns the HTTP header line that passes `login` with a pull, or an empty string if the login is
+// empty.
 [[nodiscard]] std::string login_header(const RegistryLogin& login, const std::string& registry);
 
 }  // namespace meseta::docker

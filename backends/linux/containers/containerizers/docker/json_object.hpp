@@ -1,4 +1,5 @@
-// JsonObject is a JSON object whose fields can be set in any order, some of them bit by bit.
+// JsonObject builds a JSON object. Its fields can be set in any order, and lists and nested objects
+// can be filled one item at a time.
 #pragma once
 
 #include <cstdint>
@@ -11,13 +12,15 @@ namespace meseta {
 
 class JsonObject {
  public:
-  // `json` is a complete value. Replaces what the field had.
+  // Sets the field `name` to `json`, which must be a complete JSON value. Any previous value is
+  // replaced.
   void set(const std::string& name, std::string json);
   void set_text(const std::string& name, std::string_view text);
   void set_number(const std::string& name, std::int64_t number);
   void set_texts(const std::string& name, const std::vector<std::string>& texts);
   void set_unless_empty(const std::string& name, const JsonObject& object);
-  // The field is a list, or an object. It is made if it is missing.
+  // add() and add_text() append an item to the list in the field `name`. put() sets `key` in the
+  // object in that field. A missing field is created.
   void add(const std::string& name, std::string json);
   void add_text(const std::string& name, std::string_view text);
   void put(const std::string& name, const std::string& key, std::string json);
@@ -29,9 +32,9 @@ class JsonObject {
 
  private:
   struct Field {
-    std::string json;                            // Empty: the field is one of the others.
-    std::vector<std::string> list;               // Of values.
-    std::map<std::string, std::string> entries;  // Values by name.
+    std::string json;  // The field's complete value. If empty, the value is `list` or `entries`.
+    std::vector<std::string> list;               // The items of a list, as JSON.
+    std::map<std::string, std::string> entries;  // The members of an object as JSON, by name.
   };
   std::map<std::string, Field> fields_;
 };

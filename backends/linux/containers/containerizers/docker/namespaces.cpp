@@ -6,7 +6,8 @@
 namespace meseta::docker {
 
 Result<void> set_namespaces(const ContainerConfig& container, DockerBody& body) {
-  // The namespace of the host would show a task of a group more than it has asked for.
+  // A task of a task group asks to share its executor's PID namespace. Docker can only offer the
+  // host's namespace, which would show the task more processes than it has asked for.
   if (container.wants.share_pid_namespace && !container.parent.empty()) {
     return refuse(
         "container.linux_info.share_pid_namespace: Docker containers of a group cannot share a PID "

@@ -1,4 +1,5 @@
-// The namespaces of a Docker container are its own, unless its `linux_info` shares the agent's.
+// set_namespaces() chooses the PID and IPC namespaces of a Docker container. The container gets its
+// own, unless its `linux_info` asks to share the agent's namespaces.
 #pragma once
 
 #include "backends/linux/containers/common/config.hpp"
@@ -6,7 +7,7 @@
 
 namespace meseta::docker {
 
-// Also sets the size of /dev/shm.
+// Sets the container's PID and IPC modes and the size of its /dev/shm in `body`.
 [[nodiscard]] Result<void> set_namespaces(const ContainerConfig& container, DockerBody& body);
 
 }  // namespace meseta::docker

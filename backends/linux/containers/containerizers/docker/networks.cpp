@@ -19,7 +19,8 @@ namespace meseta::docker {
 
 namespace {
 
-// The engine lists each port three times in the state of a container, which must stay readable.
+// The maximum number of ports that parameters may name. The Docker engine lists each port three
+// times in a container's state, and that JSON must stay small enough to parse.
 constexpr std::int64_t kPortsMax = 4'096;
 
 bool names_network(const std::string& parameter) {
@@ -36,7 +37,8 @@ bool is_ip(int family, const std::string& text) {
   return inet_pton(family, text.c_str(), &address) == 1;
 }
 
-// The place of a container in one network.
+// NetworkEndpoint holds a container's settings for one Docker network, such as its addresses and
+// aliases.
 struct NetworkEndpoint {
   std::string network;
   JsonObject settings;
@@ -84,7 +86,8 @@ struct NetworkEndpoint {
   }
 };
 
-// `blue` or `name=blue,alias=db`
+// Adds the network that a `network` parameter names to `all`. `value` has a form such as `blue` or
+// `name=blue,alias=db`.
 Result<void> add_endpoint(const std::string& value, std::vector<NetworkEndpoint>& all,
                           DockerBody& body) {
   const auto fields = read_fields(value.find('=') == std::string::npos ? "name=" + value : value);
@@ -109,7 +112,7 @@ struct PortSpan {
   std::int64_t last = 0;
 };
 
-// `80` or `80-89`
+// Parses a port such as `80`, or a range such as `80-89`.
 Result<PortSpan> read_ports(const std::string& text) {
   const auto parts = split_at(text, '-');
   const auto first = read_number(parts.front());
@@ -125,7 +128,8 @@ class ContainerPorts {
   ContainerPorts(const ContainerConfig& container, const NetworkEndpoint& endpoint)
       : owned_(container.ports), endpoint_(endpoint) {}
 
-  // Without `host` the engine chooses a port.
+  // Publishes the container port `inside` at the host ports `host`. If `host` is nullopt, the
+  // Docker engine chooses a port.
   Result<void> bind(const std::string& inside, std::optional<PortSpan> host,
                     const std::string& address = "") {
     if (!endpoint_.is_own()) {
@@ -147,7 +151,8 @@ class ContainerPorts {
     return {};
   }
 
-  // `80-89/udp`. Returns each port as the engine names it.
+  // Exposes the ports in `text`, such as `80-89/udp`. Returns the name of each port in the Docker
+  // engine's format, such as `80/udp`.
   Result<std::vector<std::string>> expose(const std::string& text) {
     const auto [numbers, protocol] = cut_at(in_lower_case(text), '/');
     if (!protocol.empty() && protocol != "tcp" && protocol != "udp" && protocol != "sctp") {
@@ -167,7 +172,8 @@ class ContainerPorts {
     return names;
   }
 
-  // `[[ADDRESS:]HOST:]INSIDE` or `published=HOST,target=PORT,protocol=udp`
+  // Applies a `publish` parameter, which has the form `[[ADDRESS:]HOST:]INSIDE` or
+  // `published=HOST,target=PORT,protocol=udp`.
   Result<void> publish(std::string text) {
     if (text.find('=') != std::string::npos) TRY(shorten(text));
     const auto inside = expose(take_last(text));
@@ -222,8 +228,9 @@ class ContainerPorts {
 
   Ranges owned_;
   const NetworkEndpoint& endpoint_;
-  std::map<std::string, std::set<std::string>> bindings_;  // By the port in the container.
-  std::int64_t count_ = 0;                                 // Of ports that parameters name.
+  // The host bindings of each container port, as JSON.
+  std::map<std::string, std::set<std::string>> bindings_;
+  std::int64_t count_ = 0;  // The number of ports that the parameters have named so far.
 };
 
 Result<void> set_ports(const ContainerConfig& container, const NetworkEndpoint& endpoint,
@@ -244,7 +251,9 @@ Result<void> set_ports(const ContainerConfig& container, const NetworkEndpoint& 
   return {};
 }
 
-// The agent connects the container. A volume of the task counts before these files.
+// Prepares a Docker container for the private network, which the agent connects instead of Docker.
+// The agent's `hosts` and `resolv.conf` are mounted, unless the task has its own volume at that
+// path.
 Result<void> set_private_network(const ContainerConfig& container, DockerBody& body) {
   if (container.wants.docker.network != "none" ||
       std::ranges::any_of(container.wants.docker.parameters,
@@ -268,7 +277,8 @@ Result<void> set_private_network(const ContainerConfig& container, DockerBody& b
   return {};
 }
 
-// As in Mesos, any parameter about DNS takes the place of all default settings.
+// Applies the agent's default DNS settings. As in Mesos, a task that has any DNS parameter gets
+// none of the defaults.
 void set_default_dns(const ContainerConfig& container, const NetworkEndpoint& endpoint,
                      const DefaultDns& dns, DockerBody& body) {
   const auto is_about_dns = [](const auto& parameter) {

@@ -1,4 +1,5 @@
-// The networks and ports of a Docker container, from the fields and the parameters of its task.
+// set_networks() sets the networks and ports of a Docker container from the fields and Docker
+// parameters of its task.
 #pragma once
 
 #include <string>
@@ -9,10 +10,11 @@
 
 namespace meseta::docker {
 
-// Whether set_networks() applies this parameter.
+// Returns true if set_networks() handles the Docker parameter with this name.
 [[nodiscard]] bool is_about_networks(const std::string& parameter);
 
-// Refused, among other reasons: the task does not own a port of the host.
+// Adds the container's networks, ports and DNS settings to `body`. Returns an error if a setting is
+// invalid, for example if the task publishes a host port that it does not own.
 [[nodiscard]] Result<void> set_networks(const ContainerConfig& container, const DefaultDns& dns,
                                         DockerBody& body);
 

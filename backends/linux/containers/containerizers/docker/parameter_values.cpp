@@ -83,7 +83,8 @@ Result<std::vector<Pair>> read_fields(std::string_view text) {
     if (letter == '"') quoted = !quoted;
     if (letter == ',' && !quoted) {
       parts.emplace_back();
-    } else if (letter != '"' || (quoted && before == '"')) {  // Two quotes stand for one.
+    } else if (letter != '"' || (quoted && before == '"')) {
+      // Inside quotes, two quote characters stand for one.
       parts.back() += letter;
     }
     before = letter;

@@ -1,4 +1,4 @@
-// The values of flags of `docker run`, read as Docker's client reads them.
+// These functions parse the values of `docker run` flags in the same way as Docker's client.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +14,26 @@ namespace meseta::docker {
 
 using Pair = std::pair<std::string, std::string>;
 
-// The texts before and after the first `mark`. Without one, the second is empty.
+// Returns the parts of `text` before and after the first `mark`. If `text` has no `mark`, the
+// second part is empty.
 [[nodiscard]] Pair cut_at(std::string_view text, char mark);
 [[nodiscard]] std::vector<std::string> split_at(std::string_view text, char mark);
 [[nodiscard]] std::string in_lower_case(std::string text);
 
 [[nodiscard]] Result<std::int64_t> read_number(std::string_view text);
-// `64m`, `1.5GiB` or -1.
+// Parses a size such as `64m` or `1.5GiB` and returns it in bytes. The text `-1` is returned as -1.
 [[nodiscard]] Result<std::int64_t> read_bytes(std::string_view text);
-// `1m30s`, in nanoseconds.
+// Parses a duration such as `1m30s` and returns it in nanoseconds.
 [[nodiscard]] Result<std::int64_t> read_span(std::string_view text);
-// An empty text is true, as a flag without a value.
+// Parses a boolean. An empty text means true, like a flag without a value.
 [[nodiscard]] Result<bool> read_switch(std::string_view text);
 [[nodiscard]] Result<void> set_switch(const std::string& field, const std::string& value,
                                       JsonObject& to);
-// `a=1,b,"c=2,3"`. The keys are returned in lower case.
+// Parses comma-separated fields such as `a=1,b,"c=2,3"` into pairs of key and value. The keys are
+// returned in lower case.
 [[nodiscard]] Result<std::vector<Pair>> read_fields(std::string_view text);
 
-// Adds the parameter's name to a refusal.
+// Returns `applied`. If it is an error, its message is prefixed with the parameter's `name`.
 [[nodiscard]] Result<void> of_parameter(const std::string& name, Result<void> applied);
 
 }  // namespace meseta::docker

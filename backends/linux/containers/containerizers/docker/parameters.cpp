@@ -16,16 +16,16 @@ namespace meseta::docker {
 
 namespace {
 
-// What the value of a flag is.
+// The format of a flag's value.
 enum class Form : std::uint8_t {
   Text,
-  Texts,  // The flag can occur several times.
+  Texts,  // A string. The flag can be repeated.
   Number,
-  Bytes,  // `64m`
-  Span,   // `1m30s`
+  Bytes,  // A size such as `64m`.
+  Span,   // A duration such as `1m30s`.
   Bool,
-  Pairs,         // `KEY=VALUE`, several times.
-  DeviceWeight,  // `/dev/sda:200`, several times.
+  Pairs,         // A pair `KEY=VALUE`. The flag can be repeated.
+  DeviceWeight,  // A device and a number, such as `/dev/sda:200`. The flag can be repeated.
   DeviceRate,
   DeviceBytes,
 };
@@ -35,7 +35,9 @@ struct Parameter {
   std::string_view field;
   Form form = Form::Text;
   JsonObject DockerBody::*part = &DockerBody::host;
-  int version = 0;  // See DockerBody::need_version(); 0: each engine has the field.
+  // The minor version of the Docker API that introduced the field, or 0 if every engine has it. See
+  // DockerBody::need_version().
+  int version = 0;
 };
 
 constexpr Parameter kParameters[]{
@@ -104,11 +106,12 @@ constexpr Parameter kParameters[]{
     {"workdir", "WorkingDir", Form::Text, &DockerBody::top},
 };
 
-// A flag that a task cannot choose.
+// FixedParameter is a flag of `docker run` whose value a task cannot choose.
 struct FixedParameter {
   std::string_view name;
   std::string_view why;
-  std::string_view value;  // Says what happens anyway; empty: no value does.
+  // The only accepted value, which describes what happens anyway. If empty, no value is accepted.
+  std::string_view value;
 };
 
 constexpr std::string_view kForWindows = "it is for Windows";
@@ -194,7 +197,7 @@ Result<void> set_field(const Parameter& parameter, const std::string& value, Doc
   return {};
 }
 
-// `nofile=1024:4096`
+// Applies a `ulimit` parameter such as `nofile=1024:4096`.
 Result<void> apply_ulimit(const std::string& value, DockerBody& body) {
   const auto [name, both] = cut_at(value, '=');
   const auto parts = split_at(both, ':');
@@ -205,7 +208,8 @@ Result<void> apply_ulimit(const std::string& value, DockerBody& body) {
   return {};
 }
 
-// `HOST[:INSIDE][:rwm]`, or a name of the Container Device Interface: `vendor.example/gpu=0`.
+// Applies a `device` parameter. `value` is `HOST[:INSIDE][:rwm]`, or a name of the Container Device
+// Interface such as `vendor.example/gpu=0`.
 Result<void> apply_device(const std::string& value, DockerBody& body) {
   JsonObject device;
   if (!value.starts_with('/') && value.find('=') != std::string::npos) {
@@ -231,7 +235,7 @@ Result<void> apply_device(const std::string& value, DockerBody& body) {
   return {};
 }
 
-// `all`, `2` or `"device=0,1",capabilities=compute`
+// Applies a `gpus` parameter such as `all`, `2` or `"device=0,1",capabilities=compute`.
 Result<void> apply_gpus(const std::string& value, DockerBody& body) {
   const auto fields = read_fields(value);
   TRY(fields);
@@ -274,7 +278,7 @@ Result<void> apply_security(const std::string& value, DockerBody& body) {
   return {};
 }
 
-// `db:10.0.0.1` or `db=[::1]`
+// Applies an `add-host` parameter such as `db:10.0.0.1` or `db=[::1]`.
 Result<void> apply_host(const std::string& value, DockerBody& body) {
   auto [name, address] = cut_at(value, value.find('=') == std::string::npos ? ':' : '=');
   if (address.starts_with('[') && address.ends_with(']')) {
@@ -296,7 +300,7 @@ Result<void> apply_entrypoint(const std::string& value, DockerBody& body) {
   return {};
 }
 
-// `/run:size=64k`
+// Applies a `tmpfs` parameter such as `/run:size=64k`.
 Result<void> apply_tmpfs(const std::string& value, DockerBody& body) {
   const auto [path, options] = cut_at(value, ':');
   body.host.put("Tmpfs", path, json_quoted(options));

@@ -1,6 +1,7 @@
-// apply_parameter() does for the Engine API what a flag of `docker run` does.
+// apply_parameter() translates one flag of `docker run` into fields of a Docker API request.
 //
-// Tasks name these flags in `DockerInfo.parameters`. Those about networks are in networks.hpp.
+// Tasks list these flags in `DockerInfo.parameters`. The flags for networks and ports are handled
+// in networks.hpp.
 #pragma once
 
 #include <string>
@@ -10,8 +11,8 @@
 
 namespace meseta::docker {
 
-// `name` is that of the flag, without dashes. Refused: there is no such flag, it makes no sense for
-// a task, or the value is invalid.
+// Applies the flag `name`, which is given without dashes, to `body`. Returns an error if there is
+// no such flag, if the flag makes no sense for a task, or if `value` is invalid.
 [[nodiscard]] Result<void> apply_parameter(const std::string& name, const std::string& value,
                                            DockerBody& body);
 

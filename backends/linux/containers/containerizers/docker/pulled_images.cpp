@@ -19,13 +19,15 @@ namespace meseta::docker {
 
 namespace {
 
-// Returns an empty text unless the id is a digest, so that it is safe as the name of a file.
+// Returns the hexadecimal digits of the image id `id`, or an empty string if the id is not a
+// SHA-256 digest. The result is therefore safe to use as a file name.
 std::string digits_of_image(const std::string& id) {
   const std::string digits = id.substr(id.find(':') + 1);
   return is_image_digest("sha256:" + digits) ? digits : "";
 }
 
-// The engine can spell a name in another way than the task, and has no digest in a tag.
+// Returns the image name `name` as a normalized line without a digest. The Docker engine can spell
+// a name differently from the task, and its tags contain no digest.
 std::string line_of_tag(const std::string& name) {
   auto image = parse_image_reference(name, kDockerHub);
   if (image) image->digest.clear();
@@ -75,8 +77,9 @@ bool PulledImages::remove(const std::string& id) const {
     names.push_back(tags->items[i].text);
     if (own.find("\n" + line_of_tag(names.back())) == std::string::npos) return false;
   }
-  // The engine removes an image by its id only if it has at most one tag. It would take the other
-  // tags even from an image that is in use.
+  // The engine removes an image by its id only if the image has at most one tag, so the other tags
+  // must be removed first. The engine would remove those tags even from an image that is in use, so
+  // check that no container uses the image.
   if (names.size() > 1) {
     const auto users = engine_.ask("GET", "/containers/json?all=1&filters=" +
                                               percent_encoded(R"({"ancestor":[")" + id + "\"]}"));

@@ -1,14 +1,15 @@
-// PulledImages are the images that an agent has made the Docker engine pull. Only these are removed
-// when the engine's disk fills up, the least recently used first.
+// PulledImages records the images that the Docker engine has pulled for an agent. When the engine's
+// disk fills up, only these images are removed, the least recently used first.
 //
-//     WORK/pulled-images/ID     has the names under which the image was pulled, one on each line.
-//                               Its time of change is the start of the image's latest container.
+//     WORK/pulled-images/ID     lists the names under which the image was pulled, one per line.
+//                               Its mtime is the time at which a container last used the image.
 //
-//   1. An image that a container uses stays, because the engine refuses to remove it.
-//   2. An image that has a tag which the agent has not pulled belongs to the user, and stays.
-//   3. An image stays between its pull and its container, while the keeper has a lock on its file.
+//   1. An image that a container uses is kept, because the engine refuses to remove it.
+//   2. An image with a tag that the agent has not pulled belongs to a user, and is kept.
+//   3. An image is kept between its pull and the creation of its container, because meseta-docker
+//      holds a lock on the image's file during that time.
 //
-// Part of meseta-docker, so it links little.
+// This file is linked into meseta-docker, so it has few dependencies.
 #pragma once
 
 #include <cstdint>
@@ -22,23 +23,25 @@ namespace meseta::docker {
 
 class PulledImages {
  public:
-  static constexpr std::int64_t kAll = 1'000;  // For make_room(): no disk is ever as free as that.
+  // Passing this value to make_room() removes every image that can be removed.
+  static constexpr std::int64_t kAll = 1'000;
 
   // `work` is the folder of an agent.
   PulledImages(const std::string& work, DockerEngine& engine)
       : folder_(work + "/pulled-images"), engine_(engine) {}
 
-  // Returns the engine's list of its images, or nothing if it does not tell.
+  // Returns the Docker engine's list of images as JSON, or nullopt if the request fails.
   [[nodiscard]] std::optional<std::string> list() const;
-  // Records that a pull has brought the image with this name, unless the engine has had it from
-  // somebody else in the list `before`. It is not removed while the returned descriptor is open.
+  // Records that the agent has pulled the image `name`. Nothing is recorded if the engine already
+  // had the image from another source, according to `before`, the result of list() before the pull.
+  // The image is not removed while the returned descriptor is open.
   [[nodiscard]] Descriptor note_pulled(const std::string& name,
                                        const std::optional<std::string>& before) const;
-  // `id` is as the engine tells it.
+  // Marks an image as just used. `id` is the image id as the Docker engine reports it.
   void note_used(const std::string& id) const;
 
-  // Removes images until `free_milli` thousandths of the engine's disk are free. Returns true if it
-  // has removed one.
+  // Removes images until `free_milli` thousandths of the Docker engine's disk are free. Returns
+  // true if at least one image was removed.
   bool make_room(std::int64_t free_milli) const;
 
  private:

@@ -23,7 +23,8 @@ constexpr const char* kImageLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:@";
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kQuotaMin = 1'000;
-constexpr std::int64_t kOomScore = 500;  // Of tasks that may use more than they asked for.
+// The OOM score adjustment for tasks that may use more memory than they requested.
+constexpr std::int64_t kOomScore = 500;
 
 void set_resources(const ContainerConfig& container, const DockerOptions& options,
                    JsonObject& host) {
@@ -36,12 +37,13 @@ void set_resources(const ContainerConfig& container, const DockerOptions& option
   }
   if (container.mem_bytes == 0) return;
   const std::int64_t least = std::max(container.mem_bytes, kMemoryMin);
-  const auto mem_max = container.wants.mem_max;  // In thousandths of megabytes.
+  const auto mem_max = container.wants.mem_max;  // This limit is in thousandths of a megabyte.
   host.set_number("MemoryReservation", least);
   if (mem_max && *mem_max == kNoLimit) return;
   const std::int64_t most = mem_max ? std::max((*mem_max << 20U) / 1'000, least) : least;
   host.set_number("Memory", most);
-  host.set_number("MemorySwap", most);  // Together with swap.
+  // MemorySwap limits memory plus swap, so this value allows no additional swap.
+  host.set_number("MemorySwap", most);
   if (most > least) host.set_number("OomScoreAdj", kOomScore);
 }
 
@@ -73,10 +75,12 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   TRY(docker::set_namespaces(container, body));
   TRY(docker::set_networks(container, options.dns, body));
   TRY(docker::set_volumes(container, options.sandbox_folder, body));
-  for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
+  // Apply the parameter `memory` first, because `memory-swap` overrides a value that `memory` sets.
+  for (const bool memory : {true, false}) {
     for (const auto& [name, value] : wants.docker.parameters) {
       if ((name == "memory") != memory || docker::is_about_networks(name)) continue;
-      if (name == "gpus" && options.gpus) continue;  // See gpu_plan.hpp.
+      // If the agent isolates GPUs, plan_gpus() handles this parameter (gpu_plan.hpp).
+      if (name == "gpus" && options.gpus) continue;
       TRY(docker::apply_parameter(name, value, body));
     }
   }
@@ -87,7 +91,7 @@ std::string docker_update(const ContainerConfig& resources, std::int64_t limit,
                           const DockerOptions& options) {
   JsonObject host;
   set_resources(resources, options, host);
-  host.erase("OomScoreAdj");  // It cannot be changed.
+  host.erase("OomScoreAdj");  // Docker cannot change the OOM score of an existing container.
   if (resources.had_cpus_max && !host.has("CpuQuota")) host.set_number("CpuQuota", -1);
   const std::int64_t most = updated_memory_max(resources);
   for (const char* const name : {"Memory", "MemorySwap"}) {

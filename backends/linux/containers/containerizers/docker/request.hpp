@@ -1,13 +1,15 @@
-// docker_request() says to the Docker engine what a task asks of its container.
+// docker_request() translates a task's container description into the request that creates the
+// container in Docker:
 //
-//     shell             /bin/sh -c VALUE, instead of the image's entrypoint
-//     no shell          the value and the arguments go to the image's entrypoint; none: its default
-//     resources         cpus are shares, and with a limit also a quota; mem is a limit
-//     network           host, bridge, none, or the name of a network of the engine
-//     ports             host ports must be among the `ports` resources of the task
-//     volumes           relative paths are in the sandbox
-//     rights            user, capabilities, seccomp and limits: see rights.hpp
-//     parameters        flags of `docker run` (parameters.hpp), which override all of this
+//     shell command     runs as /bin/sh -c VALUE, which replaces the image's entrypoint
+//     other command     its value and arguments are passed to the image's entrypoint; without
+//                       them, the image's default command is used
+//     resources         cpus become CPU shares, and also a quota if limited; mem becomes a limit
+//     network           is host, bridge, none, or the name of a Docker network
+//     ports             host ports must be among the task's `ports` resources
+//     volumes           relative paths are resolved in the sandbox
+//     rights            user, capabilities, seccomp and limits are set by rights.hpp
+//     parameters        are flags of `docker run` (parameters.hpp), and override all of the above
 #pragma once
 
 #include <memory>
@@ -26,52 +28,64 @@ class Gpus;
 
 struct DockerOptions {
   std::string socket = "/var/run/docker.sock";
-  std::string config;        // See ContainerPlan::Docker.
-  bool kill_orphans = true;  // Remove containers of the agent that have no folder any more.
-  std::string sandbox_folder = "/mnt/mesos/sandbox";  // The sandbox as containers see it.
-  bool cfs_quota = false;         // Limit containers to their `cpus`, even if processors are idle.
-  Duration timeout = minutes(2);  // For each answer of the engine.
-  std::shared_ptr<const Isolator> volume_quota;  // `disk/du`, if the agent has it.
-  // As in IsolationOptions.
+  // The Docker configuration that holds registry logins, as JSON or as the path of a file.
+  std::string config;
+  // If true, the agent removes its Docker containers that have no task folder.
+  bool kill_orphans = true;
+  // The path at which Docker containers see their sandbox.
+  std::string sandbox_folder = "/mnt/mesos/sandbox";
+  // If true, containers are limited to their `cpus`, even if processors are idle.
+  bool cfs_quota = false;
+  Duration timeout = minutes(2);  // How long to wait for each answer of the Docker engine.
+  // The isolator `disk/du`, or null if the agent does not use it.
+  std::shared_ptr<const Isolator> volume_quota;
+  // The next three fields have the same meaning as the fields of these names in IsolationOptions.
   std::string seccomp_folder;
   std::string seccomp_profile;
   std::shared_ptr<const Gpus> gpus;
-  bool no_new_privileges = false;          // The agent has the isolator `linux/nnp`.
-  std::uint64_t allowed_capabilities = 0;  // For `linux_info`, beyond the usual ones of Docker.
+  bool no_new_privileges = false;  // True if the agent uses the isolator `linux/nnp`.
+  // The capabilities that a task may request in `linux_info` in addition to Docker's default set,
+  // with one bit per capability.
+  std::uint64_t allowed_capabilities = 0;
   std::shared_ptr<AgentNetwork> private_network;
-  std::string images = {};    // The absolute path of --images-dir. Empty: there is none.
-  std::string registry = {};  // The value of --docker-registry. Empty if it is Docker's own.
-  // Pulled images are removed while fewer thousandths of the engine's disk are free.
+  std::string images = {};  // The absolute path of --images-dir, or empty if that flag is not set.
+  std::string registry = {};  // The value of --docker-registry, or empty if it is Docker Hub.
+  // The part of the Docker engine's disk that should stay free, in thousandths. Pulled images are
+  // removed while less is free.
   std::int64_t free_milli = 150;
   DefaultDns dns = {};
 };
 
-// What a container's labels say, so that its agent finds it again.
+// DockerFolders are the paths that are stored in a container's labels, so that the agent can find
+// the container again.
 struct DockerFolders {
-  std::string work;  // Of the agent.
-  std::string task;  // See TaskFolder.
+  std::string work;  // The agent's work folder.
+  std::string task;  // The path of the task's TaskFolder.
 };
-// Its value is the id of the container and the path of its folder (TaskFolder).
+// The Docker label whose value is the container's id, a space, and the path of its TaskFolder.
 inline constexpr const char* kFolderLabel = "meseta.folder";
 // The label by which an agent finds its own containers.
 inline constexpr const char* kAgentLabel = "meseta.agent";
-// Its value. `work`: the folder of the agent.
+// Returns the value of kAgentLabel for the agent whose work folder is `work`.
 [[nodiscard]] std::string agent_label(const std::string& work);
 [[nodiscard]] std::string docker_name(const std::string& container);
 
 struct DockerRequest {
-  std::string body;                 // Of POST /containers/create.
-  std::vector<std::string> orders;  // See keeper_protocol.hpp.
+  std::string body;  // The body for POST /containers/create.
+  // Extra instructions for meseta-docker, each as `NAME=VALUE`. See keeper_protocol.hpp.
+  std::vector<std::string> orders;
 };
 
-// Without the task's variables. Refused: the task asks for something that it may not have.
+// Returns the request that creates the container. The task's environment variables are not
+// included. Returns an error if the task asks for something that it may not have.
 [[nodiscard]] Result<DockerRequest> docker_request(const ContainerConfig& container,
                                                    const api::Command& command,
                                                    const DockerFolders& folders,
                                                    const DockerOptions& options);
 
-// The body of POST /containers/ID/update, for other resources. The limit of the memory, `limit`
-// bytes until now, only grows: the container may use all of it.
+// Returns the body for POST /containers/ID/update that gives a container the new `resources`.
+// `limit` is the current memory limit in bytes. That limit is never lowered, because the container
+// may be using all of it.
 [[nodiscard]] std::string docker_update(const ContainerConfig& resources, std::int64_t limit,
                                         const DockerOptions& options);
 

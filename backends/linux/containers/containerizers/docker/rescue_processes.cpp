@@ -26,12 +26,14 @@ namespace {
 
 struct RescueProcess {
   int pid = 0;
-  Descriptor held;  // A pipe that the process closes when the volumes are held.
+  // The read end of a pipe that the rescue process closes once the volumes are protected from
+  // removal.
+  Descriptor held;
 };
 
 std::string notes_of(const std::string& work) { return work + "/held-volumes"; }
 
-// An instance of a service has a name such as `web.17`.
+// Returns true if the task's name looks like the name of a service instance, such as `web.17`.
 bool has_name_of_instance(const TaskFolder& folder) {
   const std::string name = std::filesystem::path(folder.path()).filename();
   const std::size_t dot = name.find('.');
@@ -39,8 +41,9 @@ bool has_name_of_instance(const TaskFolder& folder) {
          name.find_first_not_of("0123456789", dot + 1) == std::string::npos;
 }
 
-// It reads only the task's folder, so that the agent does not wait for the engine. The keepers of
-// the first releases have stored no inspection.
+// Returns true if the container may need a volume rescue. Only the task folder is read, so that the
+// agent does not wait for the Docker engine. The first releases stored no result of `docker
+// inspect`, so without it any container with a bind mount counts.
 bool may_need_rescue(const TaskFolder& folder) {
   const std::string record = folder.path() + init_protocol::kDockerFile;
   if (!has_name_of_instance(folder) || access(record.c_str(), F_OK) != 0 ||

@@ -1,8 +1,11 @@
-// RescueProcesses runs a volume rescue for each container that needs one, and follows its progress.
+// RescueProcesses starts a volume rescue for each Docker container that needs it, and tracks the
+// rescue's progress.
 //
-// See keeper/volume_rescue.hpp. A rescue goes on without the agent. A container must not be killed
-// before its volumes are held. Its end must not be reported before they are saved, because the next
-// instance, an export or a move would miss the files.
+// A volume rescue saves files that would be deleted with a container's anonymous volumes (see
+// keeper/volume_rescue.hpp). It continues even if the agent exits. The container must not be killed
+// before its volumes are "held", which means protected from removal. Its end must not be reported
+// before the volumes are saved, because the next instance, an export or a move would miss the
+// files.
 #pragma once
 
 #include <functional>
@@ -16,7 +19,8 @@
 
 namespace meseta {
 
-// Refuses if a rescue of the agent in `work` has not yet saved files that belong below this folder.
+// Returns an error if files that belong below `folder` are still in a Docker volume, because a
+// volume rescue of the agent in `work` has not saved them yet.
 [[nodiscard]] Result<void> check_has_all_files(const std::string& work, const std::string& folder);
 
 class RescueProcesses {
@@ -27,19 +31,22 @@ class RescueProcesses {
   RescueProcesses(Reactor& reactor, std::string keeper)
       : reactor_(reactor), keeper_(std::move(keeper)) {}
 
-  // Starts a rescue for a container of an earlier process, if it needs one.
+  // Starts a volume rescue for a container that an earlier agent process has launched, if the
+  // container needs one.
   void begin(const TaskFolder& folder);
-  // Starts a rescue that nothing follows, and blocks until the volumes are held. Any thread may
-  // call this function.
+  // Starts a volume rescue if the container needs one, and blocks until its volumes are protected
+  // from removal. The rescue's further progress is not tracked. Any thread may call this function.
   void hold_now(const TaskFolder& folder) const;
 
-  // Calls `work` when the container's volumes are held, or at once if it has no rescue.
+  // Calls `work` when the rescue has protected the container's volumes from removal, or at once if
+  // the container has no rescue.
   void when_held(const std::string& id, Work work);
   // Calls `work` when the container's rescue has ended, or at once if it has none.
   void when_saved(const std::string& id, Work work);
 
  private:
-  using Waiting = std::map<std::string, std::vector<Work>>;  // By the id of the container.
+  // The callbacks that wait for a rescue, by container id.
+  using Waiting = std::map<std::string, std::vector<Work>>;
 
   Reactor& reactor_;
   std::string keeper_;

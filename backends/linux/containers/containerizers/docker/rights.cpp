@@ -19,7 +19,8 @@ namespace meseta::docker {
 
 namespace {
 
-// `NET_ADMIN`, `CAP_NET_ADMIN` or `ALL`. The engine refuses other names.
+// Returns the capability bits for a name such as `NET_ADMIN`, `CAP_NET_ADMIN` or `ALL`. Returns 0
+// for an unknown name, which the Docker engine rejects later.
 std::uint64_t capabilities_named(const std::string& text) {
   std::string name = in_lower_case(text);
   if (name == "all") return ~std::uint64_t{0};
@@ -39,7 +40,7 @@ void list_capabilities(const char* field, std::uint64_t set, JsonObject& host) {
   }
 }
 
-// What the parameters of a task say about its rights.
+// RightsByParameters summarizes what a task's Docker parameters say about its privileges.
 struct RightsByParameters {
   explicit RightsByParameters(const api::Container::Docker& docker)
       : privileged(docker.privileged) {
@@ -74,7 +75,9 @@ Result<void> check_rights(const api::Container& wants, const RightsByParameters&
   return {};
 }
 
-// Mesos ignores `linux_info` with Docker, so some frameworks list there what they mean to drop.
+// Returns the capabilities that `linux_info` may grant: Docker's default set, and those that the
+// agent allows. Other capabilities are not granted, because Mesos ignores `linux_info` for Docker,
+// and some frameworks list there the capabilities that they want to drop.
 std::uint64_t grantable_capabilities(const DockerOptions& options) {
   std::uint64_t set = options.allowed_capabilities;
   for (const int usual : {CAP_AUDIT_WRITE, CAP_CHOWN, CAP_DAC_OVERRIDE, CAP_FOWNER, CAP_FSETID,
@@ -85,7 +88,8 @@ std::uint64_t grantable_capabilities(const DockerOptions& options) {
   return set;
 }
 
-// The engine has one set: root has it, and others can get no more.
+// Sets the container's capabilities from `linux_info`. Docker has only one set of capabilities:
+// root gets all of them, and for other users the set is the upper bound.
 Result<void> set_capabilities(const ContainerConfig& container, const RightsByParameters& asked,
                               const DockerOptions& options, DockerBody& body) {
   ContainerPlan plan;
@@ -131,14 +135,15 @@ Result<void> set_rights(const ContainerConfig& container, const DockerOptions& o
   TRY(check_rights(container.wants, asked, options));
   if (asked.privileged) body.host.set("Privileged", "true");
   bool no_new_privileges = options.no_new_privileges || container.wants.confined;
-  if (container.wants.confined) {  // See confinement.hpp.
+  // A confined task loses these two capabilities. See confinement.hpp.
+  if (container.wants.confined) {
     for (const char* const name : {"CAP_MKNOD", "CAP_NET_RAW"}) body.host.add_text("CapDrop", name);
   }
   if (const auto& owner = container.owner; owner && owner->uid != 0 && !asked.user) {
     body.top.set_text("User", std::to_string(owner->uid) + ":" + std::to_string(owner->gid));
     for (const unsigned group : owner->groups)
       body.host.add_text("GroupAdd", std::to_string(group));
-    no_new_privileges = true;  // The image could have a set-uid program.
+    no_new_privileges = true;  // Otherwise a set-uid program in the image could make the task root.
   } else if (container.wants.ignores_image_user) {
     body.top.set_text("User", std::to_string(geteuid()) + ":" + std::to_string(getegid()));
   }

@@ -1,6 +1,8 @@
-// The user, capabilities, seccomp profile and limits of a Docker container.
+// set_rights() sets the user, capabilities, seccomp profile and resource limits of a Docker
+// container.
 //
-// The isolators of the Mesos containerizer decide, so that a task gets the same from both.
+// It reuses the isolators of the Mesos containerizer for these decisions, so that a task gets the
+// same rights from both containerizers.
 #pragma once
 
 #include "backends/linux/containers/containerizers/docker/body.hpp"
@@ -8,7 +10,8 @@
 
 namespace meseta::docker {
 
-// Comes before the parameters, which override it.
+// Adds the container's user, capabilities, seccomp profile and limits to `body`. Call this function
+// before the task's Docker parameters are applied, which override these settings.
 [[nodiscard]] Result<void> set_rights(const ContainerConfig& container,
                                       const DockerOptions& options, DockerBody& body);
 

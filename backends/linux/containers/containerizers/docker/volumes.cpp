@@ -16,13 +16,15 @@ namespace {
 
 using Volume = api::Container::Volume;
 
-// The engine would make a missing folder for root.
+// Returns the host path for `path` in the sandbox, and tells meseta-docker to create that folder.
+// If the Docker engine created a missing folder, it would belong to root.
 std::string in_sandbox(const std::string& path, DockerBody& body) {
   body.order(keeper_protocol::kFolder, "./" + path);
   return body.sandbox + "/" + path;
 }
 
-// Binds separate their parts by colons.
+// Returns an error if `path` contains `..` or a colon. Colons separate the parts of an entry in
+// Docker's `Binds`.
 Result<void> check_path(const std::string& path) {
   const auto parts = path + "/";
   if (path.find(':') != std::string::npos) return refuse("volumes: '" + path + "' has a colon");
@@ -32,7 +34,8 @@ Result<void> check_path(const std::string& path) {
   return {};
 }
 
-// The path of a sandbox has the id of its task, so it may have colons.
+// Adds a bind mount to `Mounts`, which unlike `Binds` allows colons in paths. The path of a sandbox
+// contains the task's id, so it can have colons.
 void add_mount(const std::string& source, const std::string& target, bool read_only,
                JsonObject& host) {
   JsonObject mount;
@@ -43,7 +46,8 @@ void add_mount(const std::string& source, const std::string& target, bool read_o
   host.add("Mounts", mount.text());
 }
 
-// The engine would follow links in a subpath. So the keeper opens it, and replaces this mount.
+// Adds a tmpfs as a placeholder for a volume with a subpath. The Docker engine would follow
+// symbolic links in the subpath, so meseta-docker opens the subpath itself and replaces this mount.
 void add_placeholder(const std::string& target, JsonObject& host) {
   JsonObject mount;
   mount.set_text("Type", "tmpfs");
@@ -51,7 +55,7 @@ void add_placeholder(const std::string& target, JsonObject& host) {
   host.add("Mounts", mount.text());
 }
 
-// Binds have no options.
+// Adds a named volume to `Mounts`, because an entry in `Binds` cannot have driver options.
 void add_volume_with_options(const Volume& volume, const std::string& target, JsonObject& host) {
   JsonObject driver;
   driver.set_text("Name", volume.driver.empty() ? "local" : volume.driver);
@@ -98,7 +102,8 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
     case Volume::From::Image:
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
   }
-  // For a bind whose source the engine does not see, it would make an empty folder.
+  // A secret is added to `Mounts` instead of `Binds`. If the Docker engine cannot see the source of
+  // an entry in `Binds`, it silently creates an empty folder.
   if (volume.secret.kind == api::Secret::Kind::None && source.find(':') == std::string::npos) {
     constexpr const char* kPropagations[]{"", ",rslave", ",rshared"};
     body.host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw") +
@@ -109,7 +114,8 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
   return {};
 }
 
-// The options of a mount that begin with its type, such as `tmpfs-size`.
+// MountOptions collects the options of a `mount` parameter whose names begin with the mount's type,
+// such as `tmpfs-size`.
 struct MountOptions {
   JsonObject own;
   JsonObject driver;

@@ -42,7 +42,8 @@ Descriptor open_without_links(const Descriptor& mount, const std::string& inner)
   return open_within(mount.get(), inner, O_RDONLY | O_DIRECTORY, RESOLVE_NO_SYMLINKS);
 }
 
-// A child process copies, because it can have the mount as its root.
+// The copy runs in a child process, which can chroot into the mount so that links cannot lead
+// outside.
 int copy_into_mount(const std::string& from, const Descriptor& mount, const std::string& to) {
   const Descriptor source(open(from.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (source.get() < 0) return errno;

@@ -17,7 +17,8 @@ namespace meseta::docker {
 
 namespace {
 
-constexpr std::size_t kArchiveMax = 16U << 20U;  // Bytes.
+// The maximum size of the archive of one file, in bytes.
+constexpr std::size_t kArchiveMax = 16U << 20U;
 constexpr int kLinksMax = 8;
 
 struct TarEntry {
@@ -25,7 +26,8 @@ struct TarEntry {
   std::string text;  // The content of a file, or the target of a link.
 };
 
-// libarchive would be larger than the rest of this program.
+// Returns the first file or symbolic link in a tar archive. The archive is parsed here because
+// libarchive would be larger than the rest of meseta-docker.
 TarEntry first_entry(std::string_view tar) {
   constexpr std::size_t kBlock = 512;
   while (tar.size() >= kBlock) {
@@ -34,13 +36,15 @@ TarEntry first_entry(std::string_view tar) {
     const std::string_view target = tar.substr(157, 100);
     if (type == SYMTYPE) return {true, std::string(target.substr(0, target.find('\0')))};
     if (type == REGTYPE) return {false, std::string(tar.substr(kBlock, size))};
-    if (type != 'x' || size > tar.size()) break;  // Extended attributes come before their file.
+    // An entry of type `x` holds the extended header of the next file, and is skipped.
+    if (type != 'x' || size > tar.size()) break;
     tar.remove_prefix(std::min((size + 2 * kBlock - 1) / kBlock * kBlock, tar.size()));
   }
   return {};
 }
 
-// Empty: the container has no such file.
+// Returns the content of the file at `path` in the container, or an empty string if there is no
+// such file.
 Result<std::string> file_in(const std::string& container, std::filesystem::path path,
                             DockerEngine& engine) {
   for (int links = 0; links < kLinksMax; ++links) {
@@ -71,7 +75,8 @@ std::optional<unsigned> id_in(const std::string& text) {
   return error == std::errc() && rest == end ? std::optional(id) : std::nullopt;
 }
 
-// The third and fourth field of the line of /etc/passwd or /etc/group with this name or number.
+// Returns the third and fourth fields of the line for `name` in `table`, the text of /etc/passwd or
+// /etc/group. `name` can also be a number. Returns `name` and "0" if there is no such line.
 std::array<std::string, 2> ids_in(const std::string& table, const std::string& name) {
   std::istringstream lines(table);
   for (std::string line; std::getline(lines, line);) {

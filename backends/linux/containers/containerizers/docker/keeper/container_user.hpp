@@ -1,4 +1,5 @@
-// Finds the numbers of a container's user in its files, before the container is started.
+// find_user() looks up the uid and gid of a Docker container's user in the container's files,
+// before the container is started.
 #pragma once
 
 #include <string>
@@ -8,8 +9,8 @@
 
 namespace meseta::docker {
 
-// `user`: `USER` or `USER:GROUP`, each a name or a number; empty: root. Further groups are left
-// out.
+// Returns the uid and gid for `user`, which is `USER` or `USER:GROUP`, each a name or a number. An
+// empty `user` means root. Supplementary groups are not looked up.
 [[nodiscard]] Result<init::Ids> find_user(const std::string& user, const std::string& container,
                                           DockerEngine& engine);
 

@@ -29,14 +29,16 @@ namespace meseta::docker {
 
 namespace {
 
-// The plan of the container, from the arguments of its meseta-docker.
+// Returns the container's plan. `keeper` is the /proc folder of the container's meseta-docker,
+// whose first argument is the task folder.
 ContainerPlan plan_of(const std::string& keeper) {
   const std::string arguments = init::rest_of(open((keeper + "/cmdline").c_str(), O_RDONLY));
   const std::size_t folder = std::min(arguments.find('\0'), arguments.size() - 1) + 1;
   return init::read_plan(arguments.c_str() + folder).value_or(ContainerPlan());
 }
 
-// Passes the input of this process on to the connection of a command.
+// ExecInput forwards the standard input of this process to the Docker connection of a running
+// command.
 class ExecInput {
  public:
   [[nodiscard]] pollfd wanted(int socket) const {
@@ -63,15 +65,16 @@ class ExecInput {
   bool ended_ = false;
 };
 
-// A command that the engine runs in a container.
+// Exec is a command that the Docker engine runs in a container, as with `docker exec`.
 class Exec {
  public:
   struct Options {
     std::vector<std::string> command;
-    long long timeout_ms = 0;  // 0: no limit.
+    long long timeout_ms = 0;  // The command's timeout, or 0 for no limit.
     bool input = false;
-    bool check = false;  // What it leaves running is killed.
-    std::string owner;   // OWNER and TERMINAL of init/exec_in_container.hpp.
+    bool check = false;  // True for a check. The processes that a check leaves running are killed.
+    // `owner` and `terminal` are the arguments OWNER and TERMINAL of init/exec_in_container.hpp.
+    std::string owner;
     std::string terminal;
     init::OutputWriters writers = {};
   };
@@ -81,7 +84,8 @@ class Exec {
         container_(plan_of(std::string("/proc/") + keeper).docker),
         engine_(container_.socket) {}
 
-  // Returns its exit code.
+  // Runs the command and returns its exit code. If there is no exit code, this process kills
+  // itself.
   int run(sigset_t ends) {
     const auto made = engine_.ask("POST", "/containers/" + container_.name + "/exec", body());
     if (!made || !made->good()) {
@@ -108,8 +112,9 @@ class Exec {
  private:
   [[nodiscard]] bool has_terminal() const { return !options_.terminal.empty(); }
 
-  // The shell of a check collects its killed children. Otherwise the container's first process
-  // inherits them, and with most programs they stay as zombies.
+  // Returns true for a check that is a shell command. Such a shell gets a trap that reaps its
+  // killed children. Otherwise the container's first process would inherit these children, and most
+  // programs would leave them as zombies.
   [[nodiscard]] bool has_trap() const {
     const std::vector<std::string>& command = options_.command;
     return options_.check && command.size() == 3 && command[1] == "-c" &&
@@ -133,7 +138,8 @@ class Exec {
     return body.text();
   }
 
-  // The engine knows the process only a moment after it was asked to start it.
+  // Returns the processes of the command. This function polls, because the Docker engine knows the
+  // command's pid only a moment after it was asked to start the command.
   ProcessFamily family() {
     constexpr int kAttemptsMax = 60;
     for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
@@ -150,16 +156,19 @@ class Exec {
     return {std::atoi(state.value("Pid").c_str()), state.value("ContainerID"), engine_};
   }
 
-  // Mostly its process group is empty, and it takes long to read all processes.
+  // Kills the processes that a finished check has left running. The process group is tested first,
+  // because it is usually empty and reading all processes is slow.
   void kill_leftovers(const DockerEngine::Answer& state) const {
     ProcessFamily its = family_in(state);
     if (its.first() > 1 && (kill(-its.first(), 0) == 0 || errno == EPERM)) its.kill_others();
   }
 
   void kill_all() {
-    constexpr int kTrapMs = 3'000;  // The agent waits a bit longer.
+    // How long the shell may take to run its trap. The agent waits a little longer before it kills
+    // this process.
+    constexpr int kTrapMs = 3'000;
     ProcessFamily its = family();
-    // With either signal, the first process starts no further command.
+    // Both SIGTERM and SIGSTOP prevent the first process from starting further commands.
     its.send(has_trap() ? SIGTERM : SIGSTOP, {its.first()});
     its.kill_others();
     const Descriptor first = its.open(its.first());
@@ -169,7 +178,8 @@ class Exec {
     its.kill_others();
   }
 
-  // False: the agent has asked for the end at once.
+  // Reads a signal from the signalfd `asked`. SIGTERM is forwarded to the command's process group.
+  // Returns false for any other signal, by which the agent asks to kill the command at once.
   bool pass_on_signal(int asked) {
     signalfd_siginfo signal{};
     if (read(asked, &signal, sizeof signal) <= 0 || signal.ssi_signo != SIGTERM) return false;
@@ -186,7 +196,8 @@ class Exec {
                                               "&w=" + std::to_string(size.ws_col)));
   }
 
-  // False: the agent has asked for the end, or the time is up.
+  // Copies the command's input and output until the command has ended. Returns false if the agent
+  // has asked to kill the command, if the timeout has expired, or if the connection has failed.
   bool wait_for(HttpCall& call, int asked) {
     using std::chrono::milliseconds;
     const long long span_ms = options_.timeout_ms;
@@ -213,7 +224,8 @@ class Exec {
       }
       const bool connected = call.send_and_receive().has_value();
       streams.write(call.take());
-      // The connection is reset if the command ends before it has read its input.
+      // For a command with input, a broken connection is a normal end: the connection is reset if
+      // the command exits before it has read all its input.
       if (!connected) return options_.input;
       if (!begun && call.status() != 0 && has_terminal()) {
         resize(parse_window_size(options_.terminal));

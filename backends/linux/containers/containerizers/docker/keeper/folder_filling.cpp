@@ -23,7 +23,9 @@ namespace {
 
 constexpr Duration kFillingMax = minutes(10);
 
-// The copy goes to a folder that no container sees, as the engine would follow links.
+// Fills one data folder if it is empty. The files are first copied to a draft folder that no
+// container sees, because the Docker engine would follow symbolic links that a container has
+// planted.
 Result<void> fill_data_folder(const ContainerPlan& plan, const std::string& request,
                               const PlannedVolume& volume, DockerEngine& engine) {
   const std::string path = volume.source().substr(0, volume.source().rfind('/'));
@@ -52,7 +54,8 @@ Result<void> fill_data_folder(const ContainerPlan& plan, const std::string& requ
 
 }  // namespace
 
-// The engine refuses the field ReadOnly for an anonymous volume.
+// A read-only volume uses the mount option `ro`, because the Docker engine rejects the field
+// ReadOnly for an anonymous volume.
 JsonObject bound_volume(const std::string& source, const std::string& target, bool read_only) {
   const std::string bind = json_object({{"type", R"("none")"},
                                         {"o", json_quoted(read_only ? "bind,ro" : "bind")},
@@ -65,8 +68,9 @@ JsonObject bound_volume(const std::string& source, const std::string& target, bo
   return mount;
 }
 
-// The engine copies when it creates a container. This one never starts. It has the name and the
-// labels of the real one, so it is removed as that one if this process is killed.
+// The Docker engine fills a volume when it creates a container, so this function creates a
+// temporary container that never starts. It has the name and labels of the real container, so the
+// agent removes it in the same way if this process is killed.
 Result<void> copy_by_engine(const ContainerPlan& plan, const std::string& request,
                             const std::string& from, const std::string& to, DockerEngine& engine) {
   const auto real = parse_json(request);
@@ -93,7 +97,9 @@ Result<void> fill_data_folders(const ContainerPlan& plan, const std::string& req
   for (const PlannedVolume& volume : plan.volumes) {
     if (!init::is_data_folder(plan, volume)) continue;
     if (geteuid() != 0) return refuse(volume.error("data folders need an agent that is root"));
-    if (volume.read_only) continue;  // A reader would keep out the files of the writer's image.
+    // A read-only user of the volume must not fill it, because the files of the writer's image
+    // would then never be copied.
+    if (volume.read_only) continue;
     if (const auto filled = fill_data_folder(plan, request, volume, engine); !filled)
       return refuse(volume.error("cannot copy the image's files: " + filled.error().message));
   }

@@ -40,7 +40,8 @@ Result<EngineCdi> cdi_of(DockerEngine& engine) {
   if (const JsonValue* const folders = info->find("CDISpecDirs")) {
     for (const JsonValue& folder : folders->items) cdi.folders.push_back(folder.text);
   }
-  // Podman does not name its folders. Older versions ignore requests for devices.
+  // Podman does not report its CDI folders, so the default folders are assumed. Versions before 5.4
+  // ignore requests for CDI devices.
   if (cdi.podman && cdi.folders.empty() &&
       strverscmp(value_at(*info, "ServerVersion").c_str(), "5.4") >= 0) {
     cdi.folders = {"/etc/cdi", "/var/run/cdi"};
@@ -50,7 +51,7 @@ Result<EngineCdi> cdi_of(DockerEngine& engine) {
 
 void add_to_host(const char* list, const std::string& json, JsonValue& request) {
   JsonValue& host = member_of(request, "HostConfig", JsonValue::Kind::Object);
-  // A number is written as it is.
+  // `json` is stored with the kind Number, because compact() writes the text of a number unchanged.
   member_of(host, list, JsonValue::Kind::Array)
       .items.push_back({.kind = JsonValue::Kind::Number, .text = json});
 }
@@ -137,7 +138,8 @@ Result<std::string> with_gpus(const std::string& request, const ContainerPlan& p
   if (!devices) return refuse("gpus: the plan of the container is damaged");
   auto all = parse_json(request);
   if (!all) return refuse("the description of the container: " + all.error().message);
-  // The vendors' runtimes hand out the cards that these name, and many images say `all`.
+  // The container runtimes of GPU vendors give a container the cards that these variables name, and
+  // many images set them to `all`. So they are overridden.
   force_variable("NVIDIA_VISIBLE_DEVICES=void", *all);
   force_variable("AMD_VISIBLE_DEVICES=void", *all);
   std::erase_if(member_of(*all, "Env", JsonValue::Kind::Array).items,

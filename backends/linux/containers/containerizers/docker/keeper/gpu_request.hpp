@@ -1,8 +1,9 @@
-// with_gpus() adds a container's cards to the request for it, in the best way that the engine has:
+// with_gpus() adds a container's GPU cards to the request that creates the container. It uses the
+// first of these methods that works with the Docker engine:
 //
-//   1. by their names, if the engine reads their CDI files itself;
-//   2. as devices, mounts, variables and groups, if they need nothing else;
-//   3. as by `docker run --gpus`, if they are NVIDIA's.
+//   1. It passes the CDI names of the cards, if the engine reads their CDI files itself.
+//   2. It passes devices, mounts, variables and groups, if the cards need nothing else.
+//   3. It requests the cards as `docker run --gpus` does, if they are NVIDIA cards.
 #pragma once
 
 #include <string>

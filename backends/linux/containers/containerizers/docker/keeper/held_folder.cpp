@@ -68,7 +68,8 @@ bool HeldFolder::may_replace_folder() const {
   return !has_files_written_since(host_path(), created_ns);
 }
 
-// The engine resolved the source long ago, so a link in it may have been planted since.
+// The mount's source is opened without following symbolic links. The Docker engine resolved that
+// path long ago, so someone may have planted a link in it since.
 Result<std::string> HeldFolder::copy_home() const {
   if (geteuid() != 0) return refuse("the agent is not root");
   const Descriptor mount =

@@ -11,7 +11,8 @@ namespace meseta::docker {
 
 namespace {
 
-// The engine reports some errors in the last line of an answer whose status is 200.
+// Uploads an image archive to the Docker engine. The body of the answer is checked too, because the
+// engine reports some errors in its last line despite the status 200.
 Result<void> upload_archive(Descriptor archive, std::uint64_t bytes, DockerEngine& engine) {
   auto call = engine.upload("/images/load?quiet=1", std::move(archive), bytes);
   TRY(call);

@@ -1,4 +1,4 @@
-// Lets the Docker engine load the image of a container from an archive in --images-dir.
+// load_image() lets the Docker engine load a container's image from an archive in --images-dir.
 #pragma once
 
 #include <string>
@@ -8,9 +8,10 @@
 
 namespace meseta::docker {
 
-// Returns true if the engine has the image afterwards, and false if the folder has no archive with
-// that image. The archive is called NAME or NAME.tar, with the tag if `name` has one: loading any
-// other archive would move the tags of other images.
+// Loads the image `name` from an archive in `folder`. Returns true if the Docker engine has the
+// image afterwards, and false if the folder has no archive with that image. The archive must be
+// called `name` or `name`.tar, including the tag if `name` has one, because loading any other
+// archive could reassign the tags of other images.
 [[nodiscard]] Result<bool> load_image(const std::string& folder, const std::string& name,
                                       DockerEngine& engine);
 

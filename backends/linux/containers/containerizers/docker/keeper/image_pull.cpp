@@ -24,7 +24,8 @@ constexpr int kPullAttemptsMax = 4;
 constexpr Duration kTurnPause = milliseconds(50);
 constexpr int kTurnPausesMax = 100;
 
-// Docker and Podman tell the cause of an error only in words.
+// Phrases in an error message that indicate a transient error. Docker and Podman report the cause
+// of an error only as text.
 constexpr std::array kPassingWords{
     "toomanyrequests",   "Too Many Requests",     "HTTP 429",
     "HTTP 408",          "Request Timeout",       "Bad Gateway",
@@ -45,8 +46,8 @@ constexpr std::array kDenialWords{"no basic auth credentials",
                                   ": denied"};
 
 struct PullEnd {
-  std::string error;      // In the engine's words; empty: it has the image.
-  bool repeated = false;  // The engine has made several attempts itself.
+  std::string error;      // The Docker engine's error message, or empty if the pull succeeded.
+  bool repeated = false;  // True if the Docker engine has already retried by itself.
 
   [[nodiscard]] bool is_passing() const {
     const auto said = [&](const char* words) { return error.find(words) != std::string::npos; };
@@ -65,11 +66,13 @@ Result<void> pause_pull(Duration span, const DockerEngine& engine) {
   return limit.cancelled() ? std::move(waited) : Result<void>();
 }
 
-// The turn lasts until the descriptor is closed. A pull that has waited long makes no other wait:
-// if the registry is down, each would add its own time to that of the others.
+// Waits until no other container of this agent is pulling `image`, and returns a descriptor that
+// holds the lock for that image until it is closed. After a long wait, no lock is kept and an empty
+// descriptor is returned. Otherwise, if the registry is down, the timeouts of all waiting pulls
+// would add up.
 Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::string& image,
                               bool forced, const DockerEngine& engine) {
-  // In the agent's folder: see TaskFolder.
+  // The lock file is in the agent's work folder, three levels above the TaskFolder.
   const std::string path =
       docker.record.substr(0, docker.record.rfind('/')) + "/../../../pulls.lock";
   Descriptor file(open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
@@ -80,14 +83,17 @@ Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::st
   range.l_len = 1;
   int pauses = 0;
   while (fcntl(file.get(), F_OFD_SETLK, &range) != 0 && errno == EAGAIN) {
-    // A forced pull asks anyway. By now the engine has the manifest, and only compares its digest.
+    // A forced pull contacts the registry anyway, so it stops waiting. By now the engine has the
+    // manifest, and only needs to compare its digest.
     if (++pauses > kTurnPausesMax && forced) break;
     TRY(pause_pull(kTurnPause, engine));
   }
   return pauses > kTurnPausesMax ? Descriptor() : std::move(file);
 }
 
-// Refused: the engine does not answer. It stops a pull when its connection is closed.
+// Makes one attempt to pull an image. A failed pull is reported in the PullEnd, and an error is
+// returned only if the Docker engine does not answer. The engine stops a pull when the connection
+// is closed.
 Result<PullEnd> pull_once(const std::string& target, const std::string& login,
                           DockerEngine& engine) {
   auto call = engine.begin("POST", target, "", login);
@@ -95,12 +101,14 @@ Result<PullEnd> pull_once(const std::string& target, const std::string& login,
   JsonLines progress;
   PullEnd end;
   while (!call->done()) {
-    // A pull can wait long for other pulls. So it has no time limit while the engine responds.
+    // A pull can wait a long time for other pulls, so it has no timeout as long as the engine
+    // answers a ping.
     while (!engine.wait_limit().await(call->descriptor(), call->events())) {
       TRY(engine.ask("GET", "/_ping"));
     }
     TRY(engine.advance(*call));
-    if (call->status() != 200) continue;  // The engine says why, all at once.
+    // With an error status, the body is one error message, which is read after the loop.
+    if (call->status() != 200) continue;
     for (const JsonValue& line : progress.read(call->take())) {
       end.repeated = end.repeated || value_at(line, "status").starts_with("Retrying");
       end.error = value_at(line, "errorDetail.message");
@@ -121,7 +129,8 @@ Result<PullEnd> pull_with_retries(const std::string& target, const std::string& 
   }
 }
 
-// The engine gives the login for Docker's own registry to each of its mirrors too.
+// Returns true if the login for `image` would be sent to a registry mirror. The Docker engine sends
+// the login for Docker Hub to each of its mirrors too.
 Result<bool> would_tell_mirror(const ImageReference& image, DockerEngine& engine) {
   if (image.registry != kDockerHub) return false;
   const auto info = engine.ask("GET", "/info");
@@ -133,8 +142,9 @@ Result<bool> would_tell_mirror(const ImageReference& image, DockerEngine& engine
   return mirrors != nullptr && !mirrors->items.empty();
 }
 
-// Docker answers a pull by digest from what it has, without asking the registry. So the registry is
-// asked here before a closed image is opened. Podman always asks, and does not have this request.
+// Asks the registry whether `login` may pull a private image to which this framework has no access
+// yet. This is needed because Docker answers a pull by digest from its local images without asking
+// the registry. Podman always asks the registry, and does not support this request.
 Result<PullEnd> confirm_access(const std::string& name, const std::string& login,
                                const PrivateImages& records, DockerEngine& engine) {
   if (!records.any()) return PullEnd();
@@ -154,11 +164,13 @@ Result<PullEnd> confirm_access(const std::string& name, const std::string& login
 
 struct PullLogin {
   RegistryLogin login;
-  bool is_withheld = false;  // True if the task has a private login that is not used.
+  // True if the task has a private login that is not used, because Docker would send it to a
+  // mirror.
+  bool is_withheld = false;
 };
 
-// If Docker would give a private login to a mirror, this returns the sandbox's or the agent's login
-// instead.
+// Returns the login to pass to the Docker engine, which is normally `login`. If Docker would send a
+// private login to a mirror, the login from the sandbox or the agent's login is returned instead.
 Result<PullLogin> login_for_engine(RegistryLogin login, const ImageReference& image,
                                    ContainerPlan plan, const init::Ids& owner,
                                    DockerEngine& engine) {
@@ -171,7 +183,8 @@ Result<PullLogin> login_for_engine(RegistryLogin login, const ImageReference& im
   return PullLogin{other->is_private ? RegistryLogin() : *std::move(other), true};
 }
 
-// `notes` follow the engine's words in an error.
+// Pulls the image from its registry, and records which frameworks may use it. If the pull fails,
+// `notes` is appended to the engine's error message.
 ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& image,
                                  const PullLogin& chosen, const PullWish& wish, std::string notes,
                                  PrivateImages& records, DockerEngine& engine) {
@@ -186,7 +199,8 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
   const auto pulled = pull_with_retries(pull_target(image) + wish.platform, header, engine);
   TRY(pulled);
   const bool is_unproven = pulled->error.empty() && !image.digest.empty();
-  // An image that only this framework may use must not be opened to all by an answer of the cache.
+  // The engine may have answered a pull by digest from its cache. Such an answer must not give all
+  // frameworks access to an image that only this framework may use.
   if (is_unproven && !login.is_private && records.any()) {
     const auto access = records.access();
     TRY(access);
@@ -207,7 +221,8 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
 
 }  // namespace
 
-// The record of the container is WORK/meta/FRAMEWORK/TASK/docker. See TaskFolder.
+// `container.record` is WORK/meta/FRAMEWORK/TASK/docker (see TaskFolder), so the agent's folder is
+// three levels above the task's folder.
 PulledImages pulled_images_of(const ContainerPlan::Docker& container, DockerEngine& engine) {
   return {container.record.substr(0, container.record.rfind('/')) + "/../../..", engine};
 }
@@ -223,7 +238,8 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
   TRY(turn);
   PrivateImages records(plan.docker, engine);
   std::string not_loaded;
-  if (!wish.forced && wish.platform.empty()) {  // Another container may have pulled it meanwhile.
+  // Another container may have pulled the image while this one was waiting for the lock.
+  if (!wish.forced && wish.platform.empty()) {
     const auto access = records.access();
     TRY(access);
     if (*access == PrivateImages::Access::Open) return {};
@@ -232,7 +248,8 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
       TRY(records.note_pulled());
       return {};
     }
-    // The archive can be meant for the containerizer `mesos`, which reads more formats.
+    // A failed load is not fatal, because the archive may be meant for the containerizer `mesos`,
+    // which reads more formats.
     if (!is_loaded) not_loaded = "; " + is_loaded.error().message;
   }
   const auto chosen = login_for_engine(*login, *image, plan, owner, engine);

@@ -1,8 +1,8 @@
-// Lets the Docker engine pull the image of a container.
+// pull_image() lets the Docker engine pull the image of a container.
 //
-// The containers of an agent take turns for one image, because registries count each request for a
-// manifest. The engine repeats only the download of a layer; other passing errors are repeated
-// here.
+// The containers of an agent pull the same image one at a time, because registries count each
+// request for a manifest. The engine itself retries only the download of a layer, so other
+// transient errors are retried here.
 #pragma once
 
 #include <string>
@@ -16,20 +16,27 @@
 namespace meseta::docker {
 
 struct PullWish {
-  bool forced = false;          // Even if the engine has the image.
-  std::string platform;         // The query `&platform=...`, or empty for the engine's platform.
-  std::string folder;           // See image_load.hpp. A forced pull does not look there.
-  std::string unused_registry;  // The agent's --docker-registry. Empty if it has none.
-  std::int64_t free_milli = 0;  // See PulledImages::make_room().
+  bool forced = false;  // If true, the image is pulled even if the Docker engine already has it.
+  // The query parameter `&platform=...`, or empty to use the engine's own platform.
+  std::string platform;
+  // The folder that is searched for an archive of the image before a pull (image_load.hpp). A
+  // forced pull does not search it.
+  std::string folder;
+  // The agent's --docker-registry, which Docker does not use and which only appears in an error
+  // message. Empty if the flag is not set.
+  std::string unused_registry;
+  // The part of the engine's disk to free before the pull, in thousandths. See
+  // PulledImages::make_room().
+  std::int64_t free_milli = 0;
 };
 
-// Returns the images that the agent of this container has pulled.
+// Returns the record of the images that the container's agent has pulled.
 [[nodiscard]] PulledImages pulled_images_of(const ContainerPlan::Docker& container,
                                             DockerEngine& engine);
 
-// Blocks until the engine has the image, or its requests are cancelled. The error has the kind
-// Denied if the registry wants another login. While `hold` stays open, no other pull removes the
-// image to make room.
+// Pulls the container's image, and blocks until the Docker engine has it or the requests to the
+// engine are cancelled. The error has the kind Denied if the registry requires another login. As
+// long as the caller keeps `hold` open, no other pull removes the image to free disk space.
 [[nodiscard]] ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish,
                                        const init::Ids& owner, DockerEngine& engine,
                                        Descriptor& hold);

@@ -69,7 +69,8 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
     } else {
       if (geteuid() != 0 && !folder.read_only) return folder.refusal("the agent is not root");
       TRY(check_nothing_held(folder.host_path(), engine));
-      std::error_code ignored;  // The next call reports the reason.
+      // If the folder cannot be created, the following open() fails and reports the reason.
+      std::error_code ignored;
       std::filesystem::create_directories(source, ignored);
       folder.mount = Descriptor(open(source.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
     }
@@ -83,7 +84,8 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
     folder.own = open_without_links(folder.mount, inner);
     if (folder.own.get() < 0 && errno == ELOOP) return folder.refusal(inner + " is a link");
     const int reason = errno;
-    // In an empty part of a read-only host path, the program probably wants its own volume.
+    // If the folder is empty and in a read-only host path, the program probably needs the image's
+    // own volume there, so the anonymous volume is kept.
     if (folder.read_only && !has_entries(folder.own) &&
         std::ranges::count(plan.volumes, source, &PlannedVolume::source) == 0)
       continue;
@@ -93,7 +95,8 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
   return {};
 }
 
-// A folder that another user than root owns was prepared by someone, and stays as it is.
+// Copies the image's files into the folder if it is empty and writable. A folder that does not
+// belong to root was prepared by someone, and is left unchanged.
 Result<void> ImageVolumes::Folder::fill(const std::string& request, const ContainerPlan& plan,
                                         const std::string& draft, DockerEngine& engine) {
   struct stat about {};
@@ -105,15 +108,16 @@ Result<void> ImageVolumes::Folder::fill(const std::string& request, const Contai
   TRY(copy_by_engine(plan, request, target, draft, engine));
   const int error = copy_into_mount(draft, mount, inner);
   remove_tree(draft);
-  // Another container may have been faster.
+  // ENOTEMPTY is not an error, because another container may have filled the folder first.
   if (error != 0 && error != ENOTEMPTY) return refusal(strerror(error));
   own = open_without_links(mount, inner);
   if (own.get() < 0) return refusal(strerror(errno));
   return {};
 }
 
-// An engine in another PID namespace would find another process under this number. So the path also
-// has a link with the name of the container, which only this process has.
+// The mounted paths begin with /proc/PID, and an engine in another PID namespace would find a
+// different process under that pid. So each path also goes through a link that is named after the
+// container, which only this process has.
 Result<std::string> ImageVolumes::add_to(const std::string& request, const ContainerPlan& plan,
                                          DockerEngine& engine) {
   auto body = parse_json(request);

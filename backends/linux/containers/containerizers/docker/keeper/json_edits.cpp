@@ -12,7 +12,8 @@ std::string compact(const JsonValue& value) {
   if (value.kind == JsonValue::Kind::String) return json_quoted(value.text);
   if (value.kind == JsonValue::Kind::Array) return json_array(value.items, compact);
   if (value.kind != JsonValue::Kind::Object) return value.text;
-  std::map<std::string, std::string> members;  // The last of each name.
+  // If a name occurs several times, its last value is kept.
+  std::map<std::string, std::string> members;
   for (std::size_t i = 0; i < value.keys.size(); ++i)
     members[value.keys[i]] = compact(value.items[i]);
   return json_object(members);

@@ -1,4 +1,4 @@
-// JSON edits change a request that was parsed, and write it again.
+// These functions edit a parsed JSON request and convert it back to text.
 #pragma once
 
 #include <string>
@@ -9,7 +9,8 @@ namespace meseta::docker {
 
 [[nodiscard]] std::string compact(const JsonValue& value);
 [[nodiscard]] JsonValue json_string(std::string text);
-// It is added if it is missing.
+// Returns the member `name` of `object`. A missing member is added as an empty value of the type
+// `kind`.
 [[nodiscard]] JsonValue& member_of(JsonValue& object, const std::string& name,
                                    JsonValue::Kind kind);
 

@@ -41,13 +41,18 @@ namespace meseta::docker {
 
 namespace {
 
-constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report at once.
-constexpr std::size_t kInspectionBytesMax = 256U << 10U;  // It is a part of a status update.
-// The agent waits a bit longer before it ends this process.
+// The maximum length of an error in the report, in bytes. The report must be short, because the
+// agent reads it in one piece.
+constexpr std::size_t kFailureMax = 400;
+// The maximum size of the stored result of `docker inspect`, which becomes part of a status update.
+constexpr std::size_t kInspectionBytesMax = 256U << 10U;
+// How long to wait for the answer to a request that a stop signal has cancelled. The agent waits a
+// little longer before it kills this process.
 constexpr Duration kAnswerAfterSignal = seconds(2);
 constexpr const char* kEnded = "killed before the program ran";
 
-// The address of the container in its first network; empty: it has that of the host.
+// Returns the container's IP address in its first network, or an empty string if it uses the host's
+// address.
 std::string address_of(const DockerEngine::Answer& state) {
   const auto parsed = parse_json(state.body);
   const JsonValue* const settings = parsed ? parsed->find("NetworkSettings") : nullptr;
@@ -66,8 +71,10 @@ void clear_texts(JsonValue& value) {
   for (JsonValue& item : value.items) clear_texts(item);
 }
 
-// Variables and commands can be secrets. The options of drivers can have passwords, also those of
-// the engine.
+// Removes the values that can be secret from `value`, a part of the result of `docker inspect` that
+// has the key `name`. These are the values of environment variables, a sensitive command, and the
+// options of log and volume drivers. Driver options can contain passwords, including passwords from
+// the engine's own configuration.
 void clear_secrets(JsonValue& value, const std::string& name) {
   for (std::size_t i = 0; i < value.items.size(); ++i) {
     JsonValue& item = value.items[i];
@@ -86,7 +93,8 @@ void clear_secrets(JsonValue& value, const std::string& name) {
   }
 }
 
-// The task runs without it, too.
+// Stores the result of `docker inspect` at `path`, without secrets. Failures are ignored, because
+// the task can run without this file.
 void write_inspection(const std::string& path, const DockerEngine::Answer& state) {
   auto parsed = parse_json(state.body);
   if (!parsed) return;
@@ -95,9 +103,10 @@ void write_inspection(const std::string& path, const DockerEngine::Answer& state
   if (text.size() <= kInspectionBytesMax) static_cast<void>(init::write_file(path, text));
 }
 
-// For tasks of all users, in the sandbox of their executor (container/sandbox.hpp). They can have
-// put links there, and no folder that is open to all may appear where those lead. If this fails,
-// the engine makes the folder or says why not.
+// Creates the folder `path` in the sandbox of the task's executor (common/sandbox.hpp), writable
+// for the tasks of all users. Symbolic links are not followed, because a task can have planted a
+// link there, and no world-writable folder may appear at the link's target. If this function fails,
+// the Docker engine creates the folder or reports the error.
 void make_shared_folder(const std::filesystem::path& path) {
   constexpr int kNoLink = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
   const mode_t mask = umask(0);
@@ -109,7 +118,8 @@ void make_shared_folder(const std::filesystem::path& path) {
   umask(mask);
 }
 
-// Root needs no access to the sandbox while it has the engine's usual capabilities.
+// Returns true if the container drops any capability. With Docker's default capabilities, root can
+// access the sandbox without being granted access.
 bool drops_capabilities(const DockerEngine::Answer& state) {
   const auto parsed = parse_json(state.body);
   const JsonValue* const host = parsed ? parsed->find("HostConfig") : nullptr;
@@ -117,7 +127,8 @@ bool drops_capabilities(const DockerEngine::Answer& state) {
   return dropped != nullptr && !dropped->items.empty();
 }
 
-// Only the sources in container.volumes lead into a persistent volume, not those of parameters.
+// Prepares the container's persistent volumes for `user`. Returns an error if a Docker parameter
+// mounts a path inside a persistent volume, which only the sources in `container.volumes` may do.
 Result<void> prepare_volumes(const ContainerPlan& plan, const Orders& orders,
                              const init::Ids& user) {
   for (const PlannedVolume& volume : plan.volumes) {
@@ -135,8 +146,9 @@ Result<void> prepare_volumes(const ContainerPlan& plan, const Orders& orders,
 
 void warn(const std::string& text) { std::fprintf(stderr, "WARNING: %s\n", text.c_str()); }
 
-// Such as that the image is for another platform, or that the kernel lacks a limit. The limit of
-// swap is the agent's wish, not the task's.
+// Prints the Docker engine's warnings, for example that the image is for another platform or that
+// the kernel does not support a limit. Warnings about the swap limit are skipped, because the agent
+// sets that limit and the task did not ask for it.
 void show_warnings(const DockerEngine::Answer& answer) {
   const auto parsed = parse_json(answer.body);
   const JsonValue* const warnings = parsed ? parsed->find("Warnings") : nullptr;
@@ -146,7 +158,8 @@ void show_warnings(const DockerEngine::Answer& answer) {
   }
 }
 
-// Returns the words of a sensitive command, also with the escapes that the engine adds in quotes.
+// Returns the words of the task's sensitive command. Each word is also returned in the escaped form
+// in which the Docker engine would quote it.
 std::vector<std::string> secret_words() {
   const char* const command = getenv(keeper_protocol::kSecretCommandVariable);
   const auto parsed = parse_json(command == nullptr ? "[]" : command);
@@ -160,7 +173,8 @@ std::vector<std::string> secret_words() {
   return words;
 }
 
-// Returns why a request has failed. The message is written to disk, and may quote the command.
+// Returns the error of a failed request, with the words of a sensitive command hidden. The engine's
+// message may quote the command, and is written to disk.
 tl::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
   return refuse(hide_words(answer ? answer->message() : answer.error().message, secret_words()));
 }
@@ -215,7 +229,7 @@ Result<void> Launch::take_steps() {
   return take("run", &Launch::start);
 }
 
-// As the task's user, with the files of the host.
+// Fetches the task's files. The fetcher runs on the host, as the task's user.
 Result<void> Launch::fetch() {
   if (plan_.fetch.empty()) return {};
   const init::Fetcher program;
@@ -250,7 +264,8 @@ Result<void> Launch::pull() {
   return {};
 }
 
-// A missing image counts too, because another framework's pull can bring it at any moment.
+// Returns true if the image must be pulled to prove that this framework may use it. This includes a
+// missing image, because another framework's private pull can add that image at any moment.
 bool Launch::lacks_access() const {
   const PrivateImages images(plan_.docker, engine_);
   if (!images.any()) return false;
@@ -265,9 +280,12 @@ bool Launch::always_pulls() const {
   return pulls.empty() ? plan_.docker.force_pull : pulls == "always";
 }
 
-// The engine goes on with a short request that is cancelled. The removal should come after it.
+// Waits for the answer to `call`. If the wait is cancelled, the Docker engine still completes the
+// request. So this function waits a little longer, in order that the container's removal comes
+// after the request.
 Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
-  if (engine_.wait_limit().cancelled()) return refuse(kEnded);  // Nothing has been sent.
+  // The request has not been sent yet.
+  if (engine_.wait_limit().cancelled()) return refuse(kEnded);
   auto answer = engine_.finish(call);
   if (!answer && engine_.wait_limit().cancelled()) {
     static_cast<void>(engine_.with({.timeout = kAnswerAfterSignal}).finish(call));
@@ -292,7 +310,8 @@ Result<void> Launch::prepare() {
   for (const std::string& path : orders_.all(keeper_protocol::kSharedFolder))
     make_shared_folder(path);
   TRY(create_volumes(plan_.docker.request, engine_));
-  // The engine may look at the sources before it tells the container's user.
+  // Prepare the volumes for root first, because the engine may check their sources when it creates
+  // the container, before the container's user is known.
   TRY(prepare_volumes(plan_, orders_, {.uid = 0}));
   auto request = with_parameter_files(plan_.docker.request, orders_, user);
   TRY(request);
@@ -317,7 +336,7 @@ Result<void> Launch::create() {
   TRY(call);
   const auto made = complete(*call);
   created_ = !made || made->good();
-  // The first attempt is also the question whether the engine has the image.
+  // The first attempt to create the container also shows whether the engine has the image.
   const std::string why = made && made->status == 404 ? made->message() : "";
   const bool missing = why.find("o such image") != std::string::npos ||
                        why.find("specified platform") != std::string::npos;
@@ -328,9 +347,10 @@ Result<void> Launch::create() {
   TRY(is_removed);
   if (*is_removed) return create();
   container_.id = made->value("Id");
-  // It is not synced: no process survives a crash of the computer.
+  // The file is not synced, because the container would not survive a crash of the machine anyway.
   std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
-  // Room for what is written later: the container may fill the disk at once.
+  // Reserve disk space for the files that are written later, because the container may fill the
+  // disk right after its start.
   for (const char* const file : {"", keeper_protocol::kOomFile}) {
     std::ofstream(docker.record + file + init_protocol::kDraft) << ' ';
   }
@@ -339,8 +359,9 @@ Result<void> Launch::create() {
   return admit_user();
 }
 
-// Only the created container shows for certain which volumes its image declares. Returns true if
-// one of them covers data. The container is then removed, and the request is corrected.
+// Returns true if a volume that the image declares covers a service's data. The container is then
+// removed, and the request is corrected for a second attempt. This is checked after the container
+// was created, because only then are the image's volumes known for certain.
 Result<bool> Launch::uncover_data() {
   const std::vector<std::string> targets = orders_.all(keeper_protocol::kLastingMount);
   if (targets.empty() || !image_volumes_.empty()) return false;
@@ -356,7 +377,8 @@ Result<bool> Launch::uncover_data() {
   return true;
 }
 
-// Before version 1.44 of the API, a container is created with one network.
+// Connects the container to its additional networks. Before version 1.44 of the Docker API, a
+// container can be created with only one network.
 Result<void> Launch::join_networks() {
   for (const std::string& network : orders_.all(keeper_protocol::kNetwork)) {
     const std::size_t space = network.find(' ');
@@ -368,7 +390,8 @@ Result<void> Launch::join_networks() {
   return {};
 }
 
-// Only the engine knows what the image says.
+// Gives the container's user access to the sandbox and the volumes. That user can come from the
+// image, so it is read from the created container.
 Result<void> Launch::admit_user() {
   const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
   if (!state || !state->good()) return failure_of(state);
@@ -384,7 +407,9 @@ Result<void> Launch::admit_user() {
   if (user->uid == 0 && !drops_capabilities(*state)) return {};
   auto opened = open_sandbox_to(*user, owner_.uid);
   if (opened || geteuid() == 0) return opened;
-  warn(opened.error().message);  // Not all file systems have access lists; not all tasks need one.
+  // This is only a warning, because not all file systems support ACLs, and not all tasks need
+  // access to the sandbox.
+  warn(opened.error().message);
   return {};
 }
 
@@ -392,7 +417,8 @@ Result<void> Launch::start() {
   const std::string path = "/containers/" + container_.id;
   auto output = engine_.begin("POST", path + "/attach?stream=1&stdout=1&stderr=1");
   TRY(output);
-  while (output->status() == 0) {  // Otherwise the first output could be lost.
+  // Wait until the output is attached. Otherwise the container's first output could be lost.
+  while (output->status() == 0) {
     TRY(engine_.advance(*output));
   }
   if (output->status() / 100 != 2) return failure_of(engine_.finish(*output));
@@ -404,7 +430,8 @@ Result<void> Launch::start() {
   return inspect();
 }
 
-// Without its process and its address, a container can be neither watched nor checked.
+// Reads the pid and the address of the started container, and records them in the file `docker`.
+// Without them, the container can be neither watched nor checked.
 Result<void> Launch::inspect() {
   const auto state = engine_.ask("GET", "/containers/" + container_.id + "/json");
   if (!state || !state->good()) return failure_of(state);
@@ -414,7 +441,8 @@ Result<void> Launch::inspect() {
   container_.stop_signal = state->value("Config.StopSignal");
   const std::string record = std::to_string(container_.pid) + " " + address_of(*state);
   write_inspection(plan_.docker.record + keeper_protocol::kInspectionFile, *state);
-  // The next process of the agent would wait for this file.
+  // A failed write fails the launch, because the next agent process would keep waiting for this
+  // file.
   if (init::write_file(plan_.docker.record, record)) return {};
   return refuse(plan_.docker.record + ": cannot be written");
 }

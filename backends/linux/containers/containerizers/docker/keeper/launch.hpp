@@ -1,10 +1,11 @@
-// Launch brings a container to life: its files, its image, the container, and its program.
+// Launch starts a Docker container: it fetches the task's files, pulls the image, creates the
+// container and starts its program.
 //
-// Each is a step of the report (see init_protocol.hpp):
+// Each of these steps is reported to the agent (see init_protocol.hpp):
 //
-//     fetch    brings the task's files
-//     pull     brings the image, if the engine does not have it
-//     mount    makes the container, with its volumes, and opens the sandbox to its user
+//     fetch    fetches the task's files
+//     pull     pulls the image, if the engine does not have it
+//     mount    creates the container with its volumes, and gives its user access to the sandbox
 //     run      starts the program
 #pragma once
 
@@ -21,33 +22,35 @@
 
 namespace meseta::docker {
 
-// Does the work of a step, and adds its line to the report.
+// Runs `work`, and appends a line with the name `step`, the duration and any error to `report`.
 Result<void> take_step(const char* step, const std::function<Result<void>()>& work,
                        std::string& report);
 
 struct Launched {
-  std::string id;  // That of the engine.
-  int pid = 0;     // Of the first process; 0: it has ended already.
+  std::string id;  // The container's id in Docker.
+  // The host pid of the container's first process, or 0 if that process has already ended.
+  int pid = 0;
   std::optional<HttpCall> output;
   bool terminal = false;
-  std::string stop_signal;  // Empty: SIGTERM.
+  // The signal that asks the container to stop. If empty, SIGTERM is used.
+  std::string stop_signal;
 };
 
 class Launch {
  public:
-  // `signals`: SIGCHLD, and those that ask the container to end. All of them are blocked. The
-  // latter cancel the requests of `engine`.
+  // `signals` contains SIGCHLD and the signals that ask the container to stop. All of them must be
+  // blocked. A signal that asks the container to stop also cancels the requests of `engine`.
   Launch(const ContainerPlan& plan, Orders orders, const init::Ids& owner, const sigset_t& signals,
          DockerEngine& engine)
       : plan_(plan), orders_(orders), owner_(owner), signals_(signals), engine_(engine) {}
 
-  // Refused: why the program does not run.
+  // Runs all steps. Returns the started container, or the reason why its program did not start.
   [[nodiscard]] Result<Launched> run();
-  // Steps that were taken, for the agent.
+  // Returns the lines for the steps that were taken, in the format of the agent's report pipe.
   [[nodiscard]] const std::string& report() const { return report_; }
-  // Whether a signal asked for the end before the program ran.
+  // Returns true if a signal asked the container to stop before its program had started.
   [[nodiscard]] bool ended() const { return ended_; }
-  // Whether the engine may have the container.
+  // Returns true if the container may exist in the Docker engine.
   [[nodiscard]] bool created() const { return created_; }
 
  private:
@@ -65,7 +68,7 @@ class Launch {
   Result<DockerEngine::Answer> complete(HttpCall& call);
   [[nodiscard]] bool always_pulls() const;
   [[nodiscard]] bool lacks_access() const;
-  // `&platform=...`, or nothing.
+  // Returns the query parameter `&platform=...`, or an empty string if the task names no platform.
   [[nodiscard]] std::string platform_query() const;
 
   const ContainerPlan& plan_;
@@ -73,13 +76,17 @@ class Launch {
   const init::Ids& owner_;
   const sigset_t& signals_;
   DockerEngine& engine_;
-  std::string request_;  // With the files that parameters name.
+  // The request that creates the container, completed with the contents of the files that
+  // parameters name.
+  std::string request_;
   std::string report_;
   bool ended_ = false;
   bool created_ = false;
-  bool denied_ = false;    // The registry has refused the pull for lack of a login.
-  bool missing_ = false;   // The engine did not have the image.
-  Descriptor image_hold_;  // Keeps a pulled image until the container uses it.
+  bool denied_ = false;  // True if the registry has refused the pull because a login is required.
+  // True if the first attempt to create the container showed that the engine lacks the image.
+  bool missing_ = false;
+  // Protects a pulled image from removal until the container has been created.
+  Descriptor image_hold_;
   ImageVolumes image_volumes_;
   Launched container_;
 };

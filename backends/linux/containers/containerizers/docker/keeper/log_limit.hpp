@@ -1,5 +1,6 @@
-// The log limit bounds the engine's own copy of a container's output. The sandbox has the output
-// too, so the copy only bridges the time in which the keeper has lost its connection.
+// with_log_limit() limits the size of the Docker engine's own copy of a container's output. The
+// output is also written to the sandbox, so the engine's copy is needed only while meseta-docker
+// has lost its connection to the engine.
 #pragma once
 
 #include <string>
@@ -8,8 +9,8 @@
 
 namespace meseta::docker {
 
-// Returns the request with a limit if its log driver is `json-file`, which is the only one that
-// grows for ever. A limit in the task's parameters stays.
+// Returns `request` with a size limit for the log if the log driver is `json-file`, the only driver
+// whose log grows without bound. A limit that the task's parameters set is kept.
 [[nodiscard]] Result<std::string> with_log_limit(const std::string& request, DockerEngine& engine);
 
 }  // namespace meseta::docker

@@ -14,9 +14,10 @@ namespace meseta::docker {
 
 namespace {
 
-constexpr std::size_t kTextMax = 1'000'000;  // The most bytes of a configuration.
+// The maximum size of a Docker configuration, in bytes.
+constexpr std::size_t kTextMax = 1'000'000;
 
-// Returns an empty text if there is no such file.
+// Returns the content of the file at `path`, or an empty string if the file cannot be read.
 std::string text_at(const std::string& path) {
   const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   if (file.get() < 0) return "";
@@ -29,14 +30,15 @@ std::string text_at(const std::string& path) {
 
 Result<RegistryLogin> login_for(const std::string& registry, const ContainerPlan& plan,
                                 const init::Ids& owner, WaitLimit wait_limit) {
-  if (!plan.secrets.empty()) {  // A task cannot name a credential helper.
+  // Any credential helper that the task's configuration names is ignored.
+  if (!plan.secrets.empty()) {
     auto own = find_login(text_at(plan.secrets + "/" + kSecretLogin), registry);
     if (!own || !own->empty()) return own;
   }
   for (const char* const path : {".docker/config.json", ".dockercfg"}) {
-    // It can be a link to the logins of another user.
+    // Read the file as the task's user, because it can be a link to another user's logins.
     const std::string text = TaskUser(owner, wait_limit).read(path, kTextMax).value_or("");
-    // Docker, too, ignores a file that is malformed.
+    // A malformed file is ignored, as Docker does.
     if (auto own = find_login(text, registry); own && !own->empty()) return own;
   }
   const std::string& config = plan.docker.config;

@@ -1,11 +1,13 @@
-// login_for() finds the login with which the engine pulls an image. The first of these counts:
+// login_for() finds the login with which the Docker engine pulls an image. The first of these
+// sources that has a login is used:
 //
 //   1. the secret of the task
 //   2. `.docker/config.json` or `.dockercfg` in the sandbox, which is the working folder
 //   3. the credential helper that the agent's configuration names
 //   4. the agent's configuration
 //
-// A helper runs as the agent's user. So a task can neither name one nor set its variables.
+// A credential helper runs as the agent's user, so a task can neither name a helper nor set the
+// helper's environment.
 #pragma once
 
 #include <string>
@@ -17,7 +19,8 @@
 
 namespace meseta::docker {
 
-// `wait_limit`: with a helper.
+// Returns the login for `registry`. `wait_limit` limits the wait for a credential helper and for
+// reading the files in the sandbox.
 [[nodiscard]] Result<RegistryLogin> login_for(const std::string& registry,
                                               const ContainerPlan& plan, const init::Ids& owner,
                                               WaitLimit wait_limit);

@@ -1,6 +1,6 @@
-// meseta-docker stays with a container of the Docker engine from its first to its last process,
-// whatever happens to the agent. It is started like meseta-init, and tells the agent the same: see
-// container/init_protocol.hpp and keeper_protocol.hpp.
+// meseta-docker supervises one Docker container from its first to its last process, whatever
+// happens to the agent. It is started like meseta-init, and reports to the agent in the same way.
+// See common/init_protocol.hpp and keeper_protocol.hpp.
 #include <sys/signalfd.h>
 #include <unistd.h>
 
@@ -36,7 +36,8 @@ namespace {
 
 namespace protocol = init_protocol;
 
-// The task's last update waits for these requests. The agent repeats a removal that has failed.
+// The timeout for the requests after the container has ended. It is short because the task's final
+// status update waits for them. If the removal fails, the agent retries it.
 constexpr Duration kLastRequests = seconds(10);
 
 void note_oom(DockerEngine engine, const ContainerPlan::Docker& container) {
@@ -50,7 +51,8 @@ bool destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
   const auto remove = [&]() -> Result<void> {
     const auto answer = engine.remove(container.name);
     TRY(answer);
-    // Another client has removed it, or is doing so.
+    // The statuses 404 and 409 mean that another client has removed the container or is removing
+    // it.
     if (answer->good() || answer->status == 404 || answer->status == 409) return {};
     return refuse(answer->message());
   };
@@ -60,7 +62,7 @@ bool destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
   return gone;
 }
 
-// None: it is not known how the container ended.
+// Returns the text for the `status` file, or nullopt if it is not known how the container ended.
 std::optional<std::string> status_of(const Watch::End& end) {
   if (!end.code && !end.killed) return std::nullopt;
   const std::string how = end.code ? init::status_text(protocol::kExited, std::to_string(*end.code))
@@ -68,7 +70,8 @@ std::optional<std::string> status_of(const Watch::End& end) {
   return end.killed ? init::status_text(protocol::kKilled, how) : how;
 }
 
-// False: no status was written.
+// Launches the container, supervises it until it has ended, and removes it. Returns false if no
+// `status` file was written.
 bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) {
   const std::string folder = arguments[1];
   sigset_t ends = signals;
@@ -98,11 +101,15 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
     status = init::status_text(protocol::kUnlaunchable, launched.error().message);
   }
   if (!status) status = status_of(end);
-  if (!end.code) kill_processes(folder);  // Even if its start got no answer, the container may run.
-  // A container that succeeds did not need the process that the kernel has killed.
+  // Without an exit code the container may still be running, even if its start request got no
+  // answer.
+  if (!end.code) kill_processes(folder);
+  // An OOM kill is recorded only if the container failed. A container that succeeded did not need
+  // the process that the kernel has killed.
   if (end.code.value_or(0) != 0 && !end.killed) note_oom(engine.with(brief), plan.docker);
   remove_secret_files(plan.secrets);
-  // First the status: after a kill the agent does not wait long for this process.
+  // Write the status before removing the container, because after a kill the agent does not wait
+  // long for this process.
   const bool written = status && init::write_file(folder + protocol::kStatusFile, *status);
   if (launch.created() && destroy(engine.with(brief), plan.docker) && ran) {
     const auto returned =
@@ -150,7 +157,8 @@ int main(int argc, char** argv) {
   if (first == protocol::kExec) {
     return meseta::docker::check(argv[2], argv[3], {argv + 4, argv + argc});
   }
-  if (first == protocol::kExecFile && argc > 5) {  // Without the name that the program is told.
+  // The argument NAME is dropped, because Docker cannot give a program a different argv[0].
+  if (first == protocol::kExecFile && argc > 5) {
     std::vector<std::string> command(argv + 5, argv + argc);
     command.front() = argv[4];
     return meseta::docker::check(argv[2], argv[3], command);
@@ -158,7 +166,7 @@ int main(int argc, char** argv) {
   const bool kept = first == protocol::kNestedKept && argc > 7;
   if (kept || (first == protocol::kNested && argc > 6)) {
     if (kept) meseta::init::keep_nested(argv + 2);
-    char** const nested = argv + (kept ? 3 : 2);  // From INIT on.
+    char** const nested = argv + (kept ? 3 : 2);  // `nested` points to the argument INIT.
     std::vector<std::string> command(nested + 4, argv + argc);
     command.front() = nested[3];
     return meseta::docker::run_nested(nested, command);

@@ -26,7 +26,8 @@ std::vector<JsonValue> words_in(const JsonValue* settings, const char* name) {
 
 }  // namespace
 
-// As the engine decides: an entry point in the request drops the command of the image.
+// The command is chosen by Docker's rule: if the request has its own entrypoint, the image's
+// command is not used.
 Result<std::string> with_network_wait(const std::string& request, DockerEngine& engine) {
   auto body = parse_json(request);
   TRY(body);
@@ -60,7 +61,8 @@ int await_network(char** command) {
   constexpr int kNotFound = 127;
   constexpr int kNotRunnable = 126;
   constexpr useconds_t kPauseMax = 200'000;
-  // The first process of a container gets only the signals that it handles.
+  // Install handlers, because the first process of a container receives only the signals that it
+  // handles.
   for (const int number : {SIGTERM, SIGINT, SIGQUIT})
     std::signal(number, [](int received) { _exit(kBySignal + received); });
   for (useconds_t pause = 1'000;

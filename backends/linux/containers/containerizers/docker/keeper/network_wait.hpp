@@ -1,8 +1,9 @@
-// The network wait holds back the program of a container until the agent has connected it.
+// The network wait delays a Docker container's program until the agent has connected the container
+// to the network.
 //
-// The engine makes the network namespace only when it starts the container. So this program is
-// mounted there, and is put before the entry point. Then no second container has to hold the
-// namespace.
+// The Docker engine creates the network namespace only when it starts the container. So
+// meseta-docker is mounted into the container and runs before the entrypoint, where it waits for
+// the network. This avoids a second container that only holds the namespace.
 #pragma once
 
 #include <string>
@@ -11,15 +12,18 @@
 
 namespace meseta::docker {
 
-// The first argument of this program in the container. The real command follows.
+// The first argument of meseta-docker when it waits for the network inside a container. The
+// container's real command follows.
 inline constexpr const char* kAwaitNetwork = "--await-network";
 
-// The request for such a container. If the engine lacks the image, it has no command yet, and the
-// engine will ask for the image.
+// Returns `request` changed so that the container waits for its network before it runs its command.
+// If the Docker engine lacks the image, the image's command cannot be filled in yet, and creating
+// the container will report the missing image.
 [[nodiscard]] Result<std::string> with_network_wait(const std::string& request,
                                                     DockerEngine& engine);
 
-// Returns only if the command cannot be run, with the status of a shell.
+// Waits until the container has a default route, and then executes `command`. Returns only if the
+// command cannot be executed, with the exit code that a shell would use.
 [[nodiscard]] int await_network(char** command);
 
 }  // namespace meseta::docker

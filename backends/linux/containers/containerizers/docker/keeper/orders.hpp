@@ -1,4 +1,5 @@
-// Orders are the last arguments of meseta-docker: see keeper_protocol.hpp.
+// Orders reads the last arguments of meseta-docker, which are instructions of the form
+// `NAME=VALUE`. See keeper_protocol.hpp.
 #pragma once
 
 #include <string>
@@ -9,7 +10,7 @@ namespace meseta::docker {
 
 class Orders {
  public:
-  // The list ends with a null pointer.
+  // `arguments` must end with a null pointer.
   explicit Orders(char** arguments) : arguments_(arguments) {}
 
   [[nodiscard]] std::vector<std::string> all(const std::string& name) const {
@@ -21,7 +22,8 @@ class Orders {
     return values;
   }
 
-  // Empty: there is none.
+  // Returns the value of the last order called `name`, or an empty string if there is no such
+  // order.
   [[nodiscard]] std::string last(const std::string& name) const {
     const std::vector<std::string> values = all(name);
     return values.empty() ? "" : values.back();

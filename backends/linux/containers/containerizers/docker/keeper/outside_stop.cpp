@@ -21,13 +21,15 @@ constexpr int kExitEventPauseMs = 100;
 
 bool is_exit_event(const JsonValue& event) { return value_at(event, "Action").starts_with("die"); }
 
-// People send the signals for a reload with `docker kill` to a program that is to go on.
+// Returns true if `event` says that the container was asked to stop. SIGHUP, SIGUSR1 and SIGUSR2 do
+// not count, because users send them with `docker kill` to make a program reload and keep running.
 bool is_stop_event(const JsonValue& event) {
   const int signal = std::atoi(value_at(event, "Actor.Attributes.signal").c_str());
   return !is_exit_event(event) && signal != SIGHUP && signal != SIGUSR1 && signal != SIGUSR2;
 }
 
-// Returns nothing if the engine does not tell its events.
+// Returns the container's `kill`, `stop` and `die` events, or nullopt if the request to the Docker
+// engine fails.
 std::optional<std::vector<JsonValue>> events_of_end(DockerEngine& engine,
                                                     const std::string& container) {
   const std::string filters = json_object(
@@ -49,7 +51,8 @@ std::string engine_time() {
 
 bool may_have_been_stopped(DockerEngine engine, const std::string& container,
                            bool engine_was_away) {
-  // An engine logs the exit a moment after it has told it. A new engine knows no earlier events.
+  // Poll, because the engine logs the exit event a moment after it has reported the exit. A
+  // restarted engine has lost the earlier events, so it is not asked.
   for (int attempt = 0; !engine_was_away && attempt < kExitEventAttemptsMax; ++attempt) {
     const auto events = events_of_end(engine, container);
     if (!events) break;
@@ -57,7 +60,8 @@ bool may_have_been_stopped(DockerEngine engine, const std::string& container,
     if (std::ranges::any_of(*events, is_exit_event)) return false;
     poll(nullptr, 0, kExitEventPauseMs);
   }
-  // The containers of Podman, and those of Docker with live-restore, outlast their engine.
+  // The events gave no answer, so assume that a shutdown of the engine stopped the container. The
+  // exceptions are Podman, and Docker with live-restore, whose containers survive a shutdown.
   const auto about = engine.ask("GET", "/info");
   return !about ||
          (about->value("LiveRestoreEnabled") != "true" && about->value("BuildahVersion").empty());

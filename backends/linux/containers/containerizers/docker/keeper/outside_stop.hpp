@@ -1,5 +1,6 @@
-// An outside stop is one that the agent has not asked for, such as `docker stop` or a shutdown of
-// the engine. Many programs then exit with 0, although they have not done their work.
+// These functions detect that a Docker container was stopped without the agent asking for it, for
+// example by `docker stop` or by a shutdown of the engine. Many programs then exit with code 0,
+// although they have not finished their work.
 #pragma once
 
 #include <string>
@@ -8,11 +9,13 @@
 
 namespace meseta::docker {
 
-// Returns the present time in the form in which the engine compares it with its own times.
+// Returns the current time as `SECONDS.NANOSECONDS`, the format of the Docker API's `since` and
+// `until` parameters.
 [[nodiscard]] std::string engine_time();
 
-// Returns true unless the engine confirms that it has not stopped the container, which has just
-// exited. `engine_was_away` is true if the exit was found only after a connection had broken.
+// Returns true if the Docker engine may have stopped `container`, which has just exited. The result
+// is false only if the engine confirms that it has not. `engine_was_away` is true if the exit was
+// noticed only after the connection to the engine had broken.
 [[nodiscard]] bool may_have_been_stopped(DockerEngine engine, const std::string& container,
                                          bool engine_was_away);
 

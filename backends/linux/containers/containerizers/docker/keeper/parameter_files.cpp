@@ -16,8 +16,9 @@ namespace {
 
 using JsonKind = JsonValue::Kind;
 
-// Puts the lines `NAME=value` before the items of a list or an object. Docker's client takes the
-// value of a lone name from its own environment. Here that is the task's, which is in the request.
+// Inserts the `NAME=value` lines of `text` at the front of the JSON list or object `to`. A line
+// with only a name is skipped. Docker's client would take its value from the client's environment,
+// which here is the task's environment and is already in the request.
 Result<void> prepend_pairs(const std::string& text, JsonValue& to) {
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   std::istringstream lines(
@@ -77,7 +78,8 @@ void prepend_own_variables(JsonValue& request) {
 
 Result<std::string> with_parameter_files(const std::string& request, const Orders& orders,
                                          const TaskUser& user) {
-  // The engine repeats all of it in the state of the container, which must stay readable.
+  // The files are limited in size because the engine repeats their contents in the container's
+  // state, and that JSON must stay small enough to parse.
   constexpr std::size_t kBytesMax = kJsonSizeMax / 2;
   std::vector<std::pair<std::string, std::string>> files;
   for (const char* const parameter :
@@ -86,7 +88,8 @@ Result<std::string> with_parameter_files(const std::string& request, const Order
   }
   const bool inherits = !orders.last(keeper_protocol::kVariables).empty();
   if (files.empty() && !inherits) return request;
-  std::reverse(files.begin(), files.end());  // Each file is inserted at the front.
+  // Reverse the list to keep the files in order, because each file is inserted at the front.
+  std::reverse(files.begin(), files.end());
   auto all = parse_json(request);
   if (!all) return refuse("the description of the container: " + all.error().message);
   if (inherits) prepend_own_variables(*all);

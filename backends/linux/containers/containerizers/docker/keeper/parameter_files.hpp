@@ -1,7 +1,9 @@
-// Adds the files that parameters name to a request: variables, labels and a seccomp profile.
+// with_parameter_files() adds the contents of the files that Docker parameters name to a request.
+// These files hold environment variables, labels or a seccomp profile.
 //
-// The agent cannot do that, because a task can fetch these files. The variables of the task are
-// added too, as the request in the plan must have no secrets.
+// The agent cannot read the files when it builds the request, because they can be among the files
+// that are fetched for the task. The task's variables are also added here, because the request that
+// is stored in the plan must not contain secrets.
 #pragma once
 
 #include <string>
@@ -11,7 +13,9 @@
 
 namespace meseta::docker {
 
-// Variables and labels of the request override those of files. No refusal quotes a file.
+// Returns `request` with the contents of the parameter files and with the task's variables.
+// Variables and labels that the request already has take precedence over the files. An error never
+// quotes the content of a file.
 [[nodiscard]] Result<std::string> with_parameter_files(const std::string& request,
                                                        const Orders& orders, const TaskUser& user);
 

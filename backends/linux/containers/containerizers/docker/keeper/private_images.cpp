@@ -22,14 +22,16 @@ namespace {
 constexpr const char* kAllFrameworks = "all";
 constexpr const char* kOpenPulls = "/pulls";
 
-// Returns an empty text unless the id is a digest, so that it is safe as the name of a file.
+// Returns the hexadecimal digits of the image's id, or an empty string if the id is not a SHA-256
+// digest. The result is therefore safe to use as a file name.
 std::string image_id_in(const JsonValue& image) {
   const std::string id = value_at(image, "Id");
   const std::string digits = id.substr(id.find(':') + 1);
   return is_image_digest("sha256:" + digits) ? digits : "";
 }
 
-// The engine forgets the tag of a name that also has a digest.
+// Returns the name under which the Docker engine stores `image`. The engine drops the tag from a
+// name that also has a digest.
 std::string name_in_engine(ImageReference image) {
   if (!image.digest.empty()) image.tag.clear();
   return to_string(image);
@@ -37,7 +39,8 @@ std::string name_in_engine(ImageReference image) {
 
 bool has_entry(const std::string& path) { return ::access(path.c_str(), F_OK) == 0; }
 
-// The engine's images survive a crash of the machine, so these records must too.
+// Writes a record file and syncs it to disk, because the Docker engine's images survive a crash of
+// the machine and their records must survive too.
 Result<void> write_record(const std::string& root, const std::string& path,
                           const std::string& text) {
   const std::string folder = path.substr(0, path.rfind('/'));
@@ -54,7 +57,8 @@ Result<void> write_record(const std::string& root, const std::string& path,
 
 }  // namespace
 
-// The record of the container is WORK/meta/FRAMEWORK/TASK/docker. See TaskFolder.
+// `container.record` is WORK/meta/FRAMEWORK/TASK/docker (see TaskFolder), which gives the framework
+// and the agent's folder.
 PrivateImages::PrivateImages(const ContainerPlan::Docker& container, DockerEngine& engine)
     : name_(container.image), engine_(engine) {
   const auto framework = std::filesystem::path(container.record).parent_path().parent_path();
@@ -80,7 +84,9 @@ Result<PrivateImages::Inspected> PrivateImages::inspect() const {
   return image;
 }
 
-// A pull makes the folder of its image before it removes its own file, so that is read first.
+// Returns true if `image` came, or may have come, from a private pull. A finishing pull creates the
+// image's folder before it removes its file in `pulls`. So `pulls` is read first, and a concurrent
+// pull cannot be missed.
 bool PrivateImages::is_restricted(const Inspected& image) const {
   std::error_code error;
   for (std::filesystem::directory_iterator pull(folder_ + kOpenPulls, error), end;

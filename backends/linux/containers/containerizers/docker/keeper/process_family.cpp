@@ -28,7 +28,8 @@ std::vector<int> ProcessFamily::others() const {
   if (first_ <= 0) return {};
   const std::map<int, ProcessStat> all = read_processes();
   std::vector<int> found;
-  std::map<int, std::vector<int>> children;  // Those in other sessions.
+  // The processes of other sessions, by the pid of their parent.
+  std::map<int, std::vector<int>> children;
   for (const auto& [pid, process] : all) {
     (pid == first_ || process.session == first_ ? found : children[process.parent]).push_back(pid);
   }
@@ -44,7 +45,8 @@ std::vector<int> ProcessFamily::others() const {
 }
 
 bool ProcessFamily::send(int signal, const std::vector<int>& processes) {
-  std::string denied;  // Their ids in the container.
+  // The processes that this process may not signal, listed by their pids inside the container.
+  std::string denied;
   for (const int pid : processes) {
     const Descriptor process = open(pid);
     if (!signal_process(process, signal) && errno == EPERM)
@@ -66,7 +68,8 @@ void ProcessFamily::kill_others() {
 bool ProcessFamily::run_inside(const std::string& line) {
   JsonObject body;
   body.set_texts("Cmd", {"/bin/sh", "-c", line});
-  body.set("AttachStdout", "true");  // So the answer ends with the command.
+  // With the output attached, the engine's answer ends only when the command has ended.
+  body.set("AttachStdout", "true");
   const auto made = engine_.ask("POST", "/containers/" + container_ + "/exec", body.text());
   if (!made || !made->good()) return false;
   const std::string path = "/exec/" + made->value("Id");

@@ -1,6 +1,8 @@
-// ProcessFamily is a process that the engine has started in a container, and all that it starts.
+// ProcessFamily is a process that the Docker engine has started in a container, together with all
+// processes that it starts.
 //
-// The engine gives each such process a session. The family is that session with its descendants.
+// The engine starts each such process in its own session. The family consists of the processes in
+// that session and their descendants.
 #pragma once
 
 #include <string>
@@ -13,20 +15,23 @@ namespace meseta::docker {
 
 class ProcessFamily {
  public:
-  // `first`: its id on the host. `container`: the engine's id.
+  // `first` is the host pid of the process that the engine has started. `container` is the
+  // container's id in Docker.
   ProcessFamily(int first, std::string container, DockerEngine engine)
       : first_(first), container_(std::move(container)), engine_(std::move(engine)) {}
 
   [[nodiscard]] int first() const { return first_; }
-  // Those that have not ended, without the first.
+  // Returns the host pids of the family's living processes, except the first process.
   [[nodiscard]] std::vector<int> others() const;
-  // A pidfd; negative: the container has no such process.
+  // Returns a pidfd for `pid`, or a negative descriptor if the container has no such process.
   [[nodiscard]] Descriptor open(int pid) const;
 
-  // In this order. Without the permission, it lets a shell in the container send the signals, and
-  // blocks meanwhile. False: that has failed, too.
+  // Sends `signal` to `processes`, in order. If this process lacks the permission, it runs a shell
+  // in the container to send the signals, and blocks until that shell has ended. Returns false if
+  // that fails too.
   bool send(int signal, const std::vector<int>& processes);
-  // Kills all processes but the first, even if they are started meanwhile.
+  // Kills all processes of the family except the first, including processes that are started in the
+  // meantime.
   void kill_others();
 
  private:
@@ -37,7 +42,8 @@ class ProcessFamily {
   DockerEngine engine_;
 };
 
-// The last field of a line in /proc/PID/status, such as that of `SigCgt`; empty: there is none.
+// Returns the last field of the line `name`, such as `SigCgt`, in /proc/PID/status. Returns an
+// empty string if there is no such line.
 [[nodiscard]] std::string status_field(int pid, const std::string& name);
 
 }  // namespace meseta::docker

@@ -26,7 +26,8 @@ namespace {
 
 constexpr int kFolderDepthMax = 256;
 
-// Both users get what the owner has. Without libacl, which few systems have as a static library.
+// Sets an ACL that gives both `user` and the file's owner the owner's permissions. The ACL is
+// written directly, because few systems have libacl as a static library.
 bool share_file(const std::string& path, const struct stat& file, uid_t user) {
   const auto entry = [](std::uint16_t tag, unsigned access, uid_t id = ~0U) {
     return posix_acl_xattr_entry{htole16(tag), htole16(static_cast<std::uint16_t>(access & 7U)),
@@ -44,7 +45,8 @@ bool share_file(const std::string& path, const struct stat& file, uid_t user) {
   const auto set = [&](const char* name) {
     return setxattr(path.c_str(), name, &list, sizeof list, 0) == 0;
   };
-  // With the default, the agent can read and remove what the container makes.
+  // The default ACL of a folder lets the agent read and remove the files that the container creates
+  // in it.
   return set("system.posix_acl_access") &&
          (!S_ISDIR(file.st_mode) || set("system.posix_acl_default"));
 }
@@ -55,7 +57,8 @@ bool is_mount_point(const Descriptor& file) {
          (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
 }
 
-// By descriptors, as other processes of the owner can rename what is in the sandbox.
+// Gives `user` access to `name` and everything below it. Files are addressed through descriptors,
+// because other processes of the owner can rename files in the sandbox at the same time.
 Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user, uid_t owner,
                        int depth) {
   if (depth > kFolderDepthMax) {

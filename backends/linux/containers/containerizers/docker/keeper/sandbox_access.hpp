@@ -1,6 +1,8 @@
-// Opens the sandbox, which is the working folder, and the fetched files to the container's user.
+// open_sandbox_to() gives a Docker container's user access to the sandbox and the fetched files.
+// The sandbox is the working folder of this process.
 //
-// Root makes that user their owner. Others cannot, and add the user to their access lists (acl(5)).
+// If this process is root, it makes that user the owner of the files. Otherwise it cannot change
+// the owner, and adds the user to their access control lists (acl(5)).
 #pragma once
 
 #include "backends/linux/containers/init/privileges.hpp"
@@ -8,7 +10,8 @@
 
 namespace meseta::docker {
 
-// Changes only what belongs to `owner`, and follows neither links nor mounts.
+// Gives `user` access to the files in the sandbox that belong to `owner`. It follows no symbolic
+// links and enters no mounts.
 [[nodiscard]] Result<void> open_sandbox_to(const init::Ids& user, uid_t owner);
 
 }  // namespace meseta::docker

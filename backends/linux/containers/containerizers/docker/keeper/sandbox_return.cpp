@@ -16,7 +16,8 @@ namespace {
 
 constexpr const char* kInnerProgram = "/.meseta/program";
 constexpr const char* kInnerSandbox = "/.meseta/sandbox";
-// A file of the agent. An engine without root gives its owner another number.
+// The path at which a file of the agent is mounted in the helper container. The agent's uid is read
+// from this file, because a rootless engine maps that uid to another number.
 constexpr const char* kInnerRecord = "/.meseta/record";
 
 bool has_closed_folder(const std::string& sandbox) {

@@ -1,7 +1,9 @@
-// Returns the folders that a container has made in its sandbox to an agent that is not root.
+// return_sandbox() makes an agent that is not root the owner of the folders that a Docker container
+// has created in its sandbox.
 //
-// The agent cannot empty a folder of another user, but its engine can change the owner. So this
-// program runs once more, as root in a container that has nothing of the machine but the sandbox.
+// The agent cannot empty a folder that belongs to another user, but the Docker engine can change
+// the folder's owner. So meseta-docker runs once more, as root in a helper container that can write
+// to nothing on the machine except the sandbox.
 #pragma once
 
 #include <string>
@@ -11,15 +13,19 @@
 
 namespace meseta::docker {
 
-// The only argument of this program in that container.
+// The only argument of meseta-docker when it runs in the helper container that changes the owner of
+// the sandbox's folders.
 inline constexpr const char* kReturnFolders = "--return-folders";
 
-// Does nothing if the agent can empty all folders. The task's container must be gone: the new one
-// has its name and labels, so the agent removes it whatever happens to this process.
+// Runs a helper container that makes the agent the owner of all folders in the sandbox. Does
+// nothing if the agent can already empty all folders. The task's container must have been removed,
+// because the helper reuses its name and labels. The agent therefore removes the helper whatever
+// happens to this process.
 [[nodiscard]] Result<void> return_sandbox(const ContainerPlan::Docker& container,
                                           const std::string& program, DockerEngine engine);
 
-// The work in that container. Returns the exit code.
+// Makes the agent the owner of all folders in the sandbox. This function runs inside the helper
+// container, and returns the exit code.
 [[nodiscard]] int return_folders();
 
 }  // namespace meseta::docker

@@ -19,7 +19,7 @@ namespace meseta::docker {
 
 namespace {
 
-// The name of its program, without a folder, and its first argument.
+// Returns the program name of the process `pid`, without its folder, and the first argument.
 std::array<std::string, 2> command_of(int pid) {
   std::istringstream all(read_file("/proc/" + std::to_string(pid) + "/cmdline").value_or(""));
   std::array<std::string, 2> words;
@@ -28,7 +28,8 @@ std::array<std::string, 2> command_of(int pid) {
   return words;
 }
 
-// With the parameter `init`, the container's program is the oldest child.
+// Returns the pid of the container's own program. With the Docker parameter `init`, the first
+// process is an init program, and the container's program is its oldest child.
 int without_init(int first) {
   const std::string name = command_of(first)[0];
   if (name != "docker-init" && name != "podman-init") return first;
@@ -36,12 +37,14 @@ int without_init(int first) {
   return std::atoi(read_file("/proc/" + id + "/task/" + id + "/children").value_or("").c_str());
 }
 
-// `set`: a mask in /proc/PID/status.
+// Returns true if `signal` is in the signal mask named `set`, such as `SigCgt`, in
+// /proc/PID/status.
 bool has_signal(int pid, const char* set, int signal) {
   return (std::strtoull(status_field(pid, set).c_str(), nullptr, 16) >> (signal - 1) & 1U) != 0;
 }
 
-// Until SIGSTOP has taken effect, another signal can end a shell that is not process 1.
+// Waits until the process `pid` is stopped. Until SIGSTOP has taken effect, another signal can
+// still kill a shell that is not process 1.
 bool await_stop(int pid) {
   constexpr int kAttemptsMax = 200;
   for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
@@ -66,14 +69,16 @@ bool ShellStop::send(int signal) {
     held_ = shell;
     if (!signal_process(process, SIGSTOP)) asked_ = family_.others();
   }
-  // At once for the whole group, so that no new process is missed.
+  // If possible, signal the whole process group in one call, so that no newly started process is
+  // missed.
   const bool group = geteuid() == 0 && getpgid(shell) == shell &&
                      (held_ == 0 || await_stop(shell)) && kill(-shell, signal) == 0;
   std::vector<int> rest;
   if (!group && held_ == 0) rest.push_back(shell);
   for (const int pid : family_.others()) {
     if (pid == shell) continue;
-    // A daemon has left the group.
+    // A daemon has left the shell's process group, but is signaled too if it is a child of the
+    // suspended shell or of the first process.
     const int parent = std::atoi(status_field(pid, "PPid").c_str());
     const bool abandoned = held_ != 0 && (parent == shell || parent == family_.first());
     if (getpgid(pid) == shell ? !group : abandoned) rest.push_back(pid);
@@ -84,7 +89,8 @@ bool ShellStop::send(int signal) {
 bool ShellStop::is_over() {
   program_ = Descriptor();
   if (held_ == 0) return false;
-  // Twice: a program can start another one and end while the processes are read.
+  // Look twice, because a program can start another program and exit while the process list is
+  // being read.
   for (int round = 0; round < 2; ++round) {
     for (const int pid : family_.others()) {
       if (asked_ && std::find(asked_->begin(), asked_->end(), pid) == asked_->end()) continue;

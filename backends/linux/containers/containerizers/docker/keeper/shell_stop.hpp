@@ -1,12 +1,15 @@
-// ShellStop brings the stop signal to the programs of a container whose first process is a shell.
+// ShellStop delivers the stop signal to the programs of a Docker container whose first process is a
+// shell.
 //
-// The engine signals only that process. A shell passes no signal on, and its end is the end of all
-// others. So its process group gets the signal, as in the Mesos containerizer:
+// The Docker engine signals only the first process. A shell does not forward the signal, and when
+// the shell exits, all other processes are killed. So ShellStop signals the shell's whole process
+// group, as the Mesos containerizer does. What happens to the shell depends on whether it traps the
+// signal:
 //
-//     a shell without a trap    is held, so that it runs no further command, and is killed when all
-//                               its programs have ended
-//     `sh -c` with a trap       goes on
-//     a script with a trap      is left to the engine: it is written to stop its programs itself
+//     a shell without a trap    is suspended, so that it runs no further command, and is killed
+//                               when all its programs have ended
+//     `sh -c` with a trap       keeps running
+//     a script with a trap      is signaled only by the engine, as it stops its programs itself
 #pragma once
 
 #include <optional>
@@ -22,19 +25,23 @@ class ShellStop {
  public:
   explicit ShellStop(ProcessFamily family) : family_(std::move(family)) {}
 
-  // False: the engine has to send the signal.
+  // Sends `signal` to the shell's programs. Returns false if ShellStop does not apply or has
+  // failed, so that the Docker engine must send the signal.
   bool send(int signal);
 
-  // When it is readable, call is_over(). Negative: there is nothing to wait for.
+  // Returns a descriptor that becomes readable when is_over() should be called again. It is
+  // negative if there is nothing to wait for.
   [[nodiscard]] int descriptor() const { return program_.get(); }
-  // Whether the shell would have ended by the signal, and its programs have ended.
+  // Returns true if the shell can be killed: the signal would have ended the shell, and all its
+  // programs have ended.
   [[nodiscard]] bool is_over();
 
  private:
   ProcessFamily family_;
-  int held_ = 0;        // The shell; 0: it goes on.
-  Descriptor program_;  // A pidfd of a program of the shell that still runs.
-  // Without the permission to hold the shell: the programs that it had. Later ones do not count.
+  int held_ = 0;        // The pid of the suspended shell, or 0 if the shell keeps running.
+  Descriptor program_;  // A pidfd for one of the shell's programs that is still running.
+  // The programs that the shell had when the signal was sent. It is set only if the shell could not
+  // be suspended, and is_over() then ignores programs that the shell starts later.
   std::optional<std::vector<int>> asked_;
 };
 

@@ -1,6 +1,7 @@
 // Streams writes a container's output to the `stdout` and `stderr` of its task.
 //
-// The engine sends both in one stream of frames: `1 0 0 0 SIZE DATA`, with 2 for `stderr`.
+// The Docker engine sends both outputs in one stream of frames. A frame is `1 0 0 0 SIZE DATA` for
+// `stdout`, and begins with 2 instead of 1 for `stderr`.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +14,15 @@ namespace meseta::docker {
 
 class Streams {
  public:
-  // The output of a terminal has no frames.
+  // `terminal` is true if the container has a terminal, whose output is not divided into frames.
   Streams(bool terminal, const init::OutputWriters& to) : terminal_(terminal), to_(to) {}
 
-  // What a full disk does not take is dropped.
+  // Writes the next `part` of the stream. Output that does not fit on a full disk is dropped.
   void write(std::string_view part);
-  // The next part is the beginning of another stream.
+  // Discards any incomplete frame, because the next part is the beginning of a new stream.
   void restart() { unread_.clear(); }
-  // Says in `stderr` how much that was, if there is room again.
+  // Writes a line to the task's `stderr` that says how many bytes of output were dropped, if any,
+  // and if the disk has space again.
   void tell_loss();
 
  private:
@@ -29,7 +31,7 @@ class Streams {
   bool terminal_;
   init::OutputWriters to_;
   std::string unread_;
-  std::uint64_t lost_ = 0;  // Bytes.
+  std::uint64_t lost_ = 0;  // The number of dropped bytes that have not been reported yet.
 };
 
 }  // namespace meseta::docker

@@ -20,7 +20,8 @@
 
 namespace meseta::docker {
 
-// In a child: a change of this process's user would cancel the signal at the agent's end.
+// Runs `work` as the task's user in a child process. Changing the user of this process would clear
+// the parent-death signal by which it learns that the agent has ended.
 Result<std::string> TaskUser::run(const std::function<Result<std::string>()>& work) const {
   Descriptor output(memfd_create("result", MFD_CLOEXEC));
   const pid_t child = output.get() < 0 ? -1 : fork();

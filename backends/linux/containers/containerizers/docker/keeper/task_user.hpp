@@ -1,6 +1,7 @@
-// TaskUser uses paths that a task has named with the rights of the task's user, not of the agent.
+// TaskUser accesses the paths that a task has named, with the permissions of the task's user
+// instead of the agent's.
 //
-// Relative paths begin in the sandbox.
+// Relative paths are resolved in the sandbox.
 #pragma once
 
 #include <functional>
@@ -15,9 +16,10 @@ class TaskUser {
  public:
   TaskUser(const init::Ids& ids, WaitLimit wait_limit) : ids_(ids), wait_limit_(wait_limit) {}
 
-  // Only regular files.
+  // Returns the content of the file at `path`. Returns an error unless it is a regular file of at
+  // most `bytes_max` bytes.
   [[nodiscard]] Result<std::string> read(const std::string& path, std::size_t bytes_max) const;
-  // Does nothing if something is at the path.
+  // Creates the folder at `path` and its parents. Does nothing if the path already exists.
   [[nodiscard]] Result<void> make_folder(const std::string& path) const;
 
  private:

@@ -1,4 +1,5 @@
-// Volumes with options are created before their container, in whose request Podman ignores them.
+// create_volumes() creates the volumes that have driver options before their container is created,
+// because Podman ignores such options in the container's request.
 #pragma once
 
 #include <string>
@@ -7,7 +8,8 @@
 
 namespace meseta::docker {
 
-// `request`: the body of POST /containers/create. Volumes that exist stay as they are.
+// Creates the named volumes with driver options that `request`, the body for POST
+// /containers/create, mounts. Existing volumes are left unchanged.
 [[nodiscard]] Result<void> create_volumes(const std::string& request, DockerEngine& engine);
 
 }  // namespace meseta::docker

@@ -28,14 +28,15 @@ namespace meseta::docker {
 namespace {
 
 constexpr std::chrono::milliseconds kRescueRetry{200};
-// The agent waits for the holders, so it is released after this time even if the engine is down.
+// The longest time that the agent waits for the holder containers to be created. After this time
+// the agent is released, even if the Docker engine is down.
 constexpr std::chrono::seconds kHoldingMax{30};
 
-// The labels of a holder. They say all that a later rescue must know.
+// The labels of a holder container. They contain everything that a later rescue needs to know.
 constexpr const char* kHeldFor = "meseta.held_for";  // The name of the instance's container.
 constexpr const char* kHeldVolume = "meseta.held_volume";
-constexpr const char* kHeldFrom = "meseta.held_from";  // CoveredFolder::volume_path.
-constexpr const char* kHeldTo = "meseta.held_to";      // CoveredFolder::host_path().
+constexpr const char* kHeldFrom = "meseta.held_from";  // The value of CoveredFolder::volume_path.
+constexpr const char* kHeldTo = "meseta.held_to";      // The value of CoveredFolder::host_path().
 constexpr const char* kHeldInner = "meseta.held_inner";
 constexpr const char* kHeldCreated = "meseta.held_created";
 
@@ -94,7 +95,8 @@ void report_rescue(const CoveredFolder& folder, const std::string& what) {
                folder.volume.c_str(), folder.host_path().c_str(), what.c_str());
 }
 
-// Returns the folders that have a holder. After a refusal the caller must try again.
+// Creates a holder container for each covered data folder of `container`, and returns the folders
+// that have a holder. After an error the caller must try again.
 Result<std::vector<HeldFolder>> hold(const ContainerPlan::Docker& container, DockerEngine& engine) {
   const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
   TRY(state);
@@ -105,7 +107,7 @@ Result<std::vector<HeldFolder>> hold(const ContainerPlan::Docker& container, Doc
     const auto made = engine.ask("POST", "/containers/create?name=" + holder_of(folder),
                                  holder_request(folder, container.name, state->value("Image")));
     TRY(made);
-    // The status 409 means that the holder exists.
+    // The status 409 means that the holder already exists.
     if (!made->good() && made->status != 409) return refuse(made->message());
   }
   return held_folders(kHeldFor + ("=" + container.name), engine);
@@ -139,7 +141,8 @@ Result<void> save(const std::string& container, const std::string& notes, Docker
     }
     unlink((notes + "/" + holder_of(folder)).c_str());
     TRY(engine.remove(holder_of(folder)));
-    // If the instance's container still exists, the volume is removed with that container instead.
+    // If the instance's container still exists, the engine refuses this request, and removes the
+    // volume with that container instead.
     TRY(engine.ask("DELETE", "/volumes/" + folder.volume));
   }
   return {};
@@ -157,7 +160,8 @@ int rescue_volumes(const std::string& folder, const std::string& notes) {
   const auto release_at = std::chrono::steady_clock::now() + kHoldingMax;
   Descriptor agent(dup(STDOUT_FILENO));
   dup2(STDERR_FILENO, STDOUT_FILENO);
-  // Without the task's folder, the agent no longer waits for an engine that is down.
+  // Retry only as long as the task's folder exists. Once it is removed, the agent has stopped
+  // waiting for a Docker engine that is down.
   const auto should_retry = [&] {
     std::this_thread::sleep_for(kRescueRetry);
     if (std::chrono::steady_clock::now() > release_at) agent = Descriptor();
@@ -167,7 +171,8 @@ int rescue_volumes(const std::string& folder, const std::string& notes) {
   while (!held && should_retry()) held = hold(container, engine);
   if (!held) return 1;
   if (held->empty()) return 0;
-  // Only the rescue that has the lock writes notes, so no note appears after its volume is saved.
+  // Only the rescue that holds the lock writes the notes, so that no note is written after its
+  // volume has been saved.
   if (flock(lock.get(), LOCK_EX | LOCK_NB) == 0) {
     for (const HeldFolder& one : *held) write_note(notes, one);
   }

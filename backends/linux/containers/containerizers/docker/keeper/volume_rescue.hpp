@@ -1,9 +1,11 @@
-// A volume rescue saves the covered folders of an instance that an earlier release has started.
+// A volume rescue saves the files in the covered folders (covered_folders.hpp) of a service
+// instance that an earlier release has started.
 //
-// The keeper of that release removes the anonymous volumes with the container. The engine keeps a
-// volume that another container has, so the rescue creates a holder for each volume: a container
-// that never starts. When the instance has ended, the rescue copies each volume into the folder
-// that it has covered, and removes the holder. If that fails, the holder and the volume stay.
+// The meseta-docker of that release removes the anonymous volumes together with the container. The
+// Docker engine keeps a volume that another container uses, so the rescue creates a "holder" for
+// each volume: a container that mounts the volume and never starts. When the instance has ended,
+// the rescue copies each volume into the folder that it has covered, and removes the holder. If the
+// copy fails, the holder and the volume are kept.
 #pragma once
 
 #include <string>
@@ -12,11 +14,13 @@
 
 namespace meseta::docker {
 
-// Runs the rescue for the container of this task folder, and returns the exit status. See
-// keeper_protocol::kRescue. Several rescues of one container can run at the same time.
+// Runs the volume rescue for the container in the task folder `folder`, and returns the exit
+// status. `notes` is the folder NOTES of keeper_protocol::kRescue. Several rescues of one container
+// can run at the same time.
 [[nodiscard]] int rescue_volumes(const std::string& folder, const std::string& notes);
 
-// Refuses if a holder still has files that will replace this folder of the host.
+// Returns an error if an unfinished volume rescue still has files in a Docker volume that will
+// replace the folder `host_path`.
 [[nodiscard]] Result<void> check_nothing_held(const std::string& host_path, DockerEngine& engine);
 
 }  // namespace meseta::docker

@@ -16,18 +16,22 @@ namespace meseta::docker {
 namespace {
 
 constexpr std::chrono::milliseconds kRetry{200};
-// For the last output after SIGKILL. The agent waits a bit longer before it ends this process.
+// How long to wait for the container's last output after SIGKILL. The agent waits a little longer
+// before it kills this process.
 constexpr std::chrono::seconds kAfterKill{2};
-// For the engine to send signals that this process may not send. No output is copied meanwhile.
+// How long to wait for the Docker engine to deliver signals that this process is not permitted to
+// send. No output is copied during that time.
 constexpr Duration kSignalWait = seconds(10);
 
-// None: the engine does not know it.
+// Parses an exit code from the Docker engine. Returns nullopt if `text` is empty or negative, which
+// means that the engine does not know the code.
 std::optional<int> code_in(const std::string& text) {
   if (text.empty() || text.starts_with('-')) return std::nullopt;
   return std::atoi(text.c_str());
 }
 
-// The answer, once it is complete. The call is reset then, and when its connection breaks.
+// Advances `call`, and returns its answer once that is complete. `call` is reset when the answer is
+// complete or the connection breaks.
 std::optional<DockerEngine::Answer> answer_of(std::optional<HttpCall>& call) {
   if (call && !call->send_and_receive()) call.reset();
   if (!call || !call->done()) return std::nullopt;
@@ -82,14 +86,15 @@ void Watch::wait_for_exit() {
   if (hidden_) retry_ = Clock::now() + timeout() / 4;
 }
 
-// None: the engine is away.
+// Begins a request about this container. Returns nullopt if the Docker engine cannot be reached.
 std::optional<HttpCall> Watch::begin(const char* method, const std::string& what) {
   auto call = engine_.begin(method, "/containers/" + id_ + what);
   if (!call) return std::nullopt;
   return *std::move(call);
 }
 
-// Waits until a signal came, the process has ended, or one of the calls has gone on.
+// Waits until a signal arrives, the container's first process ends, a request makes progress, or
+// `until` is reached. Then advances all open requests.
 void Watch::serve_calls(Clock::time_point until, int signals) {
   std::vector<pollfd> all{
       {process_.get(), POLLIN, 0}, {signals, POLLIN, 0}, {shell_.descriptor(), POLLIN, 0}};
@@ -120,7 +125,8 @@ void Watch::copy_output() {
   if (!output_) return;
   const bool open = output_->send_and_receive().has_value() && !output_->done();
   const std::string part = output_->take();
-  if (output_->status() / 100 == 2) streams_.write(part);  // Otherwise it is an error.
+  // With any other status, the body is an error message and not the container's output.
+  if (output_->status() / 100 == 2) streams_.write(part);
   if (!open) output_.reset();
 }
 
@@ -131,7 +137,9 @@ void Watch::read_exit() {
   ended_ = end_.code.has_value();
 }
 
-// The engine has closed the connection, has answered without an exit code, or has to confirm.
+// Asks the Docker engine for the container's state. This is needed when the engine has closed the
+// connection, has answered without an exit code, or must confirm that a container with an invisible
+// first process is still running.
 void Watch::find_again() {
   if (lost_.empty()) lost_ = engine_time();
   if (!state_ && Clock::now() >= retry_) {
@@ -146,7 +154,7 @@ void Watch::find_again() {
   if (!output_) {
     const std::string follow = ended_ ? "" : "follow=1&";
     output_ = begin("GET", "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
-    streams_.restart();  // A part of a frame is lost.
+    streams_.restart();  // An incomplete frame of the old stream is lost.
   }
   if (ended_) {
     end_.code = code_in(state->value("State.ExitCode"));
@@ -156,17 +164,19 @@ void Watch::find_again() {
   lost_.clear();
   if (hidden_ && !forced_) deadline_ = Clock::time_point::max();
   wait_for_exit();
-  if (end_.killed) kill(forced_);  // The engine may not have heard it.
+  if (end_.killed) kill(forced_);  // Repeat the kill, because the engine may not have received it.
 }
 
 void Watch::hear(const siginfo_t& asked) {
   if (asked.si_signo == SIGTERM) grace_.begin(asked);
-  // An agent that has restarted asks again, and many programs take a second signal as "at once".
+  // Ignore a repeated stop request from a restarted agent, because many programs treat a second
+  // signal as an order to exit at once.
   if (asked.si_signo == SIGTERM && end_.killed && asked.si_code == SI_QUEUE) return;
   if (asked.si_signo != SIGCHLD) kill(asked.si_signo == SIGQUIT);
 }
 
-// Asks the container to end with the signal that its image wants, or ends it.
+// Kills the container if `now` is true. Otherwise asks it to stop, with the stop signal of its
+// image.
 void Watch::kill(bool now) {
   forced_ = forced_ || now;
   if (ended_) return;
@@ -178,9 +188,11 @@ void Watch::kill(bool now) {
 }
 
 void Watch::signal_first(bool now) {
-  // The engine waits longer than the grace, after which this process ends the container.
+  // The huge timeout makes the engine wait longer than the grace period, because this process kills
+  // the container itself when the grace period ends.
   auto call = begin("POST", now ? "/kill" : "/stop?t=2147483");
-  // The engine may hang, or be away. With the first process of a container all others end.
+  // Also signal the process directly, because the engine may hang or be down. When the first
+  // process of a container ends, all its other processes are killed.
   if (now || !call) signal_process(process_, now ? SIGKILL : stop_signal_);
   if (call) kills_.push_back(*std::move(call));
 }

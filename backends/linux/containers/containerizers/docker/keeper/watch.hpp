@@ -1,12 +1,13 @@
-// Watch stays with a running container until it has ended, and writes its output to the task's
-// files.
+// Watch supervises a running Docker container until it has ended, and writes the container's output
+// to the task's files.
 //
-// If the engine restarts meanwhile, it looks for the container again: engines can keep containers
-// running (`live-restore`). It also watches the container's first process, so that the task ends
-// and can be killed while the engine is away, hangs, or has missed the end.
+// If the Docker engine restarts, Watch looks for the container again, because an engine can keep
+// containers running across a restart (`live-restore`). Watch also monitors the container's first
+// process directly. So the task can end and be killed even if the engine is down, hangs, or has
+// missed the container's exit.
 //
-// That process may be hidden: it has just ended, or is in another PID namespace. Then the engine
-// has to confirm at intervals that the container runs.
+// The first process may not be visible, because it has just ended or is in another PID namespace.
+// In that case the engine must periodically confirm that the container is running.
 #pragma once
 
 #include <chrono>
@@ -32,9 +33,11 @@ class Watch {
   Watch(DockerEngine& engine, Launched container, const init::OutputWriters& to);
 
   struct End {
-    std::optional<int> code;       // The exit code. None: the engine has not told it.
-    bool killed = false;           // The end was asked for.
-    bool engine_was_away = false;  // True if the end was found only after a connection had broken.
+    // The container's exit code, or nullopt if the Docker engine has not reported it.
+    std::optional<int> code;
+    bool killed = false;  // True if the container was asked to stop.
+    // True if the container's end was noticed only after the connection to the engine had broken.
+    bool engine_was_away = false;
   };
   [[nodiscard]] End run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files);
 
@@ -55,23 +58,32 @@ class Watch {
 
   DockerEngine& engine_;
   std::string id_;
-  Descriptor process_;              // A pidfd of the first process; negative: not known, or ended.
-  std::optional<HttpCall> output_;  // None: the container has closed it.
-  std::optional<HttpCall> exit_;    // Answered when the container has ended.
-  std::optional<HttpCall> state_;   // Asked instead, after the engine was away.
+  // A pidfd for the container's first process. It is negative if that process was not found or has
+  // ended.
+  Descriptor process_;
+  // The request that streams the container's output, or nullopt after the stream has ended.
+  std::optional<HttpCall> output_;
+  // The `wait` request, which the engine answers when the container has ended.
+  std::optional<HttpCall> exit_;
+  // The request for the container's state, which replaces `exit_` after the connection to the
+  // engine was lost.
+  std::optional<HttpCall> state_;
   std::vector<HttpCall> kills_;
-  std::string lost_;         // When the engine went away; empty: it is there.
-  Clock::time_point retry_;  // When to ask for the state again.
-  Clock::time_point deadline_ = Clock::time_point::max();  // For the engine to tell the end.
+  // The time at which the connection to the engine was lost, as from engine_time(). Empty while the
+  // engine is reachable.
+  std::string lost_;
+  Clock::time_point retry_;  // The time at which the container's state is requested again.
+  // The time at which Watch stops waiting for the engine to report the container's end.
+  Clock::time_point deadline_ = Clock::time_point::max();
   Streams streams_;
   int stop_signal_;
   ShellStop shell_;
-  bool signaled_ = false;  // `shell_` has sent the stop signal.
+  bool signaled_ = false;  // True if `shell_` has sent the stop signal.
   init::Grace grace_;
-  bool forced_ = false;  // It gets no more time to end.
-  bool dead_ = false;    // Its first process has ended.
-  bool hidden_ = false;  // Its first process was not found.
-  bool ended_ = false;   // The engine has told the end.
+  bool forced_ = false;  // True once the container is being killed without a further grace period.
+  bool dead_ = false;    // True if the container's first process has ended.
+  bool hidden_ = false;  // True if the container's first process was not found.
+  bool ended_ = false;   // True if the engine has reported that the container has ended.
   End end_;
 };
 
