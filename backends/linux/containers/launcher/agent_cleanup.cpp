@@ -21,12 +21,14 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Leaves only reservations and volumes in the agent's checkpoint. False: it has no volumes.
+// Removes everything except reservations and volumes from the agent's checkpoint. Returns false,
+// without changing the checkpoint, if it has no volumes to keep.
 Result<bool> forget_all_but_volumes(const fs::path& agent) {
   const std::string path = agent / "checkpoint.db";
   if (std::error_code error; !fs::exists(path, error)) return false;
   const bool has_data = !VolumeNote::all(agent).empty();
-  constexpr std::uint64_t kReserveBytes = 1U << 20U;  // With any, a full disk is no obstacle.
+  // With any nonzero reserve, the checkpoint can be written even if the disk is full.
+  constexpr std::uint64_t kReserveBytes = 1U << 20U;
   const auto log =
       RecordLog::open(path, {.strict = !has_data, .reserve_bytes = has_data ? kReserveBytes : 0});
   const auto records = log.and_then([](const auto& opened) { return opened->read(); });
@@ -55,14 +57,15 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
   if (!fs::is_directory(work, error)) return refuse(work + ": no such folder");
   const auto lock = lock_work(work);
   TRY(lock);
-  Reactor reactor;  // It never runs: nothing here is asynchronous.
+  Reactor reactor;  // This reactor never runs, because nothing here is asynchronous.
   std::string names = "mesos";
   for (const auto& [name, its] : modules.containerizers) names.append(",").append(name);
   std::string isolation;
   for (const auto& [name, its] : modules.isolators) isolation.append(name).append(",");
   const auto make = Containerizers::make(names, isolation, modules);
   TRY(make);
-  // The keeper of Docker is beside the init, and saves the files that would end with a container.
+  // The path of meseta-init is needed to find meseta-docker next to it, which rescues the files
+  // that would be deleted with a Docker container.
   const auto containerizers =
       (*make)(reactor, fs::path(own_program()).replace_filename("meseta-init"));
   std::size_t ended = 0;
@@ -77,7 +80,7 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
     const auto has_volumes = forget_all_but_volumes(agent.path());
     TRY(has_volumes);
     if (*has_volumes) continue;
-    // With the files that SQLite has beside the database.
+    // Remove the checkpoint, including the files that SQLite keeps next to the database.
     for (const char* const suffix : {"", "-wal", "-shm"}) {
       fs::remove(agent.path() / (std::string("checkpoint.db") + suffix), error);
       if (error) return refuse(agent.path().string() + ": " + error.message());

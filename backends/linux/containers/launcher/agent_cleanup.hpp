@@ -1,5 +1,5 @@
-// Ends the tasks that agents of earlier processes left running, so that the next agent is a new
-// one.
+// clean_up_agents() stops the tasks that earlier agent processes have left running, so that the
+// next agent starts as a new agent.
 #pragma once
 
 #include <cstddef>
@@ -10,9 +10,10 @@
 
 namespace meseta {
 
-// `work`: the folder of an agent's process. Returns the number of tasks, among them tasks that had
-// ended and were not acknowledged yet. Sandboxes stay. Refused: a process works in the folder, or
-// the disk refuses. The isolators and containerizers of `modules` remove what they have made.
+// Stops and removes all tasks in `work`, the work folder of an agent process, but keeps their
+// sandboxes. The isolators and containerizers in `modules` remove what they have created. Returns
+// the number of tasks, including tasks that had ended but were not acknowledged yet. Returns an
+// error if a running process uses the folder, or if a disk operation fails.
 [[nodiscard]] Result<std::size_t> clean_up_agents(const std::string& work,
                                                   const IsolationOptions& modules = {});
 

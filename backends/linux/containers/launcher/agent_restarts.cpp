@@ -33,7 +33,8 @@ Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::option
   return {};
 }
 
-// Repeated, because the Docker engine can be down.
+// Removes the agent's orphaned containers. The sweep is repeated periodically, because the Docker
+// engine can be down at any one attempt.
 void ContainerLauncher::sweep(NodeId agent) {
   const auto host = agents_.find(agent);
   if (host == agents_.end() || !containerizers_->sweeps()) return;
@@ -49,7 +50,7 @@ void ContainerLauncher::leave(NodeId agent) {
   for (auto task = tasks_.begin(); task != tasks_.end();) {
     const auto its = task++;
     if (its->first.agent != agent) continue;
-    // A launch that has begun is completed, so that the next process finds the container.
+    // Complete a launch that has begun, so that the next agent process finds the container.
     if (its->second.ready.valid()) {
       if (auto ready = its->second.ready.get();
           ready && its->second.outlives && ready->named.plugins.empty()) {
@@ -58,7 +59,7 @@ void ContainerLauncher::leave(NodeId agent) {
     }
     tasks.push_back(std::move(tasks_.extract(its).mapped()));
   }
-  // All of them are asked to end at once, and then awaited one by one.
+  // First ask all containers that end with the agent to stop, and then wait for them one by one.
   for (const Task& task : tasks) {
     if (task.containerizer != nullptr && !task.outlives) {
       task.containerizer->kill(task.container, {});
@@ -92,7 +93,8 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
              .containerizer = &containerizers_->of(folder),
              .container = folder.container(),
              .parent = container_name(executor_sandbox(folder.sandbox()))};
-  // Also without a store: the earlier process can have had one.
+  // Recover the executor's secrets even if this process has no secret store, because the earlier
+  // process can have had one.
   if (!known.parent.empty() || task.view().starts_with(process_name(Text()).view())) {
     auto& secrets = known.parent.empty() ? known.secrets : host.parents.secrets({framework, task});
     if (!secrets) secrets = std::make_shared<ExecutorSecrets>(sandboxes_.secret_resolver, "");
@@ -105,7 +107,9 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
   if (!its.parent.empty()) recover_order(key, its);
 }
 
-// The earlier process can have ended between the failure of a task and the kill of its group.
+// Recovers the start order of a task in a task group, and kills the task if it waits for a task
+// that does not exist. The earlier agent process can have exited between the failure of that task
+// and the kill of its group.
 void ContainerLauncher::recover_order(const Key& key, const Task& task) {
   agents_.at(key.agent).order.recover({key.framework, key.task}, task.folder.path());
   reactor_.after({}, [this, key, container = task.container] {

@@ -17,7 +17,8 @@ constexpr const char* kSystemdHierarchy = "name=systemd";
 
 std::string cgroup_above(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
-// systemd sets these with version 2.
+// Returns true if the cgroup `folder` has one of the extended attributes with which systemd marks a
+// delegated cgroup in cgroups version 2.
 bool is_marked_delegated(const std::string& folder) {
   const auto has = [&](const char* name) {
     char value = 0;
@@ -52,7 +53,7 @@ Result<CgroupHome> find_cgroup_home(const std::string& root) {
   if (path.ends_with(std::string("/") + CgroupHome::kLeaf)) path = cgroup_above(path);
   if (path.size() <= 1) return CgroupHome();
   const auto service = ServiceUnit::find(memberships);
-  // DelegateSubgroup= starts a service one level further down.
+  // With `DelegateSubgroup=`, systemd starts the process in a child of the service's cgroup.
   if (service && cgroup_above(path).ends_with("/" + service->name)) path = cgroup_above(path);
   const bool is_service = service && path.ends_with("/" + service->name);
   const bool delegated = is_marked_delegated(cgroups.folder_of("", path)) ||

@@ -1,8 +1,9 @@
-// find_cgroup_home() finds the cgroup that this process may arrange.
+// find_cgroup_home() finds the cgroup below which this process may create the cgroups of
+// containers.
 //
-// It is its own, if that is delegated. But with version 2 systemd cannot start a service again
-// whose cgroup still has children with controllers. So the containers of a service whose tasks
-// outlive it get a delegated scope.
+// Normally that is the process's own cgroup, if systemd has delegated it. But with cgroups version
+// 2, systemd cannot restart a service whose cgroup still has children with controllers. So if the
+// tasks are to outlive the service, their containers are put into a separate delegated scope.
 #pragma once
 
 #include <string>
@@ -11,8 +12,9 @@
 
 namespace meseta {
 
-// `root`: see IsolationOptions::cgroups_root. Blocks while it asks systemd. Refused: a scope is
-// needed and does not start.
+// Returns the cgroup below which containers are created. `root` is IsolationOptions::cgroups_root.
+// This function blocks while it queries systemd. It returns an error if a systemd scope is needed
+// and cannot be started.
 [[nodiscard]] Result<CgroupHome> find_cgroup_home(const std::string& root);
 
 }  // namespace meseta

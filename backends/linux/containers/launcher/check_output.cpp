@@ -25,7 +25,9 @@ namespace meseta {
 namespace {
 
 constexpr std::size_t kCheckLineBytesMax = 200;
-constexpr std::size_t kSecretPartMin = 4;  // A shorter part of a secret, such as `}`, says nothing.
+// The minimum length of a fragment of a secret that is hidden. A shorter fragment, such as `}`,
+// reveals nothing.
+constexpr std::size_t kSecretPartMin = 4;
 constexpr std::int64_t kSecretFilesBytesMax = 1 << 20;
 constexpr std::string_view kCheckSpaces = " \t\r\n";
 
@@ -34,7 +36,8 @@ std::string_view without_outer_spaces(std::string_view text) {
   return text.substr(0, text.find_last_not_of(kCheckSpaces) + 1);
 }
 
-// The output can begin or end in the middle of it.
+// Marks in `hidden` the bytes of `output` that belong to `secret`. The output can be truncated, so
+// it may begin or end in the middle of the secret.
 void mark_secret(std::string_view output, std::string_view secret, std::vector<bool>& hidden) {
   if (secret.empty()) return;
   const auto hide = [&](std::size_t at, std::size_t size) {
@@ -65,8 +68,9 @@ std::vector<bool> secret_places(std::string_view output, const std::vector<std::
   return hidden;
 }
 
-// A reference has no value, nor has an inline secret after a restart of the agent. The init has
-// both.
+// Adds the values of the secret variables `names` to `values`, by reading them from the environment
+// of the container's meseta-init. The task itself has no value for a secret reference, or for an
+// inline secret after the agent has restarted. Returns false if a variable is not found.
 bool add_resolved_secrets(const InitFolder& init, std::set<std::string> names,
                           std::vector<std::string>& values) {
   if (names.empty()) return true;
@@ -84,7 +88,8 @@ bool add_resolved_secrets(const InitFolder& init, std::set<std::string> names,
 bool add_secret_files(const std::string& folder, std::vector<std::string>& values) {
   if (folder.empty()) return true;
   struct stat own {};
-  // If the container has just ended, another user can have made a folder of this name.
+  // Check the owner, because another user can have created a folder of this name if the container
+  // has just ended.
   if (lstat(folder.c_str(), &own) != 0 || own.st_uid != geteuid()) return false;
   std::int64_t left = kSecretFilesBytesMax;
   visit_tree(folder, {.found = [&](int above, const char* name, const struct stat& about) {
@@ -96,8 +101,8 @@ bool add_secret_files(const std::string& folder, std::vector<std::string>& value
   return left >= 0;
 }
 
-// Any part of a sensitive command can be the secret, so this adds each piece of the output that the
-// command has too.
+// Adds to `values` each fragment of `output` that also occurs in the sensitive command `argv`,
+// because any part of such a command can be the secret.
 void add_pieces_of_command(const std::vector<std::string>& argv, std::string_view output,
                            std::vector<std::string>& values) {
   std::set<std::string_view> pieces;

@@ -94,7 +94,8 @@ void ContainerLauncher::ended(const Key& key, const std::string& container, Cont
   report_steps(key, container, end.steps);
   PluginMounts& mounts = *agents_.at(key.agent).mounts;
   if (!mounts.has(container)) return remove_and_report(key, task, end);
-  // The framework may attach the volume to another machine as soon as it knows of the end.
+  // Unmount the plugin volumes before the end is reported, because the framework may attach them to
+  // another machine as soon as it learns of the end.
   mounts.release(container, [this, key, end, its = std::make_shared<Task>(std::move(task))] {
     remove_and_report(key, *its, end);
   });

@@ -1,11 +1,15 @@
-// ContainerLauncher runs the tasks of this computer's agents, each in a container.
+// ContainerLauncher runs the tasks of this machine's agents, each in a container.
 //
-// It gives each task a sandbox, lets the first containerizer that can run the task do so, remembers
-// which one that was, and reports to the engine. All else is up to the containerizers.
+// It gives each task a sandbox, launches the task with the first containerizer that accepts it,
+// records which containerizer that was, and reports to the engine. The containerizers do the rest.
+// The implementation is split into these files:
 //
-//     task_start.cpp           from launch() to a container    task_resources.cpp  of executors
-//     container_launcher.cpp   from there to its end           task_queries.cpp    for observers
-//     agent_restarts.cpp       join, leave, recover            task_checks.cpp     their checks
+//     task_start.cpp           from launch() until the task has a container
+//     container_launcher.cpp   from then until the container has ended
+//     agent_restarts.cpp       join(), leave() and recover()
+//     task_resources.cpp       changes to the resources of executors
+//     task_queries.cpp         queries about running containers
+//     task_checks.cpp          health checks and other checks
 #pragma once
 
 #include <cstdint>
@@ -34,8 +38,8 @@ class PluginMounts;
 
 class ContainerLauncher final : public HostLauncher {
  public:
-  // `init`: path of meseta-init. Checkpointed tasks end when there was no agent for
-  // `recovery_timeout`. `observer` is told each step of a container.
+  // `init` is the path of meseta-init. Checkpointed tasks are stopped when no agent has been
+  // running for `recovery_timeout`. `observer` is called for each step in the life of a container.
   ContainerLauncher(
       Reactor& reactor, std::string init, Duration recovery_timeout = minutes(15),
       const Containerizers::Factory& containerizers = Containerizers::plain_processes(),
@@ -49,7 +53,8 @@ class ContainerLauncher final : public HostLauncher {
         hook_(std::move(hook)),
         drivers_(std::move(drivers)) {}
 
-  // By default they are in the agent's folder `work`.
+  // Returns the folders of the image layers and the fetch caches. Unless `options` names other
+  // folders, they are in the agent's folder `work`.
   [[nodiscard]] static KeptFiles kept_files(const SandboxOptions& options,
                                             const std::string& work) {
     return {.layers = options.image_store.empty() ? work + "/images" : options.image_store,
@@ -102,46 +107,62 @@ class ContainerLauncher final : public HostLauncher {
   struct Agent {
     std::string work;
     std::optional<Access> access;
-    int lock = -1;  // Descriptor of the lock by which containers know that the agent is there.
+    // The descriptor of the file lock by which containers can tell that the agent is running.
+    int lock = -1;
     ParentSandboxes parents;
     std::shared_ptr<PluginMounts> mounts;
     TaskOrder order;
   };
   struct Task {
     TaskFolder folder;
-    bool outlives = false;                         // It goes on without the agent's process.
-    std::uint64_t launch = 0;                      // Its number among all launches.
-    std::future<Result<TaskLaunch::Ready>> ready;  // Valid while another thread prepares it.
-    std::optional<Duration> killed;          // Grace of a kill, which can come during that time.
-    Containerizer* containerizer = nullptr;  // Null while it is prepared.
-    std::string container;                   // Id of the container,
-    std::string parent;                      // and of that of its group's executor.
-    std::string executor;                    // Id; empty if the task was recovered.
-    Time since;                              // When the program started, or was recovered.
-    bool started = false;                    // Whether its program runs.
+    bool outlives = false;  // True if the task keeps running without the agent's process.
+    // The sequence number of the task's launch among all launches of this launcher.
+    std::uint64_t launch = 0;
+    // The result of preparing the container. The future is valid while another thread prepares it.
+    std::future<Result<TaskLaunch::Ready>> ready;
+    // The grace period of the task's kill, or nullopt if it was not killed. A kill can arrive while
+    // the container is still being prepared.
+    std::optional<Duration> killed;
+    // The containerizer that runs the task. It is null while the container is being prepared.
+    Containerizer* containerizer = nullptr;
+    std::string container;  // The id of the task's container.
+    // The container id of the task group's executor, or empty if the task is in no group.
+    std::string parent;
+    std::string executor;  // The id of the task's executor, or empty if the task was recovered.
+    Time since;            // The time at which the task's program started or was recovered.
+    bool started = false;  // True once the task's program has started.
     bool had_cpus_max = false;
     std::optional<Limitation> eviction;
-    bool may_have_volumes = true;       // Persistent ones.
-    std::vector<std::string> warnings;  // About ignored fields; none if the task was recovered.
-    std::shared_ptr<ExecutorSecrets> secrets;  // As in TaskLaunch.
-    std::string health_failure;                // Of the latest health check that has failed.
-    const char* cause = "";                    // See api::ContainerFacts.
-    bool unhealthy = false;                    // None has passed since then.
+    bool may_have_volumes = true;  // False if the container is known to have no persistent volumes.
+    // The warnings about fields of the task that are ignored. A recovered task has no warnings.
+    std::vector<std::string> warnings;
+    // The view of the secret store that the task's executor has. It is null if the task has no
+    // executor or the agent has no secret store.
+    std::shared_ptr<ExecutorSecrets> secrets;
+    std::string health_failure;  // The description of the most recent failed health check.
+    // A keyword for the cause of a failed launch, such as a failed pull, or empty. See
+    // api::ContainerFacts.
+    const char* cause = "";
+    bool unhealthy = false;  // True if the most recent health check has failed.
     bool has_read_image_check = false;
-    std::shared_ptr<ImageHealth> image_health;  // Null unless the image has a check that is used.
+    // The state of the image's HEALTHCHECK. It is null unless the image has a check and the task
+    // uses it.
+    std::shared_ptr<ImageHealth> image_health;
   };
 
-  // Hides the words of the task's command in a message, if that command is sensitive.
+  // Returns `text` with the words of the task's command hidden, if that command is sensitive.
   [[nodiscard]] std::string without_secret_words(const Key& key, std::string text) const;
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
-  // Sets `launch.secrets`. Refused: the executor has secrets of another role.
+  // Sets `launch.secrets` to the secrets of the task's executor. Returns an error if the executor
+  // has already read secrets of another role.
   [[nodiscard]] Result<void> join_executor(const Key& key, TaskLaunch& launch);
   [[nodiscard]] Result<void> join_group(NodeId agent, const RunTask& run, ContainerLaunch& launch);
   void recover_order(const Key& key, const Task& task);
   void prepare(const Key& key, std::uint64_t number, TaskLaunch launch);
   void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
   void begin(const Key& key, Task& task, TaskLaunch::Ready ready);
-  // The task has no containerizer until plugins have mounted its volumes.
+  // Lets volume plugins mount the task's volumes, and then continues the launch. Until then, the
+  // task's `containerizer` stays null.
   void mount_volumes(const Key& key, TaskLaunch::Ready ready);
   void end_unlaunched(const Key& key, Task& task, ContainerEnd end);
   void remove_and_report(const Key& key, const Task& task, const ContainerEnd& end);
@@ -151,14 +172,14 @@ class ContainerLauncher final : public HostLauncher {
   void ended(const Key& key, const std::string& container, ContainerEnd end);
   void report(const Key& key, const ContainerEnd& end);
   void report_check(const Key& key, CheckPurpose purpose, std::optional<std::int32_t> value);
-  // Reports the next verdict of the image's HEALTHCHECK. `arguments` are the words of the task's
-  // check command, which api/image_check.hpp describes.
+  // Reports the next health result from the image's HEALTHCHECK. `arguments` are the words of the
+  // task's check command, which api/image_check.hpp describes.
   void check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
                       const std::vector<std::string>& arguments);
   void run_image_check(const Key& key, const Task& task, const Ref<TaskInfo>& info);
   void report_steps(const Key& key, const std::string& container,
                     const ContainerSteps& steps) const;
-  // Null: the task is unknown, or has another container.
+  // Returns the task `key`, or null if it is unknown or its container is not `container`.
   [[nodiscard]] Task* find(const Key& key, const std::string& container);
   [[nodiscard]] std::vector<std::pair<Containerizer*, std::string>> containers_of(
       NodeId agent, const std::vector<TaskId>& tasks) const;
@@ -174,10 +195,12 @@ class ContainerLauncher final : public HostLauncher {
   MakeRoom make_room_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;
-  // The words of each sensitive command, until the end of its task is reported.
+  // The words of each task's sensitive command. An entry is kept until the end of its task is
+  // reported.
   std::map<Key, std::vector<std::string>> secret_words_;
-  // Checkpointed tasks with a warning, from their end until they are reaped. A short task can end
-  // before its first status is durable and sent.
+  // The facts about ended checkpointed tasks that have a warning or a failure cause. They are kept
+  // until the task is reaped, because a short task can end before its first status update is stored
+  // and sent.
   std::map<Key, api::ContainerFacts> warned_;
   std::uint64_t launches_ = 0;
 };

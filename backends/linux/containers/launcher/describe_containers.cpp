@@ -7,15 +7,16 @@ namespace meseta {
 
 namespace {
 
-// Containers of several containerizers, which answer one after the other.
+// Description collects the answers of several containerizers, which arrive at different times.
 struct Description {
   HostLauncher::RunningContainers containers;
-  std::size_t awaited = 0;  // Containerizers that have not answered.
+  std::size_t awaited = 0;  // The number of containerizers that have not answered yet.
   UsageQuestion question;
   std::function<void(HostLauncher::RunningContainers)> done;
 };
 
-// `places`: of `ids` in the description.
+// Asks `containerizer` about the containers `ids`, and stores the answers in `to`. `places` has the
+// index in `to->containers` for each id.
 void add_containers(Containerizer& containerizer, const Containerizer::Ids& ids,
                     const std::vector<std::size_t>& places,
                     const std::shared_ptr<Description>& to) {

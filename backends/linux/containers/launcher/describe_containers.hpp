@@ -1,4 +1,5 @@
-// describe_containers() is the question about containers of several containerizers at once.
+// describe_containers() queries the status and resource usage of containers that can belong to
+// different containerizers.
 #pragma once
 
 #include <functional>
@@ -13,8 +14,9 @@ namespace meseta {
 
 using UsageQuestion = decltype(&Containerizer::usage);
 
-// Each container with its id and its containerizer, which is null if there is no container. Calls
-// `done` later, with an answer for each.
+// Queries `containers`, and later calls `done` with one entry for each, in the same order. Each
+// input entry is a containerizer and a container id, and the containerizer is null if the task has
+// no container. `question` is the Containerizer function that measures the usage.
 void describe_containers(Reactor& reactor,
                          const std::vector<std::pair<Containerizer*, std::string>>& containers,
                          UsageQuestion question,

@@ -22,7 +22,8 @@ dev_t device_of(const std::string& path) {
   return stat(path.c_str(), &about) == 0 ? about.st_dev : 0;
 }
 
-// Returns the folder with what a Docker container has written over its image, or an empty text.
+// Returns the folder of the writable layer of the task's Docker container, or an empty string if it
+// is not known.
 std::string docker_layer_of(const TaskFolder& task) {
   const auto inspection = parse_json(
       read_file(task.path() + init_protocol::kDockerFile + keeper_protocol::kInspectionFile)
@@ -46,6 +47,7 @@ std::string mount_point_of(const std::string& path) {
 
 std::string largest_disk_user(const std::string& work) {
   constexpr std::uint64_t kBlockBytes = 512;
+  // A task or volume is named only if it uses more than 1/100 of the disk.
   constexpr std::uint64_t kNotablePart = 100;
   const DiskRoom room = DiskRoom::of(work);
   const bool counts_files = room.lack() == "inodes";

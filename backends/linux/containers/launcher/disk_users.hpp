@@ -1,16 +1,17 @@
-// Disk users are the tasks and volumes of an agent, by what they take of its disk.
+// These functions find out which task or volume of an agent uses the most space on the agent's
+// disk.
 #pragma once
 
 #include <string>
 
 namespace meseta {
 
-// Returns the folder at which the disk of `path` is mounted.
+// Returns the mount point of the file system that contains `path`.
 [[nodiscard]] std::string mount_point_of(const std::string& path);
 
-// Returns a sentence that names the largest task or volume, or says that
-// none takes much. It counts inodes if the disk lacks these. `work` is the folder of an agent. This
-// walks through all files of the agent's tasks.
+// Returns a sentence that names the task or volume that uses the most disk space, or says that none
+// uses much. If the disk is short of inodes, it counts files instead of bytes. `work` is the
+// agent's folder. This function is slow, because it walks through all files of the agent's tasks.
 [[nodiscard]] std::string largest_disk_user(const std::string& work);
 
 }  // namespace meseta

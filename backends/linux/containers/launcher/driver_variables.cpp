@@ -43,14 +43,14 @@ void DriverVariables::add_to(ContainerLaunch& launch) const {
       launch.variables.push_back(name + "=" + value);
   };
   const api::Container& wants = launch.container.wants;
-  // An image lacks the file, and may have a library of its own.
+  // A container with an image cannot see the host's library, and the image may have its own.
   if (!java_library.empty() && wants.image.empty() &&
       !command_sets(launch.command, "MESOS_NATIVE_LIBRARY")) {
     add("MESOS_NATIVE_JAVA_LIBRARY", java_library);
   }
   if (agent_ip.empty() || !launch.container.is_executor) return;
   add("LIBPROCESS_PORT", "0");
-  // With 0.0.0.0 a driver names itself by the address of the container's host name.
+  // With 0.0.0.0, a driver advertises the address to which the container's host name resolves.
   add("LIBPROCESS_IP", has_agent_address(wants) ? agent_ip : "0.0.0.0");
 }
 

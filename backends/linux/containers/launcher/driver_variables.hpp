@@ -1,6 +1,7 @@
-// DriverVariables are the environment variables that the v0 drivers in a container need.
+// DriverVariables are the environment variables that a Mesos v0 driver needs when it runs in a
+// container.
 //
-// They are defaults: a value of the task wins, also in Docker.
+// They are only defaults. A value that the task sets takes precedence, even in a Docker container.
 #pragma once
 
 #include <string>
@@ -10,15 +11,17 @@
 namespace meseta {
 
 struct DriverVariables {
-  std::string java_library;  // On the host. Empty: there is none.
-  std::string agent_ip;      // Empty: the v0 protocol is off.
+  // The host path of the native library for Java drivers, or empty if there is none.
+  std::string java_library;
+  std::string agent_ip;  // The agent's IP address, or empty if the v0 protocol is disabled.
 
   void add_to(ContainerLaunch& launch) const;
 };
 
-// Adds the defaults of --executor-environment-variables. They replace the agent's PATH and the
-// DriverVariables that are added later, but no variable that says which task this is. As in Mesos,
-// a Docker container gets them only if it runs an executor.
+// Adds the variables of --executor-environment-variables to `launch`, unless the task sets them
+// itself. They override the agent's PATH and the DriverVariables that are added later, but not the
+// variables that identify the task. As in Mesos, a Docker container gets them only if it runs an
+// executor.
 void add_operator_variables(ContainerLaunch& launch);
 
 }  // namespace meseta

@@ -25,15 +25,20 @@ namespace {
 
 constexpr std::array<const char*, 2> kOutputFiles{"/stdout", "/stderr"};
 constexpr std::int64_t kKeptOutputBytes = 128U << 10U;
-constexpr const char* kOverImage = ".root";  // What a container has written over its image.
-// To empty a smaller sandbox would destroy results for next to no room.
+// The suffix of the folder next to a sandbox that holds what the container has written to its
+// image's file system.
+constexpr const char* kOverImage = ".root";
+// Only sandboxes of at least this size are emptied. Emptying a smaller sandbox would destroy
+// results and free almost no space.
 constexpr std::int64_t kEmptiedBytesMin = 1U << 20U;
 constexpr std::int64_t kEmptiedInodesMin = 100;
 
 struct EndedSandbox {
   std::string work;
   std::string path;
-  bool of_group = false;  // Then only the volumes that its tasks share count.
+  // True for the sandbox of a task group's executor. Only the volumes that the group's tasks share
+  // are then measured and removed.
+  bool of_group = false;
   std::int64_t size = 0;
 };
 
@@ -47,8 +52,9 @@ bool has_file_type(const std::string& path, mode_t type) {
   return lstat(path.c_str(), &about) == 0 && (about.st_mode & S_IFMT) == type;
 }
 
-// A task can make the same folders. If another user could write here, it could turn one of them
-// into a link while the agent follows the path.
+// Returns true if `run` is the sandbox of a task group's executor. A task can create the same
+// subfolders in its own sandbox, so the owner and mode are checked too. If another user could write
+// to `run`, that user could replace a subfolder by a link while the agent follows the path.
 bool is_group_sandbox(const std::string& run) {
   struct stat about {};
   return lstat(run.c_str(), &about) == 0 && about.st_uid == geteuid() &&
@@ -57,7 +63,8 @@ bool is_group_sandbox(const std::string& run) {
          !has_file_type(run + kOutputFiles.front(), S_IFREG);
 }
 
-// A sandbox has ended unless the folders of tasks, which are read afterwards, say that it runs.
+// Returns the sandboxes below `work` whose tasks have ended. The sandboxes are listed first. Then
+// the task folders are read, and the sandboxes of running tasks are dropped from the list.
 std::vector<EndedSandbox> ended_sandboxes(const std::string& work) {
   std::vector<EndedSandbox> ended;
   const auto add = [&](const std::string& path) {
@@ -79,7 +86,8 @@ std::vector<EndedSandbox> ended_sandboxes(const std::string& work) {
   if (!running) return {};
   std::erase_if(ended, [&](const EndedSandbox& sandbox) {
     if (running->has(sandbox.path)) return true;
-    // What looked like a group can be a task of root, which has changed its sandbox until its end.
+    // Check the parent again. What looked like a group's sandbox can be the sandbox of a task that
+    // runs as root, which can change it at any time until the task ends.
     const std::string above = executor_sandbox(sandbox.path);
     return !above.empty() &&
            (running->own.contains(container_name(above)) || !is_group_sandbox(above));
@@ -111,7 +119,8 @@ std::int64_t size_of_sandbox(const EndedSandbox& sandbox, bool in_inodes) {
   return size;
 }
 
-// Unlike other sandboxes, that of a group can get new tasks.
+// Removes the shared volumes in the sandbox of a task group. Unlike other sandboxes, it can get new
+// tasks, so this function checks again that no task of the group is running.
 void empty_group(const EndedSandbox& group) {
   const std::scoped_lock no_launch(launches_mutex());
   const auto running = TaskFolder::needs(group.work, TaskFolder::Tasks::Running);
@@ -124,7 +133,7 @@ void empty_sandbox(const std::string& sandbox) {
   for (const char* const name : kOutputFiles) {
     const std::string path = sandbox + name;
     struct stat about {};
-    // With a second name it can be the file of somebody else.
+    // A file with a second hard link can be another user's file, so it is not truncated.
     if (lstat(path.c_str(), &about) != 0 || !S_ISREG(about.st_mode) || about.st_nlink > 1) continue;
     const Descriptor file(open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     if (fstat(file.get(), &about) != 0 || about.st_nlink > 1) continue;
@@ -163,7 +172,7 @@ std::vector<std::string> empty_ended_sandboxes(const std::vector<std::string>& w
   const Descriptor disk(open(works.front().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   std::vector<std::string> emptied;
   for (const EndedSandbox& sandbox : large) {
-    // Some file systems count freed blocks only then.
+    // Some file systems count freed blocks as free only after a sync.
     if (!emptied.empty() && lacks_room()) syncfs(disk.get());
     if (!lacks_room()) break;
     if (sandbox.of_group) {

@@ -1,5 +1,5 @@
-// Ended sandboxes are those in which nothing runs any more. They are the last files that an agent
-// gives up when its disk is full, even if the end of their task is not acknowledged yet.
+// These functions empty the sandboxes of ended tasks, which is an agent's last resort when its disk
+// is full. A sandbox can be emptied even if the end of its task has not been acknowledged yet.
 #pragma once
 
 #include <atomic>
@@ -9,13 +9,15 @@
 
 namespace meseta {
 
-// A launch holds this from before it makes its sandbox until its task has a folder. Meanwhile the
-// sandbox looks like an ended one.
+// Returns a lock that protects new sandboxes from being emptied. A launch holds it from before it
+// creates the sandbox until the task has a TaskFolder, because during that time the sandbox looks
+// as if its task had ended.
 [[nodiscard]] std::shared_lock<std::shared_mutex> keep_new_sandboxes();
 
-// Empties them, the largest first, until the disk has room. Small ones stay, and so do the ends of
-// `stdout` and `stderr`, as they say why a task has failed. `works`: the folders of agents. Returns
-// the emptied sandboxes, early if another thread sets `stopped`.
+// Empties the sandboxes of ended tasks, the largest first, until the disk is not full any more.
+// Small sandboxes are kept. The ends of `stdout` and `stderr` are also kept, because they show why
+// a task has failed. `works` are the folders of the agents. Returns the paths of the emptied
+// sandboxes, and returns early if another thread sets `stopped`.
 std::vector<std::string> empty_ended_sandboxes(const std::vector<std::string>& works,
                                                const std::atomic<bool>& stopped);
 

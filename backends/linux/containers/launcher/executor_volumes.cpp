@@ -34,8 +34,10 @@ namespace {
 
 using VolumeState = PlannedVolume::State;
 
-// For a thread that ends afterwards. `point` is the mount point as the host has it: the executor
-// can make `path` lead anywhere. Returns `errno`, or 0.
+// Mounts `tree` at `path` in the mount namespace of the pidfd `process`. Call this function only on
+// a thread that exits afterwards, because the thread stays in that namespace. The executor can make
+// `path` lead anywhere, so `path` must resolve to `point`, the mount point as seen from the host.
+// Returns an errno value, or 0.
 int attach_in_container(int process, int tree, const std::string& path, const struct stat& point) {
   if (unshare(CLONE_FS) != 0 || setns(process, CLONE_NEWNS) != 0) return errno;
   const Descriptor target =
@@ -124,7 +126,8 @@ Descriptor ExecutorVolumes::find_process() const {
   if (const auto record = read_file(plan_.docker.record)) {
     return docker::open_process(std::atoi(record->c_str()), id);
   }
-  // The executor has subscribed before its keeper has heard from the engine.
+  // The executor has subscribed before meseta-docker has recorded the container's pid, so search
+  // all processes.
   for (const auto& [pid, state] : read_processes()) {
     if (Descriptor process = docker::open_process(pid, id); process.get() >= 0) return process;
   }
@@ -162,7 +165,9 @@ Result<void> ExecutorVolumes::keep_only(const std::vector<PersistentVolume>& kep
   });
 }
 
-// When a folder is removed, the kernel detaches what other namespaces have mounted on it.
+// Removes the volumes for which `goes` returns true, and those whose last change was interrupted. A
+// volume is unmounted by deleting its mount point on the host, which makes the kernel detach what
+// other namespaces have mounted there.
 Result<void> ExecutorVolumes::remove_if(const std::function<bool(const PlannedVolume&)>& goes) {
   for (auto volume = plan_.volumes.begin(); volume != plan_.volumes.end();) {
     const bool was_there = volume->state != VolumeState::Changing;

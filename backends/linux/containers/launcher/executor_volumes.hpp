@@ -1,8 +1,9 @@
-// ExecutorVolumes gives a custom executor that runs the persistent volumes of its tasks, and takes
-// them away again.
+// ExecutorVolumes adds the persistent volumes of tasks to their running custom executor, and
+// removes the volumes again.
 //
-// The container's plan marks a volume before each change. The next agent removes a marked one: its
-// task has ended, or has never reached the executor.
+// Before each change, the volume is marked as Changing in the container's plan. After a crash, the
+// next agent removes every marked volume, because its task has either ended or never reached the
+// executor.
 #pragma once
 
 #include <functional>
@@ -21,16 +22,19 @@ class ExecutorVolumes {
  public:
   explicit ExecutorVolumes(const TaskFolder& executor);
 
-  // Refused: the task must not reach the executor.
+  // Makes the persistent volumes of `task` available to the executor. If an error is returned, the
+  // task must not be delivered to the executor.
   [[nodiscard]] Result<void> add_those_of(const TaskInfo& task);
-  // Refused: the executor may still have one of the others.
+  // Removes all persistent volumes except `kept` from the executor. If an error is returned, the
+  // executor may still have access to one of the other volumes.
   [[nodiscard]] Result<void> keep_only(const std::vector<PersistentVolume>& kept);
 
  private:
   [[nodiscard]] Result<void> add(PlannedVolume volume);
   [[nodiscard]] Result<void> mount_inside(const PlannedVolume& volume) const;
   [[nodiscard]] Result<void> remove_if(const std::function<bool(const PlannedVolume&)>& goes);
-  // A pidfd of a process in the container.
+  // Returns a pidfd for a process in the executor's container, or a negative descriptor if none is
+  // found.
   [[nodiscard]] Descriptor find_process() const;
 
   TaskFolder task_;

@@ -1,4 +1,5 @@
-// GroupTerms are what a task asks of its group by labels (api/group_labels.hpp).
+// GroupTerms are the options that a task of a task group sets with labels (api/group_labels.hpp),
+// such as its start order.
 #pragma once
 
 #include <string>
@@ -8,8 +9,10 @@
 namespace meseta {
 
 struct GroupTerms {
-  std::string after;         // The task that it waits for; empty: none.
-  bool after_start = false;  // That task only has to start.
+  // The name of the task that this task waits for, or empty if it does not wait.
+  std::string after;
+  // If true, the task in `after` only has to start. Otherwise it has to finish successfully.
+  bool after_start = false;
   bool shares_sandbox = false;
   bool restarts = false;
 

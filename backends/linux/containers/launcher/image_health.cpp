@@ -14,7 +14,8 @@ constexpr Duration kImageCheckSpanMin = milliseconds(100);
 constexpr Duration kFirstImageCheck = milliseconds(500);
 constexpr std::int64_t kFailuresBetweenReports = 100;
 
-// Returns 0 unless the word is a positive number. The bound keeps sums of times in their range.
+// Returns `words[index]` as a number, or 0 if it is missing or not a positive number. The result is
+// capped at one year in nanoseconds, so that sums of times cannot overflow.
 std::int64_t health_number(std::span<const std::string> words, std::size_t index) {
   std::int64_t number = 0;
   if (index < words.size())

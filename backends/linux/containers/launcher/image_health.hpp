@@ -1,13 +1,15 @@
-// ImageHealth is the health of one container by the HEALTHCHECK of its image, as Docker judges it.
-// It says when the command is run next, and what its results mean. It does no I/O.
+// ImageHealth tracks the health of one container according to its image's HEALTHCHECK, with
+// Docker's rules. It decides when the check command runs next, and what the results mean. It does
+// no I/O.
 //
 //     starting --a pass--> healthy <--a pass-- unhealthy
 //         \                   \--`retries` failures in a row--^
 //          \--`retries` failures after the grace--------------^
 //
-// Docker runs the command of a starting container only once in each interval, unless it is in its
-// grace. Here it runs at the shorter interval of the grace until there is a verdict, so that a
-// container is ready sooner. The failures of these additional runs do not count.
+// The grace is the HEALTHCHECK's start period. After the grace, Docker checks a starting container
+// only once per interval. ImageHealth keeps using the shorter start interval until the container is
+// healthy or unhealthy, so that it becomes ready sooner. Failures of these additional runs do not
+// count.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +24,9 @@ namespace meseta {
 
 class ImageHealth {
  public:
-  // `words` are the health words of the image, and must name a program. `replacements` are the
-  // numbers that the task has in place of them. See api/image_check.hpp.
+  // `words` is the image's HEALTHCHECK, encoded as in common/health_words.hpp, and must include a
+  // program. `replacements` are the task's own values for the check's five numbers, which override
+  // the image's. See api/image_check.hpp.
   ImageHealth(const std::vector<std::string>& words, std::span<const std::string> replacements,
               Time now);
 
@@ -31,8 +34,9 @@ class ImageHealth {
   [[nodiscard]] Duration timeout() const { return timeout_; }
   [[nodiscard]] Time next_run() const { return next_run_; }
 
-  // Takes the result of a run. Returns whether the container is healthy, or nothing if that is no
-  // news. A container that stays unhealthy is seldom reported again, as it may run for months.
+  // Records the result of one run of the check. Returns whether the container is healthy, or
+  // nullopt if there is nothing to report. A container that stays unhealthy is reported again only
+  // rarely, because it may run for months.
   [[nodiscard]] std::optional<bool> hear(bool has_passed, Time now);
 
  private:
@@ -41,7 +45,7 @@ class ImageHealth {
   Duration timeout_;
   Duration start_interval_;
   std::int64_t retries_;
-  Time counts_from_;  // A failure of a starting container before this time does not count.
+  Time counts_from_;  // While the container is starting, a failure before this time does not count.
   Time next_run_;
   std::int64_t failures_ = 0;
   bool is_starting_ = true;

@@ -18,15 +18,16 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kFollowPause = milliseconds(20);  // Short enough for the echo of a terminal.
+// The interval at which an output file is polled. It is short enough for the echo of a terminal.
+constexpr Duration kFollowPause = milliseconds(20);
 
-// 0: it has none.
+// Returns the pid of the oldest child of the process `pid`, or 0 if it has no children.
 int oldest_child(int pid) {
   const std::string id = std::to_string(pid);
   return std::atoi(read_file("/proc/" + id + "/task/" + id + "/children").value_or("").c_str());
 }
 
-// A file of output that is read as it grows. See long_output.hpp for the offsets.
+// FollowedFile reads an output file while it grows. long_output.hpp explains the offsets.
 struct FollowedFile {
   Descriptor file;
   std::int64_t offset = 0;
@@ -41,7 +42,8 @@ struct FollowedFile {
     const OutputStart start = output_start(file.get());
     const std::int64_t end = size();
     std::int64_t at = offset - start.offset;
-    if (at < 0 || at > end) at = 0;  // It was shortened, or the task has emptied it.
+    // Start again from the beginning if the file was shortened, or if the task has emptied it.
+    if (at < 0 || at > end) at = 0;
     part.resize(static_cast<std::size_t>(std::min(end - at, kPartMax)));
     const ssize_t got = pread(file.get(), part.data(), part.size(), at);
     if (got < 0 || start.moving || output_start(file.get()) != start) return part.clear();
@@ -66,14 +68,15 @@ void NamedContainer::open_terminal(Reactor& reactor, const std::string& folder) 
   if (has_terminal()) input = std::make_unique<Pipe>(reactor, open_pipe(init_protocol::kInputFile));
 }
 
-// If thousands of sizes are still unread, this one is lost.
+// If the pipe is full because thousands of sizes are still unread, the new size is dropped.
 void NamedContainer::resize(api::WindowSize size) const {
   const winsize next{.ws_row = size.rows, .ws_col = size.columns, .ws_xpixel = 0, .ws_ypixel = 0};
   if (has_terminal()) static_cast<void>(write(window.get(), &next, sizeof next));
 }
 
 Result<void> NamedContainer::send_signal(int signal) const {
-  int receiver = init;  // It passes SIGTERM on to the whole process group.
+  // SIGTERM is sent to meseta-init, which forwards it to the whole process group.
+  int receiver = init;
   if (signal != SIGTERM) {
     const ContainerPlan plan = InitFolder(host.folder).plan();
     if (!plan.docker.socket.empty())
@@ -93,7 +96,8 @@ ReadOutput take_output(Reactor& reactor, const std::shared_ptr<NamedContainer>& 
   }
   const auto followed = std::make_shared<FollowedFile>();
   if (!container->session) {
-    // By way of the init, as the task can put anything at the path in its sandbox.
+    // Open the file through meseta-init's descriptor, because the task can replace the file at the
+    // path in its sandbox.
     const std::string path =
         "/proc/" + std::to_string(container->init) + "/fd/" + std::to_string(file);
     followed->file = Descriptor(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));

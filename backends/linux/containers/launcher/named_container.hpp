@@ -1,4 +1,5 @@
-// NamedContainer is a container that a client of the operator API has launched or named.
+// NamedContainer is a container that a client of the operator API has launched, or has referred to
+// by its id.
 #pragma once
 
 #include <cstdint>
@@ -14,55 +15,72 @@
 
 namespace meseta {
 
-// Calls its argument with the next output, which may be empty. None: there is no more.
+// A function that reads a container's output. It calls its callback with the next part, which may
+// be empty, or with nullopt when there is no more output.
 using ReadOutput = std::function<void(std::function<void(std::optional<std::string>)>)>;
 
 struct NamedContainer {
   enum class Kind : std::uint8_t {
-    Task,  // Also a custom executor.
+    Task,  // The container of a task or of a custom executor.
     Standalone,
-    Nested,  // A process in a container of the other two kinds, its host.
+    Nested,  // A process inside a Task or Standalone container, which is called its host.
   };
 
   Kind kind = Kind::Task;
   api::ContainerPath path;
   NodeId agent;
-  RunTask run;                          // Of the host, or of itself, as is
-  HostLauncher::StartedContainer host;  // this.
+  // The launch request of this container. For a nested container, it is the request of the
+  // container that hosts it.
+  RunTask run;
+  // The started container itself, or for a nested container, the container that hosts it.
+  HostLauncher::StartedContainer host;
   std::string user;
-  bool other_user = false;  // It has a user of its own, instead of that of its host.
+  // True if the container runs as its own user instead of the user of the container that hosts it.
+  bool other_user = false;
   bool session = false;
-  bool kept = false;  // True for a nested container that outlives the agent. `init` is its keeper.
+  // True for a nested container that outlives the agent. `init` is then the pid of its keeper
+  // process (init/nested_keeper.hpp).
+  bool kept = false;
   bool killed = false;
-  int init = 0;                  // Process id. 0: it has not started, or has ended.
-  std::optional<TaskEnded> end;  // None: it has not ended.
+  // The pid of the container's meseta-init, or 0 if the container has not started or has ended.
+  int init = 0;
+  std::optional<TaskEnded> end;  // How the container ended, or nullopt if it has not ended.
 
-  std::unique_ptr<Pipe> input;   // Null: it has none, or not any more.
-  Descriptor window{-1};         // The pipe for sizes of its terminal, if it has one.
-  std::shared_ptr<Pipe> output;  // Of a session, until take_output().
+  // The pipe to the container's standard input, or null if there is none or it was closed.
+  std::unique_ptr<Pipe> input;
+  // The pipe for changes of the terminal's size, if the container has a terminal.
+  Descriptor window{-1};
+  // The pipe from the standard output of a session, until take_output() takes it.
+  std::shared_ptr<Pipe> output;
   std::shared_ptr<Pipe> errors;
 
-  std::function<void()> launched;     // Called when it has started, or has ended before that.
-  std::function<void()> input_ended;  // Set while a client is attached to its input.
+  // Called when the container has started, or has ended without starting.
+  std::function<void()> launched;
+  // Called when the container ends. It is set only while a client is attached to the container's
+  // input.
+  std::function<void()> input_ended;
   struct Waiter {
     std::function<bool()> has_left;
     std::function<void(const TaskEnded&)> tell;
   };
-  std::vector<Waiter> waiters;  // For its end.
+  std::vector<Waiter> waiters;  // The clients that wait for the container's end.
 
   [[nodiscard]] TaskId task() const { return {run.framework, run.task->name}; }
   [[nodiscard]] bool has_terminal() const { return window.get() >= 0; }
-  // For a container with an init of its own: opens the pipes of its terminal, if it has one.
+  // Binds a Task or Standalone container to `started`, and opens the pipes of its terminal, if it
+  // has a terminal.
   void connect(Reactor& reactor, const HostLauncher::StartedContainer& started);
-  // Opens the named pipes of its terminal in `folder`, if it has a terminal.
+  // Opens the named pipes of the container's terminal in `folder`, if it has a terminal.
   void open_terminal(Reactor& reactor, const std::string& folder);
   void resize(api::WindowSize size) const;
-  // Sends a signal other than SIGKILL to its program. Refused: that is not possible with Docker.
+  // Sends a signal other than SIGKILL to the container's program. For a Docker container, any
+  // signal except SIGTERM is an error.
   [[nodiscard]] Result<void> send_signal(int signal) const;
 };
 
-// `file`: STDOUT_FILENO or STDERR_FILENO. Of a session all output, but only once. Of other
-// containers what they write from now on.
+// Returns a reader for the container's output. `file` is STDOUT_FILENO or STDERR_FILENO. For a
+// session, the reader gets all output, but it can be taken only once. For other containers, the
+// reader gets what they write from now on.
 [[nodiscard]] ReadOutput take_output(Reactor& reactor,
                                      const std::shared_ptr<NamedContainer>& container, int file);
 

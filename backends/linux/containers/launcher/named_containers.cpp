@@ -16,10 +16,12 @@ namespace meseta {
 
 namespace {
 
-// An init that still runs after this time is stuck, for example on output that no client reads.
+// How long the meseta-init of a nested container may take to end after a kill. If it takes longer,
+// it is stuck, for example on output that no client reads, and gets SIGKILL.
 constexpr Duration kNestedPatience = seconds(5);
 
-// The part of its path below the host. Empty: it is the host.
+// Returns the ids in the container's path that follow the task or standalone container that hosts
+// it. The result is empty if the container is not nested.
 api::ContainerPath nested_ids(const NamedContainer& nested) {
   const bool in_group = !executor_sandbox(nested.host.sandbox).empty();
   return {nested.path.begin() + (in_group ? 2 : 1), nested.path.end()};
@@ -37,7 +39,8 @@ void adopt_nested(Reactor& reactor, NestedStart::Process process, NamedContainer
   if (to.has_terminal()) fcntl(to.window.get(), F_SETFL, O_NONBLOCK);
 }
 
-// The role in the `run` of a custom executor changes with its tasks.
+// Returns the role whose secrets a container nested in `parent` may use. For a custom executor, the
+// role in `run` is not used, because it changes with the executor's tasks.
 std::string role_of_nested(const NamedContainer& parent) {
   if (!parent.run.framework.valid()) return "";
   return parent.run.task->command ? parent.run.task->role.str() : parent.host.executor_role;
@@ -182,8 +185,9 @@ void NamedContainers::recover_nested(const NamedContainer& parent) {
   }
 }
 
-// The keeper is no child of this process, so only its file says how the container has ended. A
-// keeper that has left no status was killed, and the container with it.
+// Records the end of a recovered nested container. Its keeper process is not a child of this
+// process, so the exit status is read from the keeper's `status` file. If that file is missing, the
+// keeper was killed, and the container with it.
 void NamedContainers::finish_recovered(const Container& container) {
   const InitStatus status =
       InitFolder(nested_folder_of(*container).path())

@@ -34,7 +34,8 @@ std::string NestedFolder::path() const {
   return path;
 }
 
-// The folder of the task is never made again here, since the task may just have ended.
+// Only the folders below the task's folder are created. The task's folder itself must not be
+// created again, because the task may just have ended.
 Result<void> NestedFolder::make(const std::string& user) const {
   remove();
   std::string path = task_folder_;

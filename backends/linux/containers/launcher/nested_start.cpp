@@ -24,7 +24,7 @@ Descriptor open_real_folder(int at, const std::string& name) {
   return Descriptor(openat(at, name.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
 }
 
-// Makes it if it is missing, for the owner of `at`.
+// Opens the subfolder `name` of `at`. If it is missing, it is created with the same owner as `at`.
 Descriptor enter_own_folder(const Descriptor& at, const std::string& name) {
   struct stat above {};
   if (at.get() < 0 || fstat(at.get(), &above) != 0) return Descriptor();
@@ -56,7 +56,8 @@ Result<void> make_nested_pipe(Descriptor& reader, Descriptor& writer) {
   return {};
 }
 
-// The reader is also open for writing, so that the pipe does not end when an agent closes it.
+// Creates a named pipe and opens both ends. The reading end is also opened for writing, so that the
+// container sees no end of file when an agent closes its end.
 Result<void> make_named_pipe(const std::string& path, Descriptor& reader, Descriptor& writer) {
   if (mkfifo(path.c_str(), 0600) == 0) reader = Descriptor(open(path.c_str(), O_RDWR | O_CLOEXEC));
   if (reader.get() >= 0) writer = Descriptor(open(path.c_str(), O_WRONLY | O_CLOEXEC));
@@ -76,7 +77,8 @@ Result<NestedStart::Process> NestedStart::run() const {
     TRY(make_nested_pipe(ours.output, its.output));
     TRY(make_nested_pipe(ours.errors, its.errors));
   } else {
-    remove_nested_output(parent.sandbox, ids);  // Of an earlier container with this id.
+    // Remove the output of an earlier container that had this id.
+    remove_nested_output(parent.sandbox, ids);
     TRY(make_nested_output(parent.sandbox, ids, its));
   }
   if (folder) TRY(folder->make(user));
@@ -87,7 +89,8 @@ Result<NestedStart::Process> NestedStart::run() const {
   if (session || terminal) TRY(make_input(init_protocol::kInputFile, its.input, ours.input));
   if (terminal) TRY(make_input(init_protocol::kWindowFile, its.window, ours.window));
   Spawn spawn;
-  int number = STDIN_FILENO;  // Up to kWindowPipe.
+  // The four files become the descriptors 0 to 3, where 3 is init_protocol::kWindowPipe.
+  int number = STDIN_FILENO;
   for (const Descriptor* const file : {&its.input, &its.output, &its.errors, &its.window}) {
     if (file->get() >= 0) {
       posix_spawn_file_actions_adddup2(spawn.actions(), file->get(), number++);

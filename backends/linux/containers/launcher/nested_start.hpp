@@ -1,7 +1,9 @@
-// NestedStart starts the init of a nested container: see init/exec_in_container.hpp.
+// NestedStart starts the meseta-init of a nested container (see init/exec_in_container.hpp). It can
+// run on any thread.
 //
-// The output of a session goes to pipes. That of other containers goes to `containers/ID` in the
-// parent's sandbox, which belongs to the task, so no link is followed there. Any thread may do it.
+// The output of a session goes to pipes. The output of other nested containers goes to the folder
+// `containers/ID` in the parent's sandbox. That sandbox belongs to the task, so no symbolic link in
+// it is followed.
 #pragma once
 
 #include <optional>
@@ -15,7 +17,8 @@
 namespace meseta {
 
 struct NestedStart {
-  // With the agent's ends of its pipes, as far as it has them.
+  // Process is the started meseta-init, with the agent's ends of its pipes. A descriptor is -1 if
+  // the container has no such pipe.
   struct Process {
     int pid = 0;
     Descriptor input{-1};
@@ -25,13 +28,17 @@ struct NestedStart {
   };
 
   HostLauncher::StartedContainer parent;
-  std::vector<std::string> ids;  // Its id, after those of its parents that are nested too.
+  // The ids of the container's nested ancestors, followed by its own id.
+  std::vector<std::string> ids;
   api::Command command;
-  std::string user;  // Empty: as the parent.
+  std::string user;  // The user to run as. If empty, the container runs as the user of `parent`.
   std::optional<api::WindowSize> terminal;
   bool session = false;
-  std::string role;                    // Whose secrets it can name. Empty: none.
-  std::optional<NestedFolder> folder;  // Empty if the container ends with the agent.
+  // The role whose secrets the container may refer to. If empty, secret references are refused.
+  std::string role;
+  // The folder that records the container for recovery, or nullopt if the container ends with the
+  // agent.
+  std::optional<NestedFolder> folder;
 
   [[nodiscard]] Result<Process> run() const;
 };

@@ -1,10 +1,12 @@
-// ParentSandboxes finds the executor's sandbox for tasks of a group.
+// ParentSandboxes finds the executor's sandbox for the tasks of a task group.
 //
-// The launcher itself acts as the executor of a group. The sandboxes of the tasks are inside the
-// sandbox of the executor, beside the folders that the tasks share. All tasks that are launched
-// while another one of the group is known have the same; after that there is a new one.
+// The launcher itself acts as the executor of a task group. The sandboxes of the tasks are inside
+// the executor's sandbox, next to the folders that the tasks share. A task reuses the executor's
+// sandbox if another task of the same executor is still known. Otherwise the executor gets a new
+// sandbox.
 //
-// A checkpointed task is known until it is reaped, so its group can go on after it has ended.
+// A checkpointed task stays known until it is reaped, so its executor's sandbox can be reused after
+// the task has ended.
 #pragma once
 
 #include <map>
@@ -20,16 +22,20 @@ namespace meseta {
 
 class ExecutorSecrets;
 
-// Of one agent.
+// Each agent has its own ParentSandboxes.
 class ParentSandboxes {
  public:
-  // Path of the executor's sandbox, which may not exist yet. Empty: the task is in no group.
+  // Registers a task, and returns the path of its executor's sandbox, which may not exist yet.
+  // Returns an empty string if the task is not in a task group.
   [[nodiscard]] std::string enter(const RunTask& run, const SandboxPlace& place);
-  // After enter(). Refused: they conflict with those of another task of its executor.
+  // Reserves `paths` in the executor's sandbox for `task`, after enter(). Returns an error if they
+  // conflict with the paths of another task of the same executor.
   [[nodiscard]] Result<void> claim(const TaskId& task, MemberPaths paths);
-  // An earlier process launched the task. `path`: as returned then.
+  // Registers a task that an earlier agent process has launched. `path` is the executor's sandbox
+  // that enter() returned at that time.
   void recover(const TaskId& task, const std::string& path, MemberPaths paths = {});
-  // After enter() or recover(). Later tasks of the executor get what its first one has put here.
+  // Returns the slot for the secrets of the task's executor, after enter() or recover(). Later
+  // tasks of the executor get the object that its first task has stored here.
   [[nodiscard]] std::shared_ptr<ExecutorSecrets>& secrets(const TaskId& task) {
     return all_.at(task).secrets;
   }
@@ -42,7 +48,8 @@ class ParentSandboxes {
     bool outlives = false;
     MemberPaths paths;
     std::shared_ptr<ExecutorSecrets> secrets;
-    std::shared_ptr<MemberPaths> earlier;  // The volumes that tasks of its executor have had.
+    // The volumes that the tasks of this executor have had so far.
+    std::shared_ptr<MemberPaths> earlier;
   };
   std::map<TaskId, Entry> all_;
 };

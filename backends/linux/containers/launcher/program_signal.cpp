@@ -27,7 +27,7 @@ std::string proc_text(int pid, const char* file) {
   return read_file("/proc/" + std::to_string(pid) + "/" + file).value_or("");
 }
 
-// The last value of a line of /proc/PID/status.
+// Returns the last value on the line `key` of `status`, the text of /proc/PID/status.
 std::string proc_value(const std::string& status, const std::string& key) {
   const std::size_t begin = ("\n" + status).find("\n" + key + ":\t");
   if (begin == std::string::npos) return "";
@@ -47,11 +47,13 @@ Reception reception_of(int pid, int signal) {
   const std::string name = path.substr(path.rfind('/') + 1);
   if (name == "meseta-init" || name == "docker-init") return Reception::Unprepared;
   if (name == "sh" || name == "ash" || name == "dash" || name == "bash") {
-    // A shell catches SIGINT without a trap, and blocks all signals while it forks.
+    // Only a trap counts for a shell. It catches SIGINT even without a trap, and blocks all signals
+    // while it forks.
     return has("SigCgt") && signal != SIGINT ? Reception::Handles : Reception::Unprepared;
   }
-  if (has("SigIgn")) return Reception::Ignores;  // A program may do so while it reloads.
-  // During sigwait(3) the signals that it waits for are not shown as blocked.
+  // A program may ignore the signal temporarily while it reloads.
+  if (has("SigIgn")) return Reception::Ignores;
+  // While a process is in sigwait(3), the signals that it waits for are not shown as blocked.
   const bool waits = proc_text(pid, "wchan").find("sigtimedwait") != std::string::npos;
   return has("SigCgt") || has("SigBlk") || waits ? Reception::Handles : Reception::Unprepared;
 }
@@ -86,7 +88,8 @@ Result<std::vector<int>> find_receivers(const HostLauncher::StartedContainer& co
   return receivers;
 }
 
-// An agent without root may not signal the user of a Docker container.
+// Sends `signal` by running `kill` inside the container. An agent that is not root may not signal
+// the processes of a Docker container's user directly.
 bool kill_from_inside(const HostLauncher::StartedContainer& container, int signal,
                       const std::string& pids) {
   const auto helper =

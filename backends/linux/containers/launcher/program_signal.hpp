@@ -1,9 +1,11 @@
-// signal_program() is how the agent tells the program of a running task to read its files again.
+// signal_program() sends a signal to the program of a running task, which is how the agent tells
+// the program to reload its files.
 //
 //     meseta-init -> sh -c -> nginx: master -> nginx: worker
 //                             ^
-// The program is the topmost process of each branch that handles the signal. The signal would end a
-// shell in front of it, and its workers are its own concern.
+// In each branch of the process tree, the signal goes to the topmost process that handles it. A
+// shell above the program is skipped, because the signal would kill it. The program's own workers
+// are left to the program.
 #pragma once
 
 #include <vector>
@@ -12,12 +14,13 @@
 
 namespace meseta {
 
-// Returns the processes that got it. Refused if no process handles the signal, as while the program
-// starts. Can block for seconds.
+// Sends `signal` to the container's program, and returns the pids that it was sent to. Returns an
+// error if no process handles the signal, for example while the program is still starting. This
+// function can block for several seconds.
 [[nodiscard]] Result<std::vector<int>> signal_program(
     const HostLauncher::StartedContainer& container, int signal);
 
-// It runs, or waits for a processor or a disk.
+// Returns true if the process `pid` is running, or is waiting for a CPU or a disk.
 [[nodiscard]] bool is_at_work(int pid);
 
 }  // namespace meseta

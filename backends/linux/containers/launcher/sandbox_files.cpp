@@ -18,7 +18,8 @@ namespace meseta {
 
 namespace {
 
-// The tasks of a group can rename what is in the sandbox of their executor.
+// Opens `sandbox` without following symbolic links. For a task of a group, the parent folder is
+// opened in the same way, because the group's tasks can rename entries in their executor's sandbox.
 Descriptor open_real_sandbox(const std::string& sandbox) {
   constexpr int kFlags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
   const std::string executor = executor_sandbox(sandbox);
@@ -33,7 +34,7 @@ bool write_draft(int folder, const std::string& name, const std::string& text) {
   const Descriptor file(
       openat(folder, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (file.get() < 0 || fstat(folder, &sandbox) != 0) return false;
-  errno = ENOSPC;  // Of a short write.
+  errno = ENOSPC;  // A short write does not set errno, so it is reported as a full disk.
   return write(file.get(), text.data(), text.size()) == std::ssize(text) &&
          fchmod(file.get(), 0755) == 0 &&
          (geteuid() != 0 || fchown(file.get(), sandbox.st_uid, sandbox.st_gid) == 0);
@@ -78,7 +79,8 @@ Result<void> take_sandbox_files(const std::string& sandbox, api::Command& comman
   return {};
 }
 
-// The sticky bit keeps make_sandbox() from opening `runs` for a later task of the same name.
+// The sticky bit marks the folder `runs` as closed, so that make_sandbox() does not open it again
+// for a later task of the same name.
 Result<void> open_to_image_users(const std::string& sandbox) {
   const std::string runs = sandbox.substr(0, sandbox.rfind('/'));
   if (chmod(runs.c_str(), S_ISVTX | S_IRWXU) == 0 && chmod(sandbox.c_str(), 0755) == 0) return {};

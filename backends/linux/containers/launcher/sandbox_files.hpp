@@ -1,4 +1,5 @@
-// Sandbox files are files that a framework has the agent write for a task (api/refill.hpp).
+// These functions write the files that a framework asks the agent to put into a task's sandbox
+// (api/refill.hpp).
 #pragma once
 
 #include <string>
@@ -8,16 +9,19 @@
 
 namespace meseta {
 
-// Replaces the file in one step, and follows no link that a task can have made. The file is
-// executable, and belongs to the owner of the sandbox. `name` has no folder.
+// Atomically creates or replaces the file `name` in `sandbox`, without following any symbolic link
+// that a task may have created. The file is executable, and belongs to the owner of the sandbox.
+// `name` must not contain a slash.
 [[nodiscard]] Result<void> write_sandbox_file(const std::string& sandbox, const std::string& name,
                                               const std::string& text);
 
-// Writes the files that are among the variables of the command, and removes these variables.
+// Writes the files that are passed as special variables of `command` into `sandbox`, and removes
+// these variables from the command.
 [[nodiscard]] Result<void> take_sandbox_files(const std::string& sandbox, api::Command& command);
 
-// Lets all users of a container read the new sandbox of a single task, which is mounted there. On
-// the machine, the folder above keeps them out instead.
+// Makes the new sandbox of a task without a group readable for all users in the container, where
+// the sandbox is mounted. The parent folder is closed instead, to keep out the other users of the
+// machine.
 [[nodiscard]] Result<void> open_to_image_users(const std::string& sandbox);
 
 }  // namespace meseta

@@ -20,7 +20,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::int64_t kKeptFreeMilliMin = 20;  // With this much no disk is full.
+// The minimum free space to aim for, in thousandths. With this much free space, no disk counts as
+// full.
+constexpr std::int64_t kKeptFreeMilliMin = 20;
 
 bool older(const fs::path& folder, fs::file_time_type than) {
   std::error_code error;
@@ -35,12 +37,13 @@ struct Look {
   SandboxGc::Run& counts;
 };
 
-// What a container writes over its image is in `RUN.root`, beside its sandbox `RUN`. So are the
-// times of its output, which stay as long as the sandbox.
+// Removes the old, unneeded sandboxes in the folder `runs`. Next to a sandbox `RUN` are the folder
+// `RUN.root`, with what the container has written to its image's file system, and the files with
+// the timestamps of its output. The timestamp files are kept as long as the sandbox.
 void remove_runs(const fs::path& runs, const Look& look) {
   for_each_entry(runs, [&](const fs::path& run) {
     std::error_code error;
-    if (look.stopped || fs::is_symlink(run, error)) return;  // `latest`
+    if (look.stopped || fs::is_symlink(run, error)) return;  // Skip the link `latest`.
     const fs::path sandbox = fs::path(run).replace_extension();
     if (look.needed.has(sandbox.string())) return;
     const bool is_index = run.native().ends_with(kTimesEnding);
@@ -60,7 +63,8 @@ void remove_executors(const fs::path& all, const Look& look) {
   for_each_entry(all, [&](const fs::path& executor) {
     const fs::path runs = executor / "runs";
     remove_runs(runs, look);
-    // A new run may have begun meanwhile.
+    // Remove the link `latest` only if it is dangling, because a new run may have begun in the
+    // meantime.
     if (!fs::exists(runs / "latest", error)) fs::remove(runs / "latest", error);
     fs::remove(runs, error);
     fs::remove(executor, error);
@@ -68,7 +72,7 @@ void remove_executors(const fs::path& all, const Look& look) {
   fs::remove(all, error);
 }
 
-// The sandboxes of a group's tasks, while their executor is still needed.
+// Removes the old sandboxes of a task group's tasks from executor sandboxes that are still needed.
 void remove_members(const Look& look) {
   for (const std::string& executor : look.needed.groups) {
     remove_runs(fs::path(executor) / kMemberSandboxes, look);
@@ -87,12 +91,13 @@ Duration SandboxGc::age_max(const Options& options, double used) {
   return {static_cast<std::int64_t>(static_cast<double>(options.delay.ns) * std::max(0.0, left))};
 }
 
-// Only remove_runs() removes folders that are not empty.
+// Only remove_runs() removes folders with contents. Every other removal here fails harmlessly
+// unless the folder is empty.
 SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
                                  const std::atomic<bool>& stopped) {
   Run run{.age_max = std::max(age_max, kDelayMin)};
-  // Counted from now, however long this takes: a task that is launched meanwhile is not in
-  // `needed`.
+  // The cutoff time is fixed now, however long the run takes. A task that is launched during the
+  // run is not in `needed`, so only the age of its sandbox protects it.
   const fs::file_time_type oldest =
       fs::file_time_type::clock::now() - std::chrono::nanoseconds(run.age_max.ns);
   const auto needed = TaskFolder::needs(work);

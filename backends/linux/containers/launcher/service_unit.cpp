@@ -19,7 +19,8 @@
 
 namespace meseta {
 
-// `1:name=systemd:PATH`, or `0::PATH` if there is no other.
+// The path comes from a line such as `1:name=systemd:PATH`, or from `0::PATH` if there is no such
+// line.
 std::string_view systemd_path(std::string_view cgroups) {
   std::string_view path;
   while (!cgroups.empty()) {
@@ -36,7 +37,8 @@ std::string_view systemd_path(std::string_view cgroups) {
 
 namespace {
 
-// Starts a program whose output goes to `output`. Returns its process id; 0: it cannot be started.
+// Starts a program whose standard output goes to `output`. Returns its pid, or 0 if it cannot be
+// started.
 pid_t start(std::vector<std::string> arguments, int output) {
   std::vector<char*> pointers;
   pointers.reserve(arguments.size() + 1);
@@ -64,8 +66,10 @@ pid_t start(std::vector<std::string> arguments, int output) {
 
 }  // namespace
 
-// `/system.slice/meseta-agent.service`, or `/user.slice/.../user@1000.service/app.slice/a.service`.
-// A service can have cgroups of its own below. A scope has processes that systemd did not start.
+// The cgroup path looks like `/system.slice/meseta-agent.service` or
+// `/user.slice/.../user@1000.service/app.slice/a.service`. A service can have its own cgroups below
+// that path. A process in a scope belongs to no service, because a scope holds processes that
+// systemd did not start.
 std::optional<ServiceUnit> ServiceUnit::find(std::string_view cgroups) {
   std::string_view path = systemd_path(cgroups);
   std::optional<ServiceUnit> found;
@@ -91,7 +95,8 @@ std::string ServiceUnit::property(const std::string& key, const std::string& sys
   const pid_t pid = start(std::move(command), write_end.get());
   write_end = Descriptor();
   if (pid == 0) return {};
-  std::array<char, 64> text{};  // It prints one short line at once.
+  // One small read is enough, because systemctl prints one short line in a single write.
+  std::array<char, 64> text{};
   pollfd answer{.fd = read_end.get(), .events = POLLIN, .revents = 0};
   const bool answered = poll(&answer, 1, static_cast<int>(patience / milliseconds(1))) == 1;
   const ssize_t size = answered ? read(read_end.get(), text.data(), text.size()) : 0;
@@ -111,7 +116,8 @@ Result<void> ServiceUnit::start_scope(const std::string& scope, const std::strin
   };
   if (runs()) return {};
   const Descriptor nowhere(open("/dev/null", O_WRONLY | O_CLOEXEC));
-  // At a shutdown `Before` stops the agent first, so that it does not start the scope again.
+  // With `Before`, systemd stops the agent before the scope at a shutdown, so the agent cannot
+  // start the scope again.
   const pid_t pid =
       start({"systemd-run", of_user ? "--user" : "--system", "--scope", "--collect",
              "--unit=" + scope, "--slice=-.slice", "--description=Meseta containers",

@@ -1,4 +1,4 @@
-// How ContainerLauncher runs the checks of its tasks.
+// This file has the functions of ContainerLauncher that run the checks of tasks.
 #include <algorithm>
 
 #include "api/check.hpp"
@@ -18,10 +18,11 @@ namespace meseta {
 
 namespace {
 
-// Returns the health words of the container's image, or nothing if its folder does not have them.
+// Returns the HEALTHCHECK of the container's image, encoded as in common/health_words.hpp. Returns
+// nullopt if the task folder `folder` has no record of the image.
 std::optional<std::vector<std::string>> health_words_in(const std::string& folder) {
   if (const ContainerPlan plan = InitFolder(folder).plan(); plan.docker.socket.empty()) {
-    // An image that is an unpacked folder has no settings, and so no check.
+    // An image that is just an unpacked folder has no configuration, and therefore no check.
     if (plan.pull.empty() && !plan.layers.empty()) return std::vector<std::string>();
     const auto text = read_file(folder + init_protocol::kImageFile);
     const auto image = text ? parse_container_plan(*text) : std::nullopt;
@@ -64,7 +65,8 @@ void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose pur
     report_check(key, purpose, value);
   };
   if (!check) return answer(std::nullopt);
-  // A stored task has an empty command, which would always pass.
+  // A checkpointed task is stored without its sensitive check command, and an empty command would
+  // always pass. So the command is read from the container's secret files.
   if (check->command.is_secret && check->command.words.empty()) {
     check->command.argv = secret_health_argv(task->second.folder.path());
     if (check->command.argv.empty()) return answer(std::nullopt);
@@ -85,8 +87,8 @@ void ContainerLauncher::report_check(const Key& key, CheckPurpose purpose,
   reactor_.turn();
 }
 
-// The engine asks again soon after each answer. So the answer waits until there is a verdict, and
-// an image without a check gets only one.
+// The engine requests the next check soon after each result. So this function delays the result
+// until there is something to report. For an image without a check, it reports only once.
 void ContainerLauncher::check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
                                        const std::vector<std::string>& arguments) {
   if (task.image_health) return run_image_check(key, task, info);
@@ -105,7 +107,8 @@ void ContainerLauncher::check_by_image(const Key& key, Task& task, const Ref<Tas
 
 void ContainerLauncher::run_image_check(const Key& key, const Task& task,
                                         const Ref<TaskInfo>& info) {
-  // A task that is recovered has the same container, but a new ImageHealth.
+  // Compare the ImageHealth too, because a task that was recovered in the meantime has the same
+  // container but a new ImageHealth.
   const auto find_task = [this, key, container = task.container, health = task.image_health] {
     Task* const its = find(key, container);
     return its != nullptr && its->image_health == health && !its->killed ? its : nullptr;

@@ -49,7 +49,8 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
     const auto sandbox = parent.empty() ? make_sandbox(place, *owner, id)
                                         : make_member_sandbox(parent, task, *owner, id);
     TRY(sandbox);
-    // Another user than the agent's keeps its ids in the image, and owns the sandbox.
+    // A task that runs as a different user than the agent needs no readable sandbox, because it
+    // keeps its uid in the image and owns the sandbox.
     if (parent.empty() && !*owner && asks_for_readable_sandbox(launch.container))
       TRY(open_to_image_users(*sandbox));
     keep_framework(place, framework);
@@ -68,7 +69,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
   if (!ready.container.shared_sandbox.empty())
     TRY(make_shared_sandbox(ready.container.shared_sandbox, ready.container.owner));
   TRY(take_sandbox_files(ready.container.working_sandbox(), ready.command));
-  // No master has checked the role of a standalone container.
+  // A standalone container gets no role for secrets, because no master has checked its role.
   auto files = resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
                                ready.container, ready.command);
   TRY(files);
@@ -92,7 +93,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                           std::any_cast<ContainerPlan&>(accepted->plan)));
   }
   const TaskFolder& folder = ready.folder;
-  // An earlier task had the same name, and its container was not destroyed.
+  // The folder exists if an earlier task had the same name and its container was not destroyed.
   if (folder.exists()) containerizers->of(folder).destroy_now(folder);
   const auto made = folder.make({.sandbox = sandbox,
                                  .containerizer = std::string(accepted->containerizer->name()),

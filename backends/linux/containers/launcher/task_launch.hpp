@@ -1,6 +1,8 @@
-// TaskLaunch prepares a task's container: its sandbox, its containerizer and its folder.
+// TaskLaunch prepares a task's container: it creates the sandbox, chooses the containerizer, and
+// creates the TaskFolder.
 //
-// That takes as long as the disk does, so any thread may do it: nothing here is the engine's.
+// This work blocks on disk I/O, so it runs in the background. Any thread may do it, because a
+// TaskLaunch shares no data with the engine.
 #pragma once
 
 #include <any>
@@ -20,18 +22,24 @@ class ExecutorSecrets;
 
 struct TaskLaunch {
   SandboxPlace place;
-  std::string task;       // Its name.
-  std::string user;       // To run as: see owner_of().
-  std::string framework;  // Its description: see keep_framework().
+  std::string task;       // The name of the task.
+  std::string user;       // The name of the user that the task runs as. See owner_of().
+  std::string framework;  // The description of the task's framework, which keep_framework() stores.
   std::shared_ptr<const Containerizers> containerizers;
-  ContainerLaunch launch;                // Without what is only known when there is a sandbox.
-  std::optional<ExecutorTokens> tokens;  // To give an executor its token; none: it is a command.
+  // The launch, without the fields that are known only once the sandbox exists.
+  ContainerLaunch launch;
+  // Issues the authentication token for a custom executor. It is nullopt for a task with a command.
+  std::optional<ExecutorTokens> tokens;
   api::fields::UnmetFields fields;
-  std::shared_ptr<ExecutorSecrets> secrets;  // Null: no executor, or no store of secrets.
-  bool is_instance = false;  // True if the task is an instance of a service with a limit.
+  // The view of the secret store that the task's executor has. It is null if the task has no
+  // executor or the agent has no secret store.
+  std::shared_ptr<ExecutorSecrets> secrets;
+  // True if the task is an instance of a service and has a limit on memory, CPUs or processes.
+  bool is_instance = false;
 
-  // Returns what `chosen` ignores of the container. The scheduler of a service reports a memory
-  // limit that is not enforced itself, and also knows when that changes.
+  // Returns a warning for each thing that the container asks for and that `chosen` ignores. The
+  // limits of a service instance get no warning, because the service's scheduler reports an
+  // unenforced limit itself, and also notices when that changes.
   [[nodiscard]] std::vector<std::string> warnings(const Containerizer& chosen,
                                                   const ContainerConfig& container) const;
 

@@ -14,13 +14,13 @@ namespace meseta {
 
 namespace {
 
-// The text of the link is one of these, and the id of the task.
+// The target of the link `after` is one of these prefixes, followed by the id of the awaited task.
 constexpr const char* kAwaitsStart = "start ";
 constexpr const char* kAwaitsEnd = "end ";
 
 void release_init(const std::string& folder) {
   const std::string link = folder + init_protocol::kAfterLink;
-  // A new name can need room on the disk.
+  // A rename can fail on a full disk. Removing the link releases the task too.
   if (rename(link.c_str(), (folder + init_protocol::kStartingLink).c_str()) != 0)
     ::unlink(link.c_str());
 }
@@ -45,7 +45,8 @@ Result<void> TaskOrder::enter(const RunTask& run, const GroupTerms& terms) {
   return {};
 }
 
-// `starting` keeps the next agent from taking a task for started while it fetches its files.
+// A task that does not wait gets the link `starting`. That link prevents the next agent from
+// treating the task as started while it is still fetching its files.
 Result<void> TaskOrder::hold(const TaskId& task, const std::string& folder) {
   std::string link = folder + init_protocol::kStartingLink;
   std::string text = "none";

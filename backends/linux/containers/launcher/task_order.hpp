@@ -1,10 +1,11 @@
-// TaskOrder is which tasks of one agent wait for another task of their group.
+// TaskOrder tracks which tasks of one agent wait for another task of their task group before they
+// start.
 //
-// A task that waits has its container already, and the init holds back the program
-// (container/init_protocol.hpp). So it is killed and recovered like any other task.
+// A waiting task already has its container, and meseta-init only delays its program
+// (common/init_protocol.hpp). So it can be killed and recovered like any other task.
 //
-// 1. A task is released on disk before the engine hears of the event that it has waited for.
-// 2. A failure releases nothing: the engine then kills the group.
+// 1. A waiting task is released on disk before the engine receives the event that it waited for.
+// 2. A task that fails releases no other task, because the engine then kills the whole group.
 #pragma once
 
 #include <cstdint>
@@ -21,12 +22,14 @@ class TaskOrder {
  public:
   enum class Stage : std::uint8_t { Launched, Started, Finished };
 
-  // For each task of a group, in the group's order. Refused: it closes a cycle.
+  // Registers a task of a group and what it waits for. Call this function for each task, in the
+  // group's order. Returns an error if the task's wait would create a cycle.
   [[nodiscard]] Result<void> enter(const RunTask& run, const GroupTerms& terms);
-  // The task has this folder now, and its init comes next.
+  // Records in the task folder `folder` whether the task must wait. Call this function after the
+  // folder is created and before meseta-init starts.
   [[nodiscard]] Result<void> hold(const TaskId& task, const std::string& folder);
   void recover(const TaskId& task, const std::string& folder);
-  // Releases those that have waited for this.
+  // Records that `task` has reached `stage`, and releases the tasks that were waiting for that.
   void reach(const TaskId& task, Stage stage);
   void forget(const TaskId& task) { waits_.erase(task); }
 
@@ -36,11 +39,13 @@ class TaskOrder {
   struct Wait {
     Text task;
     Stage stage = Stage::Finished;
-    std::string folder;  // Of the task that waits; empty: it has none yet.
+    // The task folder of the waiting task, or empty if that folder does not exist yet.
+    std::string folder;
   };
   std::map<TaskId, Wait> waits_;
-  // Of a group whose last task has not entered. Each task is stored before its launch, so the first
-  // can finish before that.
+  // The stages of the tasks in each framework's group whose last task has not been registered yet.
+  // Each task is stored before its launch, so the first task can finish before the last task is
+  // registered.
   std::map<FrameworkId, std::map<Text, Stage>> arriving_;
 };
 

@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-// Its first line, cut between two characters of UTF-8.
+// Returns the first line of `text`, shortened to at most 100 bytes without splitting a UTF-8
+// character. `...` is appended if anything was cut off.
 std::string first_words(const std::string& text) {
   constexpr std::size_t kBytesMax = 100;
   std::size_t end = std::min(text.find('\n'), kBytesMax);

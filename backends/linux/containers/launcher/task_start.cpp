@@ -26,9 +26,9 @@ SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
   return options;
 }
 
-// A container with an image cannot see the path of the socket, a volume can cover it, and a
-// confined container may not see it. Without the variable, their executors use the port of the
-// agent.
+// Sets MESOS_DOMAIN_SOCKET to the agent's executor socket, unless the container cannot see that
+// path because it has an image, is confined, or has a volume that covers the path. Without the
+// variable, an executor uses the agent's TCP port.
 void add_socket_variable(ContainerLaunch& launch) {
   const std::string& path = launch.sandboxes.executor_socket;
   const api::Container& wants = launch.container.wants;
@@ -79,7 +79,7 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   const api::Container& wants = container.wants;
   launch->is_instance = (wants.mem_max || wants.cpus_max || wants.processes_max != 0) &&
                         is_service_instance(*run.task);
-  // TASK_STARTING is sent before the container is prepared.
+  // Predict the warnings now, because TASK_STARTING is sent before the container is prepared.
   if (const Containerizer* const likely = containerizers_->foresee(container, launch->fields)) {
     task.warnings = launch->warnings(*likely, container);
   }
@@ -193,7 +193,8 @@ void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready read
   if (!task.parent.empty() && ready.containerizer->name() != "docker") {
     const auto held =
         agents_.at(key.agent).order.hold({key.framework, key.task}, task.folder.path());
-    if (!held) {  // Later, as the agent may be leaving.
+    // Report the failure later, because this function can also be called from leave().
+    if (!held) {
       return reactor_.after(
           {}, [this, key, container = task.container, why = held.error().message] {
             if (Task* const its = find(key, container))

@@ -6,7 +6,7 @@ namespace meseta {
 
 namespace {
 
-// In Mesos' form, such as `5secs` or `1500ms`.
+// Returns `span` in the format of Mesos, such as `5secs` or `1500ms`.
 std::string duration_text(Duration span) {
   constexpr std::array<NamedUnit, 3> kUnits{
       {{seconds(1).ns, "secs"}, {1'000'000, "ms"}, {1, "ns"}}};
@@ -19,7 +19,8 @@ std::vector<std::string> task_variables(const SandboxPlace& place, const TaskInf
                                         const std::optional<HostLauncher::Access>& access) {
   std::vector<std::string> variables{
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"};
-  if (place.framework.empty()) return variables;  // A standalone container.
+  // A standalone container has no framework, and gets only PATH.
+  if (place.framework.empty()) return variables;
   variables.insert(variables.end(),
                    {"MESOS_FRAMEWORK_ID=" + place.framework, "MESOS_SLAVE_ID=" + place.agent,
                     "MESOS_EXECUTOR_ID=" + place.executor});

@@ -1,4 +1,4 @@
-// Environment variables that the launcher sets for a task.
+// These functions build the environment variables that the launcher sets for a task.
 #pragma once
 
 #include <optional>
@@ -16,8 +16,8 @@ namespace meseta {
     const SandboxPlace& place, const TaskInfo& task,
     const std::optional<HostLauncher::Access>& access);
 
-// Adds the variables of an executor, which waits for its agent for `patience`. Some executors
-// require all of them.
+// Adds the variables that configure a custom executor. All of them are always set, because some
+// executors require that. `patience` is how long the executor waits for its agent to return.
 void add_executor_variables(const RunTask& run, Duration patience,
                             std::vector<std::string>& variables);
 
