@@ -36,7 +36,8 @@ Result<void> CardNumbers::write(const std::string& path) const {
     for (const DeviceNumber& node : nodes)
       text += std::to_string(card) + " " + to_string(node) + "\n";
   }
-  if (read_file(path) == text) return {};  // An agent must also start on a full disk.
+  // Skip an unnecessary write, so that the agent can also start on a full disk.
+  if (read_file(path) == text) return {};
   return write_durably(path, text);
 }
 

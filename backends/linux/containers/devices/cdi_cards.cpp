@@ -17,7 +17,8 @@ namespace meseta {
 
 namespace {
 
-// By the length of the name first, so that 2 comes before 10.
+// CDI devices, ordered first by the length of their name and then by the name, so that 2 comes
+// before 10.
 using CdiDevices = std::map<std::pair<std::size_t, std::string>, CdiCard>;
 
 bool has_nodes(const std::set<DeviceNumber>& all, const std::set<DeviceNumber>& some) {
@@ -28,7 +29,9 @@ std::string card_index(const std::string& name) {
   return name.starts_with("gpu") || name.starts_with("mig") ? name.substr(3) : name;
 }
 
-// NVIDIA's tools describe all cards once more for containers that manage them.
+// Returns true if the search includes CDI files of this `kind`. Kinds that begin with `management.`
+// are skipped by default, because NVIDIA's tools use them to list all cards again for management
+// containers.
 bool is_searched(const std::string& kind, const CdiSearch& search) {
   if (!search.kind.empty()) return kind == search.kind;
   return kind.ends_with("/gpu") && !kind.starts_with("management.");
@@ -48,7 +51,8 @@ Result<std::set<std::string>> cdi_paths_in(const std::string& folder) {
   return refuse(folder + ": " + error.message());
 }
 
-// A file of another kind has no devices here, and its errors do not matter.
+// Reads the CDI file at `path`. For a file of a kind that is not searched for, the result has no
+// devices, and errors in the file are ignored.
 Result<CdiFile> searched_file(const std::string& path, const CdiSearch& search) {
   std::error_code error;
   constexpr std::size_t kSpecBytesMax = 4 << 20;
@@ -91,10 +95,13 @@ Result<CdiDevices> cdi_devices_in(const std::string& folder, const CdiSearch& se
   return devices;
 }
 
-// Some device numbers change at each boot. An old number would give a task another device.
+// Sets the number of each device node in `edits` from the real device, and adds the numbers to
+// `numbers`. Returns an error if the CDI file has a different number. Some device numbers change at
+// each boot, and an outdated number would give a task the wrong device.
 Result<void> number_nodes(const std::string& file, DeviceEdits& edits,
                           std::set<DeviceNumber>& numbers) {
-  // They stay closed to tasks, also if the device is of no use.
+  // Collect all numbers before any check fails, so that tasks are denied access even to the nodes
+  // of an unusable device.
   for (const DeviceNode& node : edits.nodes) {
     if (const auto real = device_at(node.source)) numbers.insert(*real);
   }
@@ -120,7 +127,8 @@ bool has_all_nodes(const CdiCard& device) {
                      [](const DeviceNode& node) { return device_at(node.source).has_value(); });
 }
 
-// Adds the devices of the earlier folders that still count.
+// Adds the devices from earlier folders to `later`. Unless `later` is empty, a device is skipped as
+// outdated if one of its nodes is missing or belongs to a device in `later`.
 void add_earlier(CdiDevices earlier, CdiDevices& later) {
   std::set<std::string> taken;
   for (const auto& [name, device] : later) {
@@ -135,7 +143,8 @@ void add_earlier(CdiDevices earlier, CdiDevices& later) {
   later.merge(earlier);
 }
 
-// One for each set of nodes.
+// Returns the usable devices, with devices that have the same nodes merged into one. The unusable
+// devices are added to `found`.
 std::vector<CdiCard> usable_devices(CdiDevices devices, CdiCards& found) {
   std::vector<CdiCard> distinct;
   std::map<std::set<DeviceNumber>, std::size_t> places;
@@ -160,7 +169,8 @@ std::vector<CdiCard> usable_devices(CdiDevices devices, CdiCards& found) {
   return distinct;
 }
 
-// Whether a device stands for several others: for a set of cards, or for a card that has parts.
+// Returns true if `device` represents several other devices, because it is a set of cards or a card
+// that is divided into parts.
 bool stands_for_others(const CdiCard& device, const std::vector<CdiCard>& all) {
   int contained = 0;
   for (const CdiCard& other : all) {
@@ -210,7 +220,8 @@ Result<CdiCards> find_cdi_cards(const CdiSearch& search) {
     folders.append(folders.empty() ? "" : " or ").append(folder);
   }
   const std::vector<CdiCard> distinct = usable_devices(std::move(devices), found);
-  // Each device is compared with all others. Some stand for others, and are no cards.
+  // Limit the number of devices, because each is compared with all others. The extra quarter allows
+  // for devices that only represent other devices and are not cards.
   if (distinct.size() > Cards::kCountMax + Cards::kCountMax / 4) {
     return refuse(distinct.front().file + ": expected at most " + std::to_string(Cards::kCountMax) +
                   " cards");

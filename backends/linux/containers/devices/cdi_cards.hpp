@@ -1,13 +1,14 @@
-// CdiCards are the cards that the CDI files of a computer describe.
+// CdiCards are the GPU cards that a machine's Container Device Interface (CDI) files describe.
 //
-// A file has more devices than there are cards. Their device nodes tell them apart:
+// A CDI file lists more devices than there are cards. The device nodes show which devices are
+// cards:
 //
-//     0, GPU-5f3a...     the same nodes: two names of one card
-//     all                the nodes of several cards: no card
-//     1:0, 1:1           parts of a card (MIG): a card each, and then `1` is none
+//     0, GPU-5f3a...     have the same nodes, so they are two names for one card
+//     all                has the nodes of several cards, so it is not a card
+//     1:0, 1:1           are parts of a card (MIG): each counts as a card, and `1` then does not
 //
-// An earlier folder may have an outdated file. Its devices count only if all their nodes exist, and
-// no card of a later folder has one of them.
+// A folder that is listed earlier may contain an outdated file. Its devices count only if all their
+// nodes exist, and no card from a later folder has any of these nodes.
 #pragma once
 
 #include <set>
@@ -20,29 +21,38 @@
 namespace meseta {
 
 struct CdiSearch {
-  std::vector<std::string> folders;  // A later one overrides devices of the same name.
-  std::string kind;                  // Empty: `VENDOR/gpu`, of which there must be one only.
+  // The folders with CDI files. A later folder overrides devices of the same name.
+  std::vector<std::string> folders;
+  // The CDI kind to search for. If empty, any kind of the form `VENDOR/gpu` matches, and the files
+  // must have only one such kind.
+  std::string kind;
 };
 
 struct CdiCard {
-  std::vector<std::string> names;  // The shortest first.
+  std::vector<std::string> names;  // The card's device names in the CDI file, the shortest first.
   std::string file;
   DeviceEdits edits;
-  DeviceEdits common;            // Of its file.
-  std::set<DeviceNumber> nodes;  // Of `edits`.
+  DeviceEdits common;  // The container edits that the card's CDI file defines for all its devices.
+  std::set<DeviceNumber> nodes;  // The numbers of the device nodes in `edits`.
 
-  // Also by the name of the card that it is a part of. `0` and `gpu0` are the same name.
+  // Returns true if `name` is a name of this card, or of the physical card that it is a part of.
+  // `0` and `gpu0` count as the same name.
   [[nodiscard]] bool answers_to(const std::string& name) const;
-  // Whether an earlier description with these nodes meant this card. Tools add nodes over time.
+  // Returns true if a card that was recorded earlier with the nodes `earlier` is this card. One set
+  // of nodes may be a subset of the other, because newer tools list more nodes.
   [[nodiscard]] bool was(const std::set<DeviceNumber>& earlier) const;
 };
 
 struct CdiCards {
   std::string kind;
-  std::vector<CdiCard> cards;     // By name.
-  std::set<DeviceNumber> nodes;   // Of all devices in the files.
-  std::vector<CdiCard> unusable;  // A node is missing, or has another number than the file says.
-  std::string problem;  // That of the first of those, or why there is no card. Empty: none.
+  std::vector<CdiCard> cards;    // The usable cards, sorted by name.
+  std::set<DeviceNumber> nodes;  // The device nodes of all devices in the CDI files.
+  // The cards that cannot be used, because a device node is missing or has a different number than
+  // the CDI file says.
+  std::vector<CdiCard> unusable;
+  // The reason why the first of `unusable` cannot be used, or why no card was found. Empty if there
+  // is no problem.
+  std::string problem;
 };
 
 [[nodiscard]] Result<CdiCards> find_cdi_cards(const CdiSearch& search);

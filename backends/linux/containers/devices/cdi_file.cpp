@@ -17,7 +17,8 @@ constexpr std::uint32_t kMinorMax = (1U << 20U) - 1;
 constexpr std::uint32_t kHookSecondsMax = 86'400;
 constexpr std::size_t kCdiItemsMax = 4'096;
 
-// A map of the file. After an error it returns harmless values: see Findings.
+// CdiMap reads and validates one YAML map of a CDI file. It records errors in Findings, and then
+// continues with harmless values.
 class CdiMap {
  public:
   CdiMap(const YamlNode& node, std::initializer_list<std::string_view> keys, Findings& findings)
@@ -39,7 +40,7 @@ class CdiMap {
     return value == nullptr ? kAbsent : *value;
   }
   [[nodiscard]] bool has(const char* key) const { return at(key).kind != YamlNode::Kind::Null; }
-  // `FILE:LINE:COLUMN: what`
+  // Returns `what` with the position of the field `key` as a prefix: `FILE:LINE:COLUMN: what`.
   [[nodiscard]] std::string placed(const char* key, const std::string& what) const {
     return findings_.sources().describe(at(key).place) + ": " + what;
   }
@@ -74,11 +75,12 @@ class CdiMap {
     }
     return texts("env");
   }
-  // Keeps `to` if the field is absent.
+  // Reads the number in the field `key` into `to`. If the field is absent, `to` is unchanged.
   void number(const char* key, std::uint32_t& to, std::uint32_t most = ~0U) const {
     if (has(key)) to = number_in(key, at(key), most);
   }
-  // Modes are often octal: `0660` or `0o660`.
+  // Parses `value` as a number of at most `most`. Octal numbers such as `0660` and `0o660` are
+  // accepted, because file modes are often written that way.
   [[nodiscard]] std::uint32_t number_in(const char* key, const YamlNode& value,
                                         std::uint32_t most) const {
     const std::string& text = value.text;
@@ -114,7 +116,8 @@ void read_cdi_node(const YamlNode& item, Findings& findings, DeviceEdits& edits)
   map.number("major", node.number.major, kMajorMax);
   map.number("minor", node.number.minor, kMinorMax);
   map.number("fileMode", node.mode);
-  node.mode &= 0777U;  // Some tools also write the type of the file.
+  // Keep only the permission bits, because some tools also write the file type.
+  node.mode &= 0777U;
   map.number("uid", node.uid);
   map.number("gid", node.gid);
   if (const std::string access = map.text("permissions"); !access.empty()) {

@@ -1,4 +1,5 @@
-// CdiFile is a file of the Container Device Interface, in JSON or YAML, up to version 1.1.
+// CdiFile is a parsed specification file of the Container Device Interface (CDI). The file is JSON
+// or YAML, up to CDI version 1.1.
 #pragma once
 
 #include <string>
@@ -10,18 +11,20 @@
 
 namespace meseta {
 
-// Nodes have the major number 0 if the file leaves their number to the host.
+// In a CdiFile, a device node has the major number 0 if the file gives no number, so that the
+// number must be read from the host.
 struct CdiFile {
   struct Device {
     std::string name;
     DeviceEdits edits;
   };
-  std::string kind;  // Such as `nvidia.com/gpu`.
+  std::string kind;  // The vendor and class of the file's devices, such as `nvidia.com/gpu`.
   std::vector<Device> devices;
-  DeviceEdits common;  // For a container with any of the devices.
+  DeviceEdits common;  // The edits that apply to a container that has any of the file's devices.
 };
 
-// Errors begin with `FILE:LINE:COLUMN: `. Unknown fields are errors, as the specification demands.
+// Converts the parsed YAML `root` of the file at `path`. Error messages begin with
+// `FILE:LINE:COLUMN: `. An unknown field is an error, as the CDI specification requires.
 [[nodiscard]] Result<CdiFile> read_cdi_file(const YamlNode& root, const std::string& path);
 
 }  // namespace meseta

@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Writes fields or reads them, so that their order is in one place.
+// DevicePlanCodec both writes and reads the fields of a DevicePlan, so that their order is defined
+// in one place.
 struct DevicePlanCodec {
   void field(std::string& word) {
     if (!reads) return written.append(word).push_back('\0');

@@ -35,7 +35,7 @@ constexpr std::pair<char, int> kAccesses[]{
     {'r', BPF_DEVCG_ACC_READ}, {'w', BPF_DEVCG_ACC_WRITE}, {'m', BPF_DEVCG_ACC_MKNOD}};
 constexpr int kAllAccesses = BPF_DEVCG_ACC_READ | BPF_DEVCG_ACC_WRITE | BPF_DEVCG_ACC_MKNOD;
 
-// The allowed accesses of each device that has a rule.
+// Returns the allowed kinds of access, as BPF_DEVCG_ACC_* bits, for each device that has a rule.
 std::map<DeviceNumber, int> accesses_by(const DeviceRules& rules) {
   std::map<DeviceNumber, int> all;
   for (const DeviceNumber& number : rules.guarded) all[number] = 0;
@@ -62,24 +62,32 @@ std::vector<DeviceSetting> device_settings(const DeviceRules& rules) {
   return settings;
 }
 
-// Version 2 has no list. The kernel runs a program whenever a device is opened or made, which
-// returns 1 to allow it. Register 1 points to its argument, a bpf_cgroup_dev_ctx.
+// Returns the BPF program that enforces `rules` in cgroups version 2, which has no list of devices.
+// The kernel runs the program whenever a device is opened or created, and allows the access if the
+// program returns 1. Register 1 points to the program's argument, a bpf_cgroup_dev_ctx.
 //
-// If `decides` is false, the program can only refuse an access. It passes every other access on to
-// the next program.
+// If `decides` is false, the result is only a prefix that can deny an access. Every other access
+// falls through to the program that is appended to it.
 std::string device_program(const DeviceRules& rules, bool decides = true) {
   constexpr auto kLoad = BPF_LDX | BPF_MEM | BPF_W;
   constexpr auto kSet = BPF_ALU64 | BPF_MOV | BPF_K;
-  constexpr auto kSkipUnless = BPF_JMP | BPF_JNE | BPF_K;  // `off` instructions.
+  // This instruction skips `off` instructions unless the register equals `imm`.
+  constexpr auto kSkipUnless = BPF_JMP | BPF_JNE | BPF_K;
   constexpr auto kSkipIfAny = BPF_JMP | BPF_JSET | BPF_K;
   constexpr bpf_insn kReturn{.code = BPF_JMP | BPF_EXIT};
-  constexpr int kKindBits = 16;  // The bits above are the accesses.
+  // The low 16 bits of `access_type` hold the device's kind, and the higher bits hold the requested
+  // access.
+  constexpr int kKindBits = 16;
 
   std::vector<bpf_insn> program{
-      {.code = kLoad, .dst_reg = BPF_REG_2, .src_reg = BPF_REG_1, .off = 0},  // Its kind,
-      {.code = kLoad, .dst_reg = BPF_REG_3, .src_reg = BPF_REG_1, .off = 4},  // major,
-      {.code = kLoad, .dst_reg = BPF_REG_4, .src_reg = BPF_REG_1, .off = 8},  // minor
-      {.code = kLoad, .dst_reg = BPF_REG_5, .src_reg = BPF_REG_1, .off = 0},  // and accesses.
+      // Register 2 gets the device's kind.
+      {.code = kLoad, .dst_reg = BPF_REG_2, .src_reg = BPF_REG_1, .off = 0},
+      // Register 3 gets the major number.
+      {.code = kLoad, .dst_reg = BPF_REG_3, .src_reg = BPF_REG_1, .off = 4},
+      // Register 4 gets the minor number.
+      {.code = kLoad, .dst_reg = BPF_REG_4, .src_reg = BPF_REG_1, .off = 8},
+      // Register 5 gets the requested access.
+      {.code = kLoad, .dst_reg = BPF_REG_5, .src_reg = BPF_REG_1, .off = 0},
       {.code = BPF_ALU | BPF_AND | BPF_K, .dst_reg = BPF_REG_2, .imm = (1 << kKindBits) - 1},
       {.code = kSet, .dst_reg = BPF_REG_0, .imm = 0}};
   for (const auto& [number, allowed] : accesses_by(rules)) {

@@ -1,6 +1,8 @@
-// Device rules become settings of a cgroup of version 1, or the filter of one of version 2.
+// These functions turn DeviceRules into the settings of a version 1 cgroup, or into the BPF filter
+// of a version 2 cgroup.
 //
-// Harmless devices are always open: null, zero, full, random, urandom, tty, console and terminals.
+// The harmless devices are always allowed: null, zero, full, random, urandom, tty, console and
+// pseudo-terminals.
 #pragma once
 
 #include <optional>
@@ -12,19 +14,21 @@
 
 namespace meseta {
 
-// `c 195:0`
+// Returns `number` in the notation of cgroups, such as `c 195:0`.
 [[nodiscard]] std::string to_string(const DeviceNumber& number);
-// None: there is no device at the path.
+// Returns the number of the device at `path`, or nullopt if the path is not a device.
 [[nodiscard]] std::optional<DeviceNumber> device_at(const std::string& path);
 
-// Replaces the rules that were planned before.
+// Writes `rules` into the plan of `cgroup`, and replaces any device rules that it already has.
 void plan_device_rules(const DeviceRules& rules, int version, ContainerPlan::Cgroup& cgroup);
-// Closes a device for writing, unless it is harmless. Call it after plan_device_rules(), if at all.
+// Forbids `cgroup` to write to the device `number`, unless the device is harmless. If
+// plan_device_rules() is also called, it must be called first.
 void forbid_writing(const DeviceNumber& number, int version, ContainerPlan::Cgroup& cgroup);
-// Whether the plan has rules already.
+// Returns true if the plan of `cgroup` already has device rules.
 [[nodiscard]] bool has_device_rules(const ContainerPlan::Cgroup& cgroup);
-// For a cgroup with processes. Only what is granted may differ from its first rules. A device that
-// stays granted is not closed meanwhile.
+// Applies `rules` to an existing cgroup that has running processes. The rules may differ from the
+// cgroup's initial rules only in `granted`. A device that stays granted is usable throughout the
+// change.
 [[nodiscard]] Result<void> change_device_rules(const DeviceRules& rules, int version,
                                                const std::string& cgroup);
 

@@ -25,7 +25,8 @@ void add_new_edits(const std::vector<Item>& items, std::vector<Item>& to) {
   }
 }
 
-// AMD's files name no groups, although only one group may use a node.
+// Adds the group that is needed to open `node` to `groups`. AMD's CDI files list no groups,
+// although only one group may use each node.
 void add_node_group(const DeviceNode& node, std::vector<std::uint32_t>& groups) {
   constexpr mode_t kForAll = S_IROTH | S_IWOTH;
   const auto add = [&](std::uint32_t group, mode_t mode) {
@@ -47,7 +48,7 @@ void add_edits(const DeviceEdits& edits, DeviceEdits& to) {
   for (const DeviceNode& node : edits.nodes) add_node_group(node, to.groups);
 }
 
-// Moves the kind from the names to the search.
+// Removes the prefix `KIND=` from `options.names`, and stores that kind in `options.search`.
 Result<void> settle_kind(Gpus::Options& options) {
   for (std::string& name : options.names) {
     const std::size_t sign = name.find('=');
@@ -108,8 +109,9 @@ Result<Gpus> Gpus::find(Options options) {
   return gpus;
 }
 
-// A card may gain or lose nodes. But parts of a card and the whole one must not be taken for each
-// other, or two tasks would share it.
+// A card may gain or lose device nodes, so its nodes need not match exactly if the match is
+// unambiguous. A part of a card must never be mistaken for the whole card or the reverse, because
+// two tasks would then share the card.
 CdiCard* Gpus::present_card(std::uint32_t number, std::vector<CdiCard>& cards) const {
   if (!numbers_.contains(number)) return nullptr;
   const std::set<DeviceNumber>& nodes = known_.nodes().at(number);
@@ -145,12 +147,13 @@ Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) con
     if (reach == Reach::AllCards) card->edits.variables.clear();
     add_edits(card->common, plan.edits);
     add_edits(card->edits, plan.edits);
-    // The longest name is a UUID if there is one, which never means another card.
+    // Use the longest name, which is the card's UUID if it has one. A UUID can never refer to
+    // another card.
     plan.cards.push_back(
         {number, kind() + "=" + card->names.back(), card->file, card->edits.nodes});
     add_new_edits(card->common.nodes, plan.cards.back().nodes);
   }
-  // A folder is mounted before the files in it.
+  // Sort the mounts, so that a folder is mounted before the files in it.
   std::stable_sort(plan.edits.mounts.begin(), plan.edits.mounts.end(),
                    [](const auto& a, const auto& b) { return a.target < b.target; });
   return plan;

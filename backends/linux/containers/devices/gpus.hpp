@@ -1,7 +1,8 @@
-// Gpus are the cards of an agent that isolates them.
+// Gpus are the GPU cards of an agent that isolates GPUs.
 //
-// The master chooses card numbers for each task. Which cards there are is settled when the agent
-// starts. What a container needs for one is read at each launch: a new driver has other libraries.
+// The master chooses the card numbers for each task. The set of cards is fixed when the agent
+// starts. The devices and files that a container needs for a card are read again at each launch,
+// because a new driver brings other libraries.
 #pragma once
 
 #include <cstdint>
@@ -19,25 +20,31 @@ class Gpus {
  public:
   struct Options {
     CdiSearch search;
-    std::vector<std::string> names;  // `NAME` or `KIND=NAME`; empty: all cards.
-    std::string numbers_file;        // See CardNumbers.
-    bool in_use = false;             // Containers of an earlier process still run.
+    // The cards to use, each as `NAME` or `KIND=NAME`. If empty, all cards are used.
+    std::vector<std::string> names;
+    // The path of the file that stores the numbers of the cards. See CardNumbers.
+    std::string numbers_file;
+    bool in_use = false;  // True if containers of an earlier agent process are still running.
   };
-  // A missing card is an error at the first start of an agent. Later starts leave the card out.
+  // Finds the agent's cards in the CDI files. At an agent's first start, a missing card is an
+  // error. At later starts, the card is only left out.
   [[nodiscard]] static Result<Gpus> find(Options options);
 
   [[nodiscard]] const std::set<std::uint32_t>& numbers() const { return numbers_; }
   [[nodiscard]] const std::string& kind() const { return search_.kind; }
-  // Why some cards are not offered. Empty: all are.
+  // Returns the reason why some cards are not offered, or an empty string if all cards are offered.
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
   enum class Reach : std::uint8_t { Allocated, AllCards };
-  // Without a cgroup. It has the variables of single cards only for `Allocated`, as they cannot be
-  // changed later. Any thread may call it.
+  // Returns the container's DevicePlan, without setting its `cgroup`. `reach` says whether the plan
+  // covers only the allocated cards or all cards. The environment variables of individual cards are
+  // included only for `Allocated`, because they cannot be changed after the launch. Any thread may
+  // call this function.
   [[nodiscard]] Result<DevicePlan> plan(const ContainerConfig& container, Reach reach) const;
 
  private:
-  // Null if there is no such card now.
+  // Returns the entry of `cards` that is the card `number`, or null if that card is currently
+  // missing.
   [[nodiscard]] CdiCard* present_card(std::uint32_t number, std::vector<CdiCard>& cards) const;
 
   CdiSearch search_;
@@ -47,16 +54,17 @@ class Gpus {
   std::string problem_;
 };
 
-// The rules for the container while it has these cards, as far as they are in its plan.
+// Returns the device rules for a container while it has `cards`. Cards that are not in `plan` are
+// ignored.
 [[nodiscard]] DeviceRules rules_with(const DevicePlan& plan,
                                      const std::vector<std::uint32_t>& cards);
 
-// Refused: a running container cannot get one of these cards.
+// Returns an error if the running container cannot be given one of `cards`.
 [[nodiscard]] Result<void> check_cards(const ContainerPlan& plan,
                                        const std::vector<std::uint32_t>& cards);
 
-// Gives a running container those of these cards that it can get, and no others. Refused: it has
-// to end.
+// Changes the GPU cards of a running container to `cards`, as far as its plan includes them, and
+// takes away all other cards. If an error is returned, the container must be stopped.
 [[nodiscard]] Result<void> change_cards(const ContainerPlan& plan,
                                         const std::vector<std::uint32_t>& cards);
 
