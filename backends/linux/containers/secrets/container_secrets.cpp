@@ -26,12 +26,14 @@ namespace {
 
 constexpr const char* kHealthCommandFile = "health_command";
 
-// Returns the texts in a file of the container's secrets, each of which ends with a zero byte.
+// Returns the zero-terminated strings in the container's secret file `name`. `task` is the path of
+// the TaskFolder.
 std::vector<std::string> texts_in_secret_file(const std::string& task, const std::string& name) {
   const std::string folder = InitFolder(task).plan().secrets;
   struct stat about {};
   std::vector<std::string> texts;
-  // If the container has just ended, another user can have made a folder of this name.
+  // Check the owner, because another user can have created a folder of this name if the container
+  // has just ended.
   if (lstat(folder.c_str(), &about) != 0 || about.st_uid != geteuid()) return texts;
   std::istringstream all(read_file(folder + "/" + name).value_or(""));
   for (std::string text; std::getline(all, text, '\0');) texts.push_back(text);
@@ -42,7 +44,8 @@ const char* field_of_check(CheckPurpose purpose) {
   return purpose == CheckPurpose::Health ? "health_check" : "check";
 }
 
-// The sandbox belongs to the agent's user.
+// Creates a symbolic link to the secret `file` at `target` in the sandbox. This replaces a mount
+// for an agent that is not root, where the sandbox belongs to the agent's user.
 Result<void> link_secret(const std::string& file, const std::string& sandbox,
                          const std::filesystem::path& target) {
   if (target.is_absolute()) {
@@ -66,7 +69,8 @@ struct SecretPlanner {
   const std::string& tmpfs;
   SecretFiles planned;
 
-  // Returns its path. All users can write to the tmpfs, so none may know the folder's name before.
+  // Adds `file` to the planned files, and returns its path. The folder gets a random name, because
+  // all users can write to the tmpfs and none may know the name in advance.
   std::string add(SecretFiles::File file) {
     if (planned.folder.empty()) planned.folder = tmpfs + "/meseta-secrets-" + new_secret();
     return planned.folder + "/" + planned.files.emplace_back(std::move(file)).name;
@@ -84,7 +88,8 @@ struct SecretPlanner {
   }
 
   void add_health_command(const std::vector<std::string>& argv) {
-    // Without the file the task still runs. Its check fails only after a restart of the agent.
+    // The task can run without this file. Its health check then fails only after a restart of the
+    // agent.
     if (argv.empty() || !check_secrets_tmpfs(tmpfs)) return;
     SecretFiles::File file{.name = kHealthCommandFile};
     for (const std::string& word : argv) file.content += word + '\0';
@@ -99,7 +104,8 @@ struct SecretPlanner {
     return {};
   }
 
-  // See api::kMountLabel. It takes the place of its volumes.
+  // Combines the secret volumes at or below `target` into one read-only mount, which replaces them
+  // in `volumes`. See api::kMountLabel.
   Result<void> add_mount(const std::string& target, std::vector<api::Container::Volume>& volumes) {
     constexpr std::ptrdiff_t kDepthMax = 32;
     const auto is_part = [&](const api::Container::Volume& one) {
@@ -126,7 +132,8 @@ struct SecretPlanner {
     return {};
   }
 
-  // A volume that has become a link keeps its kind.
+  // Adds the file for one secret volume. If the volume is provided as a link instead of a mount,
+  // its kind stays Secret, so that the caller removes it from the volumes.
   Result<void> add_volume(const ContainerConfig& container, api::Container::Volume& volume) {
     auto content = reader.bytes(volume.secret);
     TRY(content);
@@ -150,7 +157,7 @@ bool write_secret(const std::string& folder, const SecretFiles::File& secret,
   const Descriptor file(
       open((folder + "/" + secret.name).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (file.get() < 0) return false;
-  errno = ENOSPC;  // Of a short write.
+  errno = ENOSPC;  // A short write does not set errno, so it is reported as a lack of space.
   return write(file.get(), secret.content.data(), secret.content.size()) ==
              std::ssize(secret.content) &&
          fchmod(file.get(), secret.mode) == 0 &&
@@ -169,7 +176,8 @@ Result<SecretFiles> resolve_secrets(const SandboxOptions& options, const std::st
   planner.add_health_command(command.secret_health_argv);
   TRY(planner.add_login(container.wants.docker.login));
   std::vector<std::string> mounts = container.wants.mounts;
-  std::ranges::sort(mounts, std::greater());  // Inner ones take their files first.
+  // Handle inner mounts first, so that an outer mount does not take their files.
+  std::ranges::sort(mounts, std::greater());
   for (const std::string& target : mounts) {
     const auto added = planner.add_mount(target, container.wants.volumes);
     if (!added) return refuse("mount " + target + ": " + added.error().message);

@@ -32,7 +32,7 @@ Result<void> ExecutorSecrets::admit(const std::string& role) {
 Result<std::string> ExecutorSecrets::resolve(const SecretRequest& request) const {
   std::unique_lock lock(mutex_);
   TRY(check_one_role());
-  lock.unlock();  // The store can block.
+  lock.unlock();  // Release the mutex, because the store can block.
   auto value = store_->resolve(request);
   TRY(value);
   lock.lock();
@@ -67,7 +67,8 @@ Result<void> ExecutorSecrets::check_one_role() const {
   return refuse("the executor has had tasks of several roles; use an executor for each role");
 }
 
-// Also if `past` is not new: an earlier process can have ended between two folders.
+// Writes `past` to all task folders, even if it has not changed, because an earlier agent process
+// can have exited after writing only some of them.
 Result<void> ExecutorSecrets::note(Past past) const {
   for (const auto& [folder, container] : folders_) {
     if (!TaskFolder::records(folder, container)) continue;
@@ -78,7 +79,7 @@ Result<void> ExecutorSecrets::note(Past past) const {
   return {};
 }
 
-// Not synced, as no executor outlives the machine.
+// The file is not synced, because no executor survives a crash of the machine.
 Result<void> ExecutorSecrets::write_to(const std::string& folder, Past past) const {
   const std::string path = folder + kExecutorRoleFile;
   const std::string text = std::string{static_cast<char>(past), ' '} + role_;

@@ -1,11 +1,13 @@
-// ExecutorSecrets is the store of secrets as one executor, its tasks and their nested containers
-// see it. They share a process or a sandbox, so what one of them has read, all can get.
+// ExecutorSecrets is the view of the secret store for one executor, its tasks and their nested
+// containers. They share a process or a sandbox, so all of them can get a secret that one of them
+// has read.
 //
-//   1. An executor has tasks of several roles, or it reads from the store. Whichever comes second
-//      is refused. Tasks that have ended count too.
-//   2. Either is noted in the file `role` of each kept TaskFolder before it happens.
+//   1. An executor may run tasks of several roles, or it may read from the secret store, but not
+//      both. Whichever is attempted second is refused. Tasks that have ended still count.
+//   2. Before either of the two happens, it is recorded in the file `role` of each TaskFolder that
+//      was passed to keep_in() or recover().
 //
-// Any thread may use it.
+// This class is thread-safe.
 #pragma once
 
 #include <map>
@@ -21,25 +23,30 @@ namespace meseta {
 
 class ExecutorSecrets final : public SecretResolver {
  public:
-  // `role`: that of its first task; empty: unknown, so it can read nothing.
+  // `role` is the role of the executor's first task. An empty role means that it is unknown, and
+  // the executor then cannot read any secret.
   ExecutorSecrets(std::shared_ptr<const SecretResolver> store, std::string role)
       : store_(std::move(store)), role_(std::move(role)) {}
 
   [[nodiscard]] std::string role() const;
-  // Refused: a task of this role must not reach the executor.
+  // Records that the executor gets a task of `role`. If an error is returned, the task must not be
+  // delivered to the executor.
   [[nodiscard]] Result<void> admit(const std::string& role);
-  // Needs a store that is not null.
+  // Reads a secret from the store, which must not be null. Returns an error if the executor has had
+  // tasks of several roles.
   [[nodiscard]] Result<std::string> resolve(const SecretRequest& request) const override;
 
-  // `folder`: of the executor or of a task of its groups, which outlives the agent's process.
+  // Stores this object's state in `folder`, now and after each change. `folder` belongs to the
+  // executor or to a task of one of its groups, and its container must outlive the agent's process.
   [[nodiscard]] Result<void> keep_in(const TaskFolder& folder);
   void recover(const TaskFolder& folder);
 
  private:
-  // The first letter of the file. A space and the role follow.
+  // Past says what the executor has done so far. Its value is the first character of the file
+  // `role`, followed by a space and the role.
   enum class Past : char { Neither = '-', SeveralRoles = 'r', Secrets = 's' };
 
-  // With the mutex held.
+  // The following three functions must be called with the mutex held.
   [[nodiscard]] Result<void> check_one_role() const;
   [[nodiscard]] Result<void> note(Past past) const;
   [[nodiscard]] Result<void> write_to(const std::string& folder, Past past) const;
@@ -48,7 +55,8 @@ class ExecutorSecrets final : public SecretResolver {
   mutable std::mutex mutex_;
   std::string role_;
   mutable Past past_ = Past::Neither;
-  std::map<std::string, std::string> folders_;  // Their paths, and the ids of their containers.
+  // The task folders that store this object's state. Each path maps to the id of its container.
+  std::map<std::string, std::string> folders_;
 };
 
 }  // namespace meseta

@@ -27,7 +27,7 @@ Result<Descriptor> open_secrets(const std::string& path) {
   return refuse("--secrets-dir: " + path + ": " + why);
 }
 
-// A named pipe must not block.
+// Opens `path` below `folder`. O_NONBLOCK prevents the open from blocking on a named pipe.
 Result<Descriptor> open_among_secrets(const Descriptor& folder, const std::string& path,
                                       std::uint64_t resolve) {
   Descriptor file =
@@ -52,7 +52,8 @@ Result<std::string> read_secret(const Descriptor& file) {
   return refuse("too large; expected at most " + std::to_string(kSecretBytesMax) + " bytes");
 }
 
-// The errors of the JSON reader quote the text.
+// Returns the value of `key` in the JSON object `text`. Only the position of a JSON error is
+// reported, because the parser's full message quotes the secret text.
 Result<std::string> secret_at_key(const std::string& text, const std::string& key) {
   const auto all = parse_json(text);
   if (!all) {
@@ -87,7 +88,8 @@ class FolderResolver final : public SecretResolver {
     const std::string text = utf8_text(*std::move(bytes));
     if (!request.key.empty()) return secret_at_key(text, request.key);
     const std::size_t last = text.find_last_not_of(" \t\r\n");
-    // A failed export leaves such a file, and a server may take it for "no password".
+    // An empty secret is refused, because a failed export leaves such a file, and a server may
+    // treat it as "no password".
     if (last == std::string::npos) return refuse("the file is empty");
     return text.substr(0, text.find_first_of("\r\n", last));
   }

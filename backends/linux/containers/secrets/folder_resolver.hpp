@@ -1,10 +1,13 @@
-// folder_resolver() is the store of secrets in --secrets-dir: each is the file DIR/ROLE/NAME.
+// folder_resolver() provides the secret store of --secrets-dir, in which each secret is the file
+// DIR/ROLE/NAME.
 //
-// The folder of the role `eng/web` is in that of `eng`. So that neither reads the other's secrets,
+// The folder of the role `eng/web` is inside the folder of `eng`. These rules prevent each of the
+// two roles from reading the other's secrets:
 //
-//   1. a name has no slash, and a key is no file but a member of the file's JSON object;
-//   2. the folder of a role is no link, and a link in it does not lead out of it;
-//   3. hidden files and folders, such as `.git`, are neither secrets nor roles.
+//   1. A secret's name has no slash. Its key selects a member of the file's JSON object, not a
+//   file.
+//   2. A role's folder must not be a link, and a link inside it must not lead out of it.
+//   3. Hidden files and folders, such as `.git`, are neither secrets nor roles.
 #pragma once
 
 #include <memory>
@@ -14,7 +17,8 @@
 
 namespace meseta {
 
-// Refused, now and at each use: the folder is missing or open to other users.
+// Returns a resolver for the secrets in `folder`. Returns an error if the folder is missing or is
+// accessible to all users. The resolver repeats this check at each use.
 [[nodiscard]] Result<std::shared_ptr<const SecretResolver>> folder_resolver(
     const std::string& folder);
 

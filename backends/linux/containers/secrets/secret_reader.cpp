@@ -12,8 +12,11 @@ namespace {
 
 constexpr std::size_t kSecretsMax = 256;
 constexpr std::size_t kSecretNameBytesMax = 1'024;
-constexpr std::size_t kSecretTextBytesMax = 100'000;  // The kernel takes variables of 128 KiB.
-constexpr std::size_t kLargestSecretsMax = 4;  // All files, or all texts, are as large as so many.
+// The kernel limits an environment variable to 128 KiB.
+constexpr std::size_t kSecretTextBytesMax = 100'000;
+// All secret files of a container together may be this many times as large as the limit for one
+// file. The same factor applies to all secret variables together.
+constexpr std::size_t kLargestSecretsMax = 4;
 
 bool is_secret_name(const std::string& name) {
   return name.size() <= kSecretNameBytesMax &&

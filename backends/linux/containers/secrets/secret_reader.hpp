@@ -1,6 +1,7 @@
-// SecretReader gets the values of the secrets of one container, within the limits of a container.
+// SecretReader reads the values of one container's secrets, and enforces the per-container limits
+// on their number and size.
 //
-// It can block. No refusal quotes a value.
+// Its functions can block. Their error messages never quote the value of a secret.
 #pragma once
 
 #include <string>
@@ -14,14 +15,17 @@ namespace meseta {
 
 class SecretReader {
  public:
-  // Without a resolver or a role, references are refused.
+  // If `resolver` is null or `role` is empty, secret references are refused and only inline values
+  // can be read.
   SecretReader(const SecretResolver* resolver, std::string role)
       : resolver_(resolver), role_(std::move(role)) {}
 
   [[nodiscard]] Result<std::string> bytes(const api::Secret& secret) { return read(secret, false); }
-  // What an environment and the JSON of the Docker engine can hold.
+  // Returns the secret's value as text. It must be UTF-8 without zero bytes, so that it can be put
+  // into an environment variable or into JSON for the Docker engine.
   [[nodiscard]] Result<std::string> text(const api::Secret& secret);
-  // Adds `NAME=value` for each name that `environment` lacks: a hook can have set it.
+  // Appends `NAME=value` to `environment` for each of `secrets`. A name that is already in
+  // `environment` is skipped, because a hook can have set it.
   [[nodiscard]] Result<void> add_variables(const api::SecretVariables& secrets,
                                            std::vector<std::string>& environment);
 
