@@ -1,7 +1,8 @@
-// LostAgentHook is the observer that tells a Hook when the master marks an agent unreachable or
+// LostAgentHook is the observer that notifies a Hook when the master marks an agent unreachable or
 // gone.
 //
-// It does so before that is durable. If the master ends in between, the next one tells it again.
+// The hook is notified before the change is stored durably. If the master exits in between, the
+// next leader notifies the hook again.
 #pragma once
 
 #include <span>
@@ -14,7 +15,8 @@ namespace meseta {
 
 class LostAgentHook final : public Observer {
  public:
-  // All must outlive it. `hook` may be null. `next` sees every event, too.
+  // All arguments must outlive this object. `hook` may be null. Every event is also passed on to
+  // `next`.
   LostAgentHook(Hook* hook, const Master& master, Observer& next)
       : hook_(hook), master_(master), next_(next) {}
 

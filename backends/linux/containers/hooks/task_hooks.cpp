@@ -26,7 +26,7 @@ HookTask hook_task(FrameworkId framework, const Ref<FrameworkInfo>& owner, const
 
 void decorate(Hook& hook, FrameworkId framework, const Ref<FrameworkInfo>& owner,
               Ref<TaskInfo>& sent) {
-  if (!sent->resources) return;  // It could not be read, and the master refuses it.
+  if (!sent->resources) return;  // The task could not be parsed, and the master will refuse it.
   TaskInfo task = *sent;
   HookTask facts = hook_task(framework, owner, task, api::labels_of_task(task));
   NamedValues labels = facts.labels;

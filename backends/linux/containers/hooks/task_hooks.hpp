@@ -1,4 +1,4 @@
-// Task hooks are the places at which a Hook changes a task: in the master and in the agent.
+// These functions let a Hook module change a task, in the master and in the agent.
 #pragma once
 
 #include <string>
@@ -10,11 +10,12 @@
 
 namespace meseta {
 
-// Changes the labels and resources of the tasks in a framework's call.
+// Lets `hook` change the labels and resources of the tasks in a framework's ACCEPT call.
 void decorate_tasks(Hook& hook, FrameworkId framework, const Ref<FrameworkInfo>& info,
                     Accept& call);
 
-// Changes the variables of a task's command, each of the form `NAME=value`.
+// Lets `hook` change the environment variables of a task's command. Each variable has the form
+// `NAME=value`.
 void decorate_environment(Hook& hook, const RunTask& run, std::vector<std::string>& variables);
 
 }  // namespace meseta
