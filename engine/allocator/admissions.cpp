@@ -41,7 +41,8 @@ const Bits& Admissions::refused(std::uint32_t slot, const AgentFacts& facts) {
     const auto& [role, framework] = clients_[client];
     if (!policy_->admits(role, framework, {facts, agent.total})) agent.refused.set(client);
   });
-  if (!any()) agent.refused.clear();  // The policy has failed meanwhile.
+  // If the policy failed in the loop above, all clients are admitted.
+  if (!any()) agent.refused.clear();
   return agent.refused;
 }
 

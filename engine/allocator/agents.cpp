@@ -44,8 +44,8 @@ void Allocator::add_agent(AgentId agent, const Resources& total, Time now,
 void Allocator::prefetch(AgentId agent) const {
   const AgentSlot* const slot = state_->agent_slots.find(agent);
   if (slot == nullptr) return;
-  prefetch_lines(&state_->agents[*slot],
-                 sizeof(State::Agent) - sizeof(Quantities));  // Without `pooled`.
+  // The last field, `pooled`, is not prefetched.
+  prefetch_lines(&state_->agents[*slot], sizeof(State::Agent) - sizeof(Quantities));
 }
 
 void Allocator::prefetch(FrameworkId framework, int step) const {
@@ -72,7 +72,9 @@ void Allocator::remove_agent(AgentId agent, Time now) {
   state.mixed_agents.clear(slot);
   if (state.rations()) {
     state.pool_again(slot);
-    state.candidates.all_freed(now);  // Its reservations are removed, too.
+    // The agent's reservations stop counting for quotas and teams, which may allow offers of other
+    // agents.
+    state.candidates.all_freed(now);
   }
   state.filters.drop_agent(slot);
   state.turns.drop_agent(slot);

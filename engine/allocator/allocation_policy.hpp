@@ -8,8 +8,9 @@
 //
 // Quotas, reservations, filters and constraints apply as they do without a policy.
 //
-// The allocator caches answers, and also asks when it explains a decision. So an answer must depend
-// only on the arguments. After a refusal the policy is not asked again, and the defaults apply.
+// The allocator caches the policy's answers, and also calls the policy when it explains a decision.
+// So an answer must depend only on the arguments. After the policy has returned an error, the
+// allocator stops calling the policy and uses the default behavior.
 #pragma once
 
 #include <array>
@@ -28,13 +29,14 @@
 
 namespace meseta {
 
-// The exact number part / whole / weight.
+// A fraction with the value part / whole / weight. Ratios are compared exactly, without rounding.
 struct Ratio {
   static constexpr std::int64_t kMax = kQuantityMax.milli;
 
-  std::int64_t part = 0;                            // From -kMax to kMax.
-  std::int64_t whole = 1;                           // From 1 to kMax.
-  std::int64_t weight_milli = kWeightMilliDefault;  // As the weight of a role.
+  std::int64_t part = 0;   // The numerator, from -kMax to kMax.
+  std::int64_t whole = 1;  // The denominator, from 1 to kMax.
+  // The weight in thousandths. It has the same bounds as the weight of a role.
+  std::int64_t weight_milli = kWeightMilliDefault;
 
   [[nodiscard]] bool valid() const {
     return -kMax <= part && part <= kMax && 1 <= whole && whole <= kMax &&
@@ -46,8 +48,8 @@ struct Ratio {
   }
 };
 
-// A place in an order. Smaller comes first, and a key counts only if those before it are equal.
-// Each key must be valid().
+// The sort key that a policy gives to a client or an agent. Ranks are compared lexicographically,
+// key by key, and the smaller rank comes first. Each key must be valid().
 struct Rank {
   static constexpr std::size_t kKeys = 4;
 
@@ -61,15 +63,16 @@ struct Rank {
   }
 };
 
-// A role, or a framework in a role. If a role such as `eng` has both frameworks and roles below it,
-// its frameworks together are ranked as the role `eng/.` with the weight 1.
+// The role, or the framework in a role, that a policy is asked to rank. If a role such as `eng` has
+// both frameworks and sub-roles, its frameworks compete with the sub-roles as one group, which is
+// named `eng/.` and has the weight 1.
 struct PolicyClient {
   std::string_view role;
-  const Text* framework = nullptr;  // Its name. Null for a role.
+  const Text* framework = nullptr;  // The framework's name. Null if a role is ranked.
   std::int64_t weight_milli = kWeightMilliDefault;
-  const Quantities& held;     // Offered or in use.
-  const Quantities& cluster;  // The totals that count for shares.
-  Ratio share;                // The dominant share, divided by the weight.
+  const Quantities& held;     // The resources that the client uses or is offered.
+  const Quantities& cluster;  // The cluster's total resources, from which shares are computed.
+  Ratio share;                // The client's dominant share, divided by its weight.
 };
 
 struct PolicyAgent {
@@ -77,15 +80,18 @@ struct PolicyAgent {
   const Quantities& total;
 };
 
-// One task of a demand.
+// The task for which a policy ranks agents. It is one of the waiting tasks in a framework's demand.
 struct PolicyTask {
   const Resources& resources;
-  std::uint32_t cards = 0;  // Its `gpus` are equal parts of so many cards. 0: any cards.
+  // The number of GPU cards over which the task's `gpus` are divided equally. 0 means that the task
+  // asks for no particular number of cards.
+  std::uint32_t cards = 0;
 };
 
 class AllocationPolicy {
  public:
-  // Which functions are called.
+  // Says which functions the policy implements. The allocator calls only the functions whose flag
+  // is true.
   struct Decisions {
     bool rank_client = false;
     bool rank_agent = false;
@@ -99,10 +105,12 @@ class AllocationPolicy {
 
   [[nodiscard]] virtual Decisions decisions() const = 0;
 
-  // If ranks are equal, the least recently served client comes first.
+  // Returns the rank of a role or a framework among its siblings. Among clients with equal ranks,
+  // the least recently served client comes first.
   virtual Result<Rank> rank_client(const PolicyClient& client) { return Rank{{client.share}}; }
 
-  // `task` is null for ordinary offers. Equal ranks keep the order that they have without a policy.
+  // Returns the rank of an agent for placing `task`. `task` is null for offers to frameworks that
+  // have no demand. Agents with equal ranks keep the order that they have without a policy.
   virtual Result<Rank> rank_agent(const PolicyAgent& /*agent*/, const Resources& /*free*/,
                                   const PolicyTask* /*task*/) {
     return Rank{};
@@ -114,7 +122,8 @@ class AllocationPolicy {
   }
 };
 
-// Each allocator, and so each term of a leading master, gets a policy of its own.
+// A factory for allocation policies. Each allocator gets its own policy object, so a master gets a
+// new policy each time it becomes the leader.
 class AllocationPolicyMaker {
  public:
   AllocationPolicyMaker() = default;
@@ -122,7 +131,7 @@ class AllocationPolicyMaker {
   AllocationPolicyMaker& operator=(const AllocationPolicyMaker&) = delete;
   virtual ~AllocationPolicyMaker() = default;
 
-  // Null: the defaults apply.
+  // Returns a new policy, or null if the allocator should use its default behavior.
   [[nodiscard]] virtual std::unique_ptr<AllocationPolicy> make() const = 0;
 };
 

@@ -1,7 +1,8 @@
 // Bits is a set of small numbers, stored as a bit map, with a count and ordered iteration.
 //
-// Operations read only the words between the lowest and the highest number added since the set was
-// empty, and count only changed words. So they are fast for large sets with small differences.
+// Operations read only the 64-bit words between the lowest and the highest number that was added
+// since the set was last cleared. To update the count, they count bits only in the words that
+// change. So operations are fast on large sets that differ little.
 #pragma once
 
 #include <algorithm>
@@ -36,7 +37,8 @@ class Bits {
     if (end_ - begin_ > 1) {
       std::fill(words_.begin() + begin_, words_.begin() + end_, 0);
     } else if (!empty()) {
-      words_[begin_] = 0;  // The most frequent case, which needs no call.
+      // A single word is the most common case, and clearing it directly avoids a function call.
+      words_[begin_] = 0;
     }
     begin_ = end_ = count_ = 0;
   }
@@ -63,7 +65,7 @@ class Bits {
     }
     return *this;
   }
-  // Assigns the numbers that are in `a` and not in `b`.
+  // Replaces the contents of this set by the numbers that are in `a` but not in `b`.
   void assign_difference(const Bits& a, const Bits& b) {
     *this = a;
     *this -= b;
@@ -101,13 +103,14 @@ class Bits {
   [[nodiscard]] std::uint64_t word(std::uint32_t w) const {
     return w < words_.size() ? words_[w] : 0;
   }
-  // Extends the range of used words.
+  // Extends the range of words in use so that it includes the words from `begin` up to, but not
+  // including, `end`.
   [[gnu::noinline]] void cover(std::uint32_t begin, std::uint32_t end) {
     if (end > words_.size()) words_.resize(end);
     begin_ = begin_ == end_ ? begin : std::min(begin_, begin);
     end_ = std::max(end_, end);
   }
-  // Removes these bits, which must be set.
+  // Clears the bits `gone` in word `w`. All these bits must be set.
   void take(std::uint32_t w, std::uint64_t gone) {
     if (gone == 0) return;
     words_[w] &= ~gone;
@@ -115,7 +118,9 @@ class Bits {
   }
 
   std::vector<std::uint64_t> words_;
-  std::uint32_t begin_ = 0;  // The range of words that can have bits. Both are 0 if it is empty.
+  // Only the words from `begin_` up to, but not including, `end_` can have bits set. Both fields
+  // are 0 if that range is empty.
+  std::uint32_t begin_ = 0;
   std::uint32_t end_ = 0;
   std::uint32_t count_ = 0;
 };

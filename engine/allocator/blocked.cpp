@@ -1,11 +1,12 @@
-// Finds the blocked clients, which cannot be offered anything. Their resources do not count for the
-// shares of their roles. See ClientOrder::set_blocked().
+// Finds the blocked clients, which are the clients that cannot be offered anything. The resources
+// of a blocked client do not count for the shares of its roles. See ClientOrder::set_blocked().
 //
-// Each active client that is not blocked has a witness: an agent of which it could get an offer if
-// it came first. While the witness is valid, no search is needed. A blocked client is checked again
-// only with the agents that a run examines, as only these have changed. Agents that wait for a
-// later run do not count yet. A client with a demand is blocked if none of its shapes fits
-// anywhere.
+// For each active client that is not blocked, the allocator remembers a witness: an agent that the
+// client would be offered if the client were first in the order. As long as this is still true of
+// the witness, no search is needed. A blocked client is checked again only against the agents that
+// the current run examines, because only these agents have changed. Agents that wait for a later
+// run are ignored until that run. A client with a demand is blocked if none of its shapes fits on
+// any agent.
 #include <algorithm>
 
 #include "engine/allocator/demand_search.hpp"

@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Scalars only. A template, as the type State is protected.
+// Returns the scalar resources that the clients use. This is a template because the type State is
+// protected and cannot be named here.
 template <class State>
 Quantities used_by(const State& state, std::span<const ClientSlot> clients) {
   Quantities sum = state.volumes.sum(clients, SharedVolumes::Part::Used);

@@ -1,6 +1,7 @@
 // AllocatorBooks is the read-only part of an allocator: totals, shares, quotas and statistics.
 //
-// Reports and comparisons need no more than this, and cannot change the allocator with it.
+// Code that only reports or compares the allocator's state takes this class, so that it cannot
+// change the allocator.
 #pragma once
 
 #include <cstdint>
@@ -24,42 +25,52 @@ class AllocatorBooks {
   AllocatorBooks(const AllocatorBooks&) = delete;
   AllocatorBooks& operator=(const AllocatorBooks&) = delete;
 
-  // The agent must be known.
+  // Returns the total resources of the agent, which must be known.
   [[nodiscard]] const Resources& total(AgentId agent) const;
-  [[nodiscard]] Resources free(
-      AgentId agent) const;  // With the shared volumes that are not in use.
-  // The number of offers and tasks that hold a shared volume of the agent.
+  // Returns the agent's resources that are neither offered nor in use. A shared volume is included
+  // only if no offer or task holds it.
+  [[nodiscard]] Resources free(AgentId agent) const;
+  // Returns the number of offers and tasks that hold this shared volume of the agent.
   [[nodiscard]] std::uint64_t uses(AgentId agent, const Resource& volume) const;
 
-  // The framework must be known. The figures cover all its roles.
+  // The type of a dominant share. The next three functions return figures for all roles of a
+  // framework together. The framework must be known.
   using Share = AllocatorShare;
   [[nodiscard]] Share dominant_share(FrameworkId framework) const;
-  [[nodiscard]] Quantities offered(FrameworkId framework) const;  // Scalars.
-  [[nodiscard]] Quantities used(FrameworkId framework) const;     // Scalars.
-  // The figures for a single role, whether the framework is subscribed in it or not.
+  // Returns the scalar resources that are offered to the framework.
+  [[nodiscard]] Quantities offered(FrameworkId framework) const;
+  // Returns the scalar resources that the framework uses.
+  [[nodiscard]] Quantities used(FrameworkId framework) const;
+  // These functions return a framework's figures in a single role. The framework need not be
+  // subscribed in that role.
   [[nodiscard]] Quantities used(FrameworkId framework, const Text& role) const;
   [[nodiscard]] Quantities offered(FrameworkId framework, const Text& role) const;
   [[nodiscard]] std::uint64_t filters(FrameworkId framework, const Text& role) const;
   [[nodiscard]] bool suppressed(FrameworkId framework, const Text& role) const;
-  // The dominant share of a client that holds this much.
+  // Returns the dominant share that a client would have if it held the resources `held`.
   [[nodiscard]] Share share_of(const Quantities& held) const;
 
   [[nodiscard]] const Quotas& quotas() const;
   [[nodiscard]] const TeamBooks& teams() const;
-  [[nodiscard]] const Quantities& capacity() const;  // The total of all agents.
-  [[nodiscard]] Quantities revocable() const;        // What agents lend in addition to that.
-  // Whether an agent with this total can be added without a sum above kQuantityMax.
+  // Returns the sum of the non-revocable resources of all agents.
+  [[nodiscard]] const Quantities& capacity() const;
+  // Returns the sum of the revocable resources of all agents, which capacity() does not include.
+  [[nodiscard]] Quantities revocable() const;
+  // Returns true if an agent with these total resources can be added without any cluster-wide sum
+  // exceeding kQuantityMax.
   [[nodiscard]] bool admits(const Resources& total) const;
 
-  // Explains why clients get no offers at present. A refusal names the field of the query.
+  // Explains why the queried clients get no offers at present. If the query is invalid, returns an
+  // error that names the invalid field.
   [[nodiscard]] Result<OfferDiagnosis> diagnose(const OfferDiagnosisQuery& query, Time now) const;
   [[deprecated("use diagnose")]] [[nodiscard]] Result<OfferDiagnosis> why(
       const OfferDiagnosisQuery& query, Time now) const {
     return diagnose(query, now);
   }
-  // The same in steps, each of which examines at most `agents_max` agents. The last one returns the
-  // diagnosis, without `blocked`. The allocator can change between steps: an agent counts as it was
-  // in its step.
+  // Computes the result of diagnose() in several calls, each of which examines at most `agents_max`
+  // agents. The last call returns the diagnosis, in which ClientDiagnosis::blocked is not set.
+  // Earlier calls return no value. The allocator may change between calls. Each agent is then
+  // reported as it was during the call that examined it.
   [[nodiscard]] Result<std::optional<OfferDiagnosis>> diagnose_step(
       const OfferDiagnosisQuery& query, Time now, std::size_t agents_max,
       DiagnosisProgress& progress) const;

@@ -14,7 +14,8 @@ Time Candidates::grid_after(Time t) const {
 
 void Candidates::ripen(Time now) {
   if (waiting_.empty() || now < waiting_until_) return;
-  if (ready_.empty()) return std::swap(ready_, waiting_);  // Avoids counting again.
+  // Swapping the sets avoids counting their bits again.
+  if (ready_.empty()) return std::swap(ready_, waiting_);
   ready_ |= waiting_;
   waiting_.clear();
 }
@@ -60,7 +61,9 @@ void Candidates::all_changed(Time now) {
 void Candidates::all_freed(Time now) {
   if (!batch_) return all_from(grid_after(now), now);
   all_from(grid_after(now), now);
-  freed_ |= waiting_;  // Idle agents that are not ready. Freed agents stay freed.
+  // `waiting_` has all idle agents that are not ready. Agents that are already in `freed_` stay
+  // there.
+  freed_ |= waiting_;
 }
 
 void Candidates::all_from(Time grid, Time now) {
@@ -90,7 +93,8 @@ std::optional<Time> Candidates::next(Time now, std::optional<Time> filter_end) c
   if (!ready_.empty()) return now;
   std::optional<Time> next;
   if (!waiting_.empty()) {
-    // Ended filters were handled before, so the next end is not before waiting agents are due.
+    // `filter_end` can be ignored here. Expired filters have already been handled, so no remaining
+    // filter can make a run due before `waiting_until_`.
     next = waiting_until_;
   } else if (filter_end) {
     next = grid_after(*filter_end);

@@ -1,13 +1,16 @@
-// Candidates is the set of agents that the next run examines, and the time of that run.
+// Candidates tracks which agents the next allocation run must examine, and when that run is due.
 //
-// An agent is idle if it has free resources. After a change an idle agent is examined by the next
-// run, or by the first one from the next instant of the grid on. Then it is settled until something
-// changes again.
+// An agent is "idle" if it can be offered and has enough free resources for an offer. After a
+// change, an idle agent is in one of the groups below until a run examines it. After that run the
+// agent is "settled" until something changes again. The "grid" is the multiples of the allocation
+// interval.
 //
-//     ready      all idle agents, after a client was added or revived
-//     freed      a task ended, an offer was rescinded, an agent or a total is new: one run for all
-//     waiting    resources were declined, or a filter ended: until the next instant of the grid,
-//                which is the same for all agents
+//     ready      examined by a run that is due immediately. All idle agents become ready when a
+//                client is added or revived
+//     freed      examined together by the next batched run, because a task ended, an offer was
+//                rescinded, or the agent or its total is new
+//     waiting    examined at the next instant of the grid, which is the same for all agents,
+//                because resources were declined or a filter expired
 #pragma once
 
 #include <optional>
@@ -25,7 +28,7 @@ class Candidates {
   Candidates(Duration interval, std::optional<Duration> batch)
       : interval_(interval), batch_(batch) {}
 
-  // The first grid instant after `t`.
+  // Returns the first multiple of the allocation interval that is later than `t`.
   [[nodiscard]] Time grid_after(Time t) const;
 
   void set_idle(AgentSlot agent, bool idle) {
@@ -38,11 +41,12 @@ class Candidates {
   [[nodiscard]] bool idle(AgentSlot agent) const { return idle_.test(agent); }
   [[nodiscard]] bool none_idle() const { return idle_.empty(); }
 
-  // Whether the agent is idle and does not wait for a later run.
+  // Returns true if the agent has enough free resources for an offer and is not waiting for a later
+  // allocation run.
   [[nodiscard]] bool settled(AgentSlot agent) const {
     return idle_.test(agent) && !waiting_.test(agent) && !freed_.test(agent);
   }
-  // The first idle agent for which `wanted(agent)` is true, or kNoSlot.
+  // Returns the first idle agent for which `wanted(agent)` is true, or kNoSlot if there is none.
   template <class Wanted>
   [[nodiscard]] AgentSlot first_idle(Wanted&& wanted) const {
     return idle_.first_where(wanted).value_or(kNoSlot);
@@ -52,27 +56,35 @@ class Candidates {
     idle_.for_each(visit);
   }
 
-  // Whether an agent waits for a later run.
+  // Returns true if any agent is waiting for a later allocation run.
   [[nodiscard]] bool any_later() const { return !freed_.empty() || !waiting_.empty(); }
 
-  // These report changes on an agent. They have no effect unless it is idle.
+  // These functions schedule an idle agent to be examined by an allocation run, and ignore other
+  // agents. ready() schedules the agent immediately, and from() at the time `grid`. changed() and
+  // freed() schedule it for the next batched run. If batching is off, changed() schedules it
+  // immediately and freed() at the next multiple of the interval. all() is ready() for all idle
+  // agents.
   void ready(AgentSlot agent);
   void changed(AgentSlot agent, Time now);
   void freed(AgentSlot agent, Time now);
   void from(AgentSlot agent, Time grid, Time now);
   void all();
-  // The same for all idle agents, needed when offers depend on the free resources of other agents.
+  // These functions are changed(), freed() and from() for all idle agents. They are needed when the
+  // offers of one agent depend on the free resources of other agents, as with quotas.
   void all_changed(Time now);
   void all_freed(Time now);
   void all_from(Time grid, Time now);
 
-  // The time of the next run, given the end of the next filter.
+  // Returns the time of the next allocation run, or no value if no run is needed. `filter_end` is
+  // the time at which the next filter expires.
   [[nodiscard]] std::optional<Time> next(Time now, std::optional<Time> filter_end) const;
 
-  // The time of the run that examines this agent, as things are. None if nothing has changed on it.
+  // Returns the time of the next allocation run that will examine this agent. Returns no value if
+  // the agent is not scheduled because nothing has changed on it.
   [[nodiscard]] std::optional<Time> due(AgentSlot agent, Time now) const;
 
-  // Moves the agents to examine now to `agents`, in the order of slots.
+  // Appends the agents that a run at `now` must examine to `agents`, ordered by slot, and removes
+  // them from the schedule.
   void take(Time now, std::vector<AgentSlot>& agents);
 
  private:
@@ -83,10 +95,14 @@ class Candidates {
   Duration interval_;
   std::optional<Duration> batch_;
   Bits idle_;
-  Bits ready_;       // A part of idle_.
-  Bits freed_;       // A part of idle_. Waits for batch_from_, or like waiting_ without batches.
-  Bits waiting_;     // A part of idle_ without ready_. Waits for waiting_until_.
-  Time batch_from_;  // A batch after the last run for freed agents.
+  Bits ready_;  // The idle agents that a run must examine immediately.
+  // The idle agents that wait for the batched run at `batch_from_`. Always empty if batching is
+  // off, because `waiting_` is used instead.
+  Bits freed_;
+  Bits waiting_;  // The idle agents that wait until `waiting_until_`. None of them is in `ready_`.
+  // The earliest time of the next run for `freed_` agents: one batch duration after the previous
+  // such run.
+  Time batch_from_;
   Time waiting_until_;
 };
 

@@ -8,7 +8,8 @@
 
 namespace meseta {
 
-// A shape is usually at the same place as in the last demand.
+// Tries the index `guess` first, because a shape usually has the same index as in the previous
+// demand.
 ShapeEntry* ClientDemand::find(const Text& name, std::size_t guess) {
   if (guess < shapes_.size() && shapes_[guess].shape->name == name) return &shapes_[guess];
   if (guess == 0 && shapes_.size() <= 1) return nullptr;

@@ -1,11 +1,13 @@
-// ClientDemand is the demand of one client, with the copies that it has in open offers.
+// ClientDemand holds the demand of one client, and counts the copies of each shape that are in the
+// client's outstanding offers.
 //
-// Of each shape, `count - offered` copies are wanted. Open offers are counted by the shape's name
-// even while no demand has it, as a later one may. All open offers together have at most kOpenMax
-// copies, which bounds the time of a run and the size of its message.
+// For each shape, the client wants `count - offered` more copies. Offered copies are counted by the
+// shape's name even while the current demand has no such shape, because a later demand may have the
+// shape again. All outstanding offers of a client together have at most kOpenMax copies, which
+// limits the duration of an allocation run and the size of the resulting message.
 //
-// A shape is stuck after a search has found no agent for it. It stays so until an agent changes, so
-// a demand that fits nowhere is not searched for in each run.
+// A shape becomes "stuck" when a search finds no agent for it. The shape stays stuck until an agent
+// changes. This keeps each run from searching again for a shape that fits nowhere.
 #pragma once
 
 #include <algorithm>
@@ -25,18 +27,24 @@ namespace meseta {
 struct ShapeEntry {
   enum class Stuck : std::uint8_t {
     No,
-    NoRoom,    // Only a change of an agent can help.
-    HeldBack,  // An agent has room, but a limit, a filter or a turn holds.
+    NoRoom,  // No agent has enough free capacity, so only a change on an agent can help.
+    // An agent may have enough free capacity, but a limit, a filter or a recent partial offer
+    // (turns.hpp) prevents the offer.
+    HeldBack,
   };
 
   Ref<DemandShape> shape;
-  std::shared_ptr<ConstraintFilter> constraints;  // Null if there are none.
+  // The shape's compiled constraints. Null if the shape has none.
+  std::shared_ptr<ConstraintFilter> constraints;
   std::uint32_t count = 0;
   std::uint32_t offered = 0;
   Stuck stuck = Stuck::No;
-  std::vector<AgentSlot> agents;  // During a run: the agents that get copies next, the last first.
-  Priority priority = 0;          // The effective one.
-  std::uint32_t place = 0;        // In the demand.
+  // During an allocation run, the agents on which the next copies will be offered. The last element
+  // is used first.
+  std::vector<AgentSlot> agents;
+  // The shape's effective priority, which also depends on its framework and its role.
+  Priority priority = 0;
+  std::uint32_t place = 0;  // The shape's index in the demand as the framework sent it.
 
   [[nodiscard]] std::uint32_t wanted() const { return count > offered ? count - offered : 0; }
 };
@@ -45,14 +53,16 @@ class ClientDemand {
  public:
   static constexpr std::uint32_t kOpenMax = 100'000;
 
-  // A refusal changes nothing.
+  // Replaces the demand. If a constraint is invalid, returns an error and leaves the old demand
+  // unchanged.
   [[nodiscard]] Result<void> set(const RoleDemand& demand, TextMatchers& matchers);
   void clear();
-  // Orders the shapes by priority. Returns true if any has another than 0.
+  // Computes the effective priority of each shape and sorts the shapes, highest priority first.
+  // Returns true if any shape has a priority other than 0.
   bool rank(const RolePriorities& role, std::optional<Priority> framework);
 
   [[nodiscard]] bool wants() const { return wanted_ > 0 && open_ < kOpenMax; }
-  // The copies of the shape that can be offered now.
+  // Returns how many more copies of the shape can be offered at present.
   [[nodiscard]] std::uint32_t due(const ShapeEntry& shape) const {
     return std::min(shape.wanted(), kOpenMax - open_);
   }
@@ -60,24 +70,34 @@ class ClientDemand {
   [[nodiscard]] std::uint32_t offer_copies_max() const { return offer_copies_max_; }
   [[nodiscard]] std::vector<ShapeEntry>& shapes() { return shapes_; }
 
-  // The first shape that is wanted and not stuck. Null if there is none.
+  // Returns the first shape that needs more copies and is not marked as stuck, or null if there is
+  // none.
   [[nodiscard]] ShapeEntry* next();
-  void loosen(ShapeEntry& shape);  // It is no longer stuck.
+  // Marks the shape as not stuck, so that the allocator searches an agent for it again.
+  void loosen(ShapeEntry& shape);
 
-  void offer(ShapeEntry& shape, std::uint32_t copies);  // They must be due.
+  // Records that `copies` copies of the shape are offered. `copies` must not exceed due(shape).
+  void offer(ShapeEntry& shape, std::uint32_t copies);
   void settle(const SettledCopies& copies);
 
-  // Null if there is no such shape. `guess` is its likely index.
+  // Returns the shape with this name, or null if there is none. `guess` is the index in shapes()
+  // that is tried first.
   [[nodiscard]] ShapeEntry* find(const Text& name, std::size_t guess);
 
  private:
   std::vector<ShapeEntry> shapes_;
-  std::vector<ShapeEntry> next_shapes_;   // Kept to reuse its memory.
-  Lookup<Text, std::uint32_t> places_;    // Of `shapes_`, by name. Empty until it is needed.
-  Lookup<Text, std::uint32_t> unlisted_;  // Offered copies of shapes that `shapes_` lacks.
-  std::uint64_t wanted_ = 0;              // The sum over all shapes.
-  std::uint32_t open_ = 0;                // The offered copies of all shapes, listed or not.
-  std::size_t next_ = 0;                  // Shapes before it are stuck or not wanted.
+  // Scratch space for set(). It is a member so that its memory is reused.
+  std::vector<ShapeEntry> next_shapes_;
+  // Maps a shape's name to its index in `shapes_`. Empty until find() needs it.
+  Lookup<Text, std::uint32_t> places_;
+  // The number of offered copies, by name, for shapes that are not in the current demand.
+  Lookup<Text, std::uint32_t> unlisted_;
+  std::uint64_t wanted_ = 0;  // The sum of ShapeEntry::wanted() over all shapes.
+  // The number of copies in outstanding offers, including the copies in `unlisted_`.
+  std::uint32_t open_ = 0;
+  // The index in `shapes_` at which next() starts. All earlier shapes are stuck or need no more
+  // copies.
+  std::size_t next_ = 0;
   PreferredPlacement placement_ = PreferredPlacement::Pack;
   std::uint32_t offer_copies_max_ = 0;
 };

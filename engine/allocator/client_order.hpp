@@ -1,8 +1,8 @@
 // ClientOrder is the interface of the policies that decide which client gets the next grant.
 //
-// A client is a framework in a role, and roles form a tree. The owner reports the clients, their
-// resources and the totals. The order returns the first of the clients that the owner asks about.
-// The policies:
+// A client is a framework in one role, and roles form a tree. The allocator reports the clients,
+// their resources and the cluster's totals to the order. It then passes a set of clients and asks
+// which of them comes first. There are two implementations:
 //
 //     drf     fair_order.hpp      by dominant shares
 //     random  random_order.hpp    at random, by weight; for comparison with drf
@@ -29,9 +29,12 @@ class PolicyInForce;
 
 struct ClientOrderOptions {
   std::vector<RoleWeight> weights;
-  std::vector<ResourceName> excluded_names;  // Resources that do not count for shares.
-  std::uint64_t seed = 0;                    // The seed of random choices.
-  PolicyInForce* ranks = nullptr;  // If set, `drf` orders by its ranks instead of by shares.
+  // The resources that are ignored when shares are computed.
+  std::vector<ResourceName> excluded_names;
+  std::uint64_t seed = 0;  // The seed for the random choices of the `random` order.
+  // If this is a module's policy that ranks clients, the `drf` order sorts by those ranks instead
+  // of by shares.
+  PolicyInForce* ranks = nullptr;
 };
 
 class ClientOrder {
@@ -41,27 +44,35 @@ class ClientOrder {
   ClientOrder& operator=(const ClientOrder&) = delete;
   virtual ~ClientOrder() = default;
 
-  // A new client is neither active nor blocked.
+  // Adds a client. A new client is neither active nor blocked.
   virtual void add(ClientSlot client, const Text& role, const Text& name,
                    FrameworkId framework) = 0;
-  virtual void remove(ClientSlot client) = 0;  // CHECKs that it holds nothing.
-  // The name that a policy sees from now on. Ties still go by the first name.
+  // Removes a client. CHECKs that the client holds no resources.
+  virtual void remove(ClientSlot client) = 0;
+  // Changes the framework name that a module's policy sees for this client. Ties between clients
+  // are still broken by the name that was passed to add().
   virtual void rename(ClientSlot /*client*/, const Text& /*name*/) {}
   virtual void set_active(ClientSlot client, bool active) = 0;
 
-  // A blocked client can get no more resources, as the owner has found. It need not be active.
-  // It must hold no shared volume during the call: SharedVolumes::set_blocked() sees to that.
+  // Marks a client as blocked, which means that the allocator cannot offer it any more resources.
+  // The client need not be active. It must hold no shared volume during the call, which
+  // SharedVolumes::set_blocked() ensures.
   virtual void set_blocked(ClientSlot client, bool blocked) = 0;
   [[nodiscard]] virtual bool blocked(ClientSlot client) const = 0;
-  // Whether blocking an active client could change the order. O(1).
+  // Returns true if marking an active client as blocked could change the order. Takes constant
+  // time.
   [[nodiscard]] virtual bool contested() const = 0;
 
-  // Resources of a client. Only grant() changes the time of its latest grant.
+  // grant() and charge() add to the resources that a client holds, and discharge() subtracts from
+  // them. Only grant() also counts as the client's latest grant, which breaks ties between equal
+  // shares.
   virtual void grant(ClientSlot client, const Quantities& scalars) = 0;
   virtual void charge(ClientSlot client, const Quantities& scalars) = 0;
   virtual void discharge(ClientSlot client, const Quantities& scalars) = 0;
-  // A shared volume, by a number that the owner assigns. It counts for each client that holds it,
-  // and once for each role above them. A client can hold it once.
+  // These functions add a shared volume to a client's resources, or remove it. The caller
+  // identifies the volume by a number of its choice. The volume counts for each client that holds
+  // it, but only once for each role above these clients. A volume must not be charged to the same
+  // client twice.
   virtual void charge_shared(ClientSlot client, std::uint32_t volume,
                              const Quantities& scalars) = 0;
   virtual void discharge_shared(ClientSlot client, std::uint32_t volume,
@@ -72,22 +83,23 @@ class ClientOrder {
   virtual void set_weight(const Text& role, std::int64_t weight_milli) = 0;
   [[nodiscard]] virtual DominantShare dominant(const Quantities& held) = 0;
 
-  // A number for the role of the client.
+  // Returns a number that identifies the client's role. All clients in a role have the same number.
   [[nodiscard]] virtual std::uint32_t role_of(ClientSlot client) const = 0;
 
-  // Call begin_run() before each run, and refresh() before each grant in it.
+  // Call begin_run() before each allocation run, and refresh() before each grant of the run.
   virtual void begin_run() = 0;
   virtual void refresh() = 0;
 
-  // Whether the order is random, so that it cannot be predicted.
+  // Returns true if the order is random and therefore cannot be predicted.
   [[nodiscard]] virtual bool by_lot() const { return false; }
 
-  // Valid after refresh(). All clients in `eligible` must be active. Returns kNoSlot if it is
-  // empty.
+  // Returns the client in `eligible` that comes first, or kNoSlot if `eligible` is empty. refresh()
+  // must have been called, and all clients in `eligible` must be active.
   [[nodiscard]] virtual ClientSlot first_of(const Bits& eligible) = 0;
 
-  // Calls `take(client)` for the clients in `eligible`, in order, until it returns true. Returns
-  // this client. `take` must change neither the order nor `eligible`.
+  // Calls `take(client)` for the clients in `eligible`, in order, until a call returns true.
+  // Returns the client of that call, or kNoSlot if no call returns true. `take` must change neither
+  // the order nor `eligible`.
   template <class Take>
   ClientSlot first_where(const Bits& eligible, Take&& take) {
     return first_taken(eligible, Taker(take));
@@ -97,7 +109,8 @@ class ClientOrder {
   virtual ClientSlot first_taken(const Bits& eligible, Taker take) = 0;
 };
 
-// Creates the order for a policy name. Refuses unknown names.
+// Creates the client order named by `policy`, which is `drf` or `random`. Returns an error for any
+// other name.
 [[nodiscard]] Result<std::unique_ptr<ClientOrder>> make_client_order(std::string_view policy,
                                                                      ClientOrderOptions options);
 

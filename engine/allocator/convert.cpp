@@ -1,4 +1,4 @@
-// Operations that change reservations and volumes in offered resources.
+// Implements Allocator::convert(), which changes reservations and volumes in offered resources.
 #include "engine/allocator/state.hpp"
 #include "engine/resources/bare.hpp"
 
@@ -6,7 +6,8 @@ namespace meseta {
 
 namespace {
 
-// Whether quotas count a part of the resources for another role.
+// Returns true if some of the resources are reserved for a role other than `role`, and so count for
+// that other role's quota.
 bool concerns_others(const Resources& resources, const Text& role) {
   bool found = false;
   resources.for_each([&](const Resource& resource) {
@@ -15,7 +16,7 @@ bool concerns_others(const Resources& resources, const Text& role) {
   return found;
 }
 
-// Each shared volume with one use.
+// Returns `resources` with the use count of each shared volume set to 1.
 Resources once(const Resources& resources) {
   if (resources.shared().empty()) return resources;
   Resources result = resources.non_shared();
@@ -30,7 +31,8 @@ Resources once(const Resources& resources) {
 
 }  // namespace
 
-// The scalars without shared volumes, as the client order and the statistics count them.
+// Replaces `from` by `to` in the amounts that are offered to the client and that count for its
+// share. Both arguments are scalars without shared volumes.
 void Allocator::State::convert_held(ClientSlot client, const Quantities& from,
                                     const Quantities& to) {
   CHECK(clients[client].offered.contains(from));
@@ -41,7 +43,8 @@ void Allocator::State::convert_held(ClientSlot client, const Quantities& from,
   order->charge(client, to);
 }
 
-// CHECKs that no other client and no task holds the volumes.
+// Replaces the shared volumes in `from` by the shared volumes in `to`. CHECKs that no other offer
+// and no task holds a volume in `from`.
 void Allocator::State::convert_shared(const Holder& holder, const Resources& from,
                                       const Resources& to) {
   Agent& agent = agents[holder.agent];

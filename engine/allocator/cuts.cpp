@@ -1,6 +1,7 @@
-// Cuts offers to quota limits, to the resources that guarantees of other roles leave, and to
-// `max_offer`. These cut only ordinary resources, see Resource::ordinary(). The limit of a team
-// also cuts revocable resources, and those that others have reserved.
+// Reduces offers so that they stay within quota limits and `max_offer`, and leave enough free for
+// the guarantees of other roles. These reductions apply only to unreserved, non-revocable resources
+// (see Resource::ordinary()). The limit of a team also applies to revocable resources, and to
+// resources that someone outside the team has reserved.
 #include <algorithm>
 #include <utility>
 
@@ -11,7 +12,7 @@ namespace meseta {
 
 namespace {
 
-// The non-revocable part of a total with these scalars.
+// Returns the non-revocable scalars of `total`. `scalars` must be `total.scalars()`.
 Quantities non_revocable(const Resources& total, Quantities scalars) {
   for_each_listed(total, [&](const Resource& resource) {
     if (resource.revocable) scalars.subtract(resource.name, resource.scalar);
@@ -62,8 +63,9 @@ void Allocator::State::find_unsatisfied() {
   });
 }
 
-// During a run it only gets smaller, as a grant lowers the pool by at least the amount by which it
-// lowers the unsatisfied guarantees.
+// Returns the largest amounts of unreserved, non-revocable resources that the client may be
+// offered. The result can only decrease during an allocation run, because a grant reduces the free
+// resources in `pool` by at least as much as it reduces the unsatisfied guarantees.
 Limits Allocator::State::offer_limit(ClientSlot client) const {
   const RoleSlot role = clients[client].quota;
   Limits most = quotas.room(role);
@@ -88,8 +90,9 @@ bool Allocator::State::within_reach(ClientSlot client, const Limits& most) const
          });
 }
 
-// The offer of the agent to the client, if there is one. No filter of the client covers all free
-// resources that it can use.
+// Returns the resources of the agent that can be offered to the client, or no value if no offer is
+// possible. The caller must have checked that none of the client's filters covers all the free
+// resources that the client can use.
 std::optional<Resources> Allocator::State::offer(AgentSlot slot, ClientSlot client) {
   const Agent& agent = agents[slot];
   const Resources& all = agent.mixed ? role_offer(agent, client).resources : agent.free;
@@ -108,7 +111,8 @@ std::optional<Resources> Allocator::State::offer(AgentSlot slot, ClientSlot clie
   return std::nullopt;
 }
 
-// The same, but only if the offer helps to satisfy a guarantee.
+// Returns the result of offer() if that offer helps to satisfy a quota guarantee of the client's
+// role or of a role above it. Otherwise returns no value.
 std::optional<Resources> Allocator::State::owed_offer(AgentSlot slot, ClientSlot client) {
   const Quantities owed = quotas.unsatisfied(clients[client].quota);
   if (owed.empty()) {
@@ -132,7 +136,9 @@ Result<void> Allocator::set_quotas(const std::vector<QuotaConfig>& configs, bool
   return done;
 }
 
-// The client order counts shared volumes but not holds. Teams count holds but not shared volumes.
+// Enrolls the client in its teams, with the resources that it has. The amounts in the client order
+// must be adjusted for this: teams do not count shared volumes, but they do count the resources
+// that preemption holds for the client.
 void Allocator::State::enroll_in_teams(ClientSlot client) {
   Quantities held = order->held(client) - volumes.sum({&client, 1});
   for (const auto& [agent, of_agent] : holds.by_agent) {

@@ -1,11 +1,14 @@
-// Serves the clients with a demand. This is the first part of a run.
+// Makes grants to the clients that have a demand. An allocation run does this before it makes other
+// offers.
 //
-// The first of them in the order of clients chooses an agent. If a client without a demand comes
-// before it and takes that agent, that one is served instead, and the first chooses again. So each
-// grant goes to the first of all clients that want the agent, as in the rest of the run.
+// Among the clients with a demand, the client that is first in the fair order chooses an agent. If
+// a client without a demand is even earlier in the order and can take that agent, it gets the agent
+// instead, and the client with the demand chooses again. So each grant goes to the first of all
+// clients that want the agent, as in the rest of the run.
 //
-// Priorities come before that order within a role. With preemption they do so among roles, too:
-// what a lower priority got would only be taken from it again. Guarantees still come first.
+// Within a role, priorities take precedence over the fair order. If preemption is enabled, they
+// also take precedence between roles, because resources that a lower priority got would only be
+// preempted again. Quota guarantees take precedence over both.
 #include <algorithm>
 #include <utility>
 
@@ -21,7 +24,8 @@ Result<void> Allocator::set_demand(FrameworkId framework, const RoleDemand& dema
   const ClientSlot client = state.client_slot(framework, demand.role);
   CHECK(state.clients[client].subscribed);
   TRY(state.demands.of(client).set(demand, matchers));
-  // New shapes have the priority 0, and in most clusters nothing gives them another.
+  // New shapes start with the priority 0. In most clusters nothing sets another priority, so
+  // ranking the shapes can be skipped.
   const ClientEntry& record = state.clients[client];
   bool ranked = !state.demands.ranked.empty() || state.quotas.covered(record.quota) ||
                 state.frameworks[record.framework].priority.has_value();
@@ -46,8 +50,9 @@ void Allocator::settle(FrameworkId framework, const Text& role, const SettledCop
   if (state.demands.hungry.test(client) && demand.next() != nullptr) state.demands.due.set(client);
 }
 
-// Stuck shapes are searched for again if a change may have helped them. Agents that wait for a
-// later run count, too: else a client with a new demand would take them out of turn.
+// Clears the stuck mark of each shape that a change may have helped, so that this run searches an
+// agent for the shape again. Agents that wait for a later run count as changed, too. Otherwise a
+// client with a new demand could take these agents before the clients that are ahead of it.
 void Allocator::State::loosen_shapes() {
   const std::vector<AgentSlot>& changed = demands.changed.all();
   const bool any_due = !notes.visiting.empty() || candidates.any_later();
@@ -69,7 +74,8 @@ void Allocator::State::loosen_shapes() {
   demands.changed.clear();
 }
 
-// Makes one grant, or finds that a shape is stuck. `owed`: the client was chosen for a guarantee.
+// Serves the client's next shape: makes at most one grant, or marks the shape as stuck if no agent
+// is found. `owed` is true if the client was chosen because it has an unsatisfied quota guarantee.
 void Allocator::State::serve(ClientSlot client, bool owed, std::vector<Grant>& grants) {
   ClientDemand& demand = demands.of(client);
   ShapeEntry* const shape = demand.next();
@@ -95,7 +101,8 @@ void Allocator::State::serve(ClientSlot client, bool owed, std::vector<Grant>& g
     }
     const Bits& takers = options.preemption ? equals : all;
     if (!takers.empty() && grant_part(slot, takers, {client, owed}, grants)) {
-      // The rest of the agent may still have room.
+      // Another client got the agent or a part of it. A copy may still fit into the rest, so the
+      // agent stays on the shape's list.
       if (demand.placement() == PreferredPlacement::Spread) shape->agents.push_back(slot);
       return finish(slot);
     }
@@ -121,7 +128,9 @@ void Allocator::State::rank_shapes(ClientSlot client) {
   any ? demands.ranked.set(client) : demands.ranked.clear(client);
 }
 
-// The turn of a client goes to the first client with the highest priority.
+// Returns the client to serve next. This is `first`, unless a client in `among` has a next shape
+// with a higher priority. In that case it is the first of the clients with the highest priority.
+// Without preemption, only clients in the same role as `first` are considered.
 ClientSlot Allocator::State::most_urgent(ClientSlot first, const Bits& among) {
   const ShapeEntry* const own = demands.of(first).next();
   if (own == nullptr) return first;
@@ -147,7 +156,9 @@ void Allocator::State::serve_demands(std::vector<Grant>& grants) {
     const ClientSlot first = order->first_of(among);
     serve(demands.ranked.empty() ? first : most_urgent(first, among), owed, grants);
   }
-  demands.due.clear();  // Forgets its range of words.
+  // The set is already empty. clear() resets the range of words that later operations on the set
+  // must read.
+  demands.due.clear();
   notes.ranked.clear();
   notes.granted.clear();
 }

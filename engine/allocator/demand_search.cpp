@@ -9,15 +9,18 @@
 
 namespace meseta {
 
-// A search that has passed over more agents is not repeated for each offer.
+// If a search rejects more agents than this, it is too slow to repeat for each offer. The search
+// then lists agents for all wanted copies at once.
 constexpr std::uint32_t kPassedOverMax = 64;
-// The index gives agents in no order of memory, so each is loaded so many turns before its rank.
+// The index returns agents in no particular memory order. So each agent's data is prefetched this
+// many iterations before the agent is ranked.
 constexpr std::size_t kRankedAhead = 4;
 
 namespace {
 
-// Whether the amounts and the cards are enough. False also for shapes that only copy_of() can
-// judge, which takes many times as long.
+// A fast test that returns true if `free` has enough amounts and GPU cards for one copy of the
+// shape. It also returns false for complex shapes, such as shapes with ports. Only copy_of() can
+// decide these, and it is many times slower.
 bool plainly_fits(const DemandShape& shape, const Resources& free) {
   const Resources& wanted = shape.resources;
   if (shape.ports > 0 || !wanted.simple()) return false;
@@ -68,7 +71,8 @@ void Allocator::DemandSearch::update_index() {
   demands.outdated.clear();
 }
 
-// The free resources that the shape may use. Null if it may not use the agent.
+// Returns the agent's free resources that the client can use for the shape, or null if the shape
+// cannot be offered on the agent.
 const Resources* Allocator::DemandSearch::usable(AgentSlot slot, const ShapeEntry& shape) {
   if (!state_.candidates.idle(slot)) return nullptr;
   if (!state_.exclusions.none() && state_.exclusions.excluded(slot).test(client_)) return nullptr;
@@ -142,7 +146,9 @@ bool Allocator::DemandSearch::passes(const Offer& offer) {
   return !held;
 }
 
-// Whether the agent is worth a rank. Its offer is made only if something could hold it back.
+// Returns true if the shape can be offered on the agent, so that the agent needs a rank. To save
+// time, the actual offer is computed only if a limit, a filter or a similar obstacle might prevent
+// it, or if the shape does not plainly fit.
 bool Allocator::DemandSearch::may_pass(AgentSlot agent, const ShapeEntry& shape) {
   if (!limits_ && !state_.agents[agent].mixed && !state_.turns.any(agent) &&
       !state_.filters.any_of(client_)) {
@@ -153,11 +159,13 @@ bool Allocator::DemandSearch::may_pass(AgentSlot agent, const ShapeEntry& shape)
   return passes(on(agent, shape));
 }
 
-// Calls `take(agent)` for the agents that may have room, until it returns true.
+// Calls `take(agent)` for each agent that may have enough free capacity for the shape, until a call
+// returns true.
 template <class Take>
 void Allocator::DemandSearch::search_agents(const ShapeEntry& shape, Take&& take) {
   const Resources& needed = shape.shape->resources;
-  // Beyond the limits only reservations can help, and most clusters have none.
+  // If the shape exceeds the client's limits, only reserved or revocable resources can help, and
+  // most clusters have none.
   const bool limited = limits_ && limits_->cap(needed.ordinary()) != needed.ordinary();
   held_back_ = held_back_ || limited;
   if (limited && state_.mixed_agents.empty()) return;
@@ -176,7 +184,7 @@ void Allocator::DemandSearch::search_agents(const ShapeEntry& shape, Take&& take
   }
 }
 
-// Calls `take(offer)` for the agents that pass, until it returns true.
+// Calls `take(offer)` for each agent on which the shape can be offered, until a call returns true.
 template <class Take>
 void Allocator::DemandSearch::search(const ShapeEntry& shape, Take&& take) {
   passed_over_ = 0;
@@ -188,7 +196,9 @@ void Allocator::DemandSearch::search(const ShapeEntry& shape, Take&& take) {
   });
 }
 
-// Lists agents for all copies that are due. If packing finds the first quickly, that is the offer.
+// Searches agents for the shape. If the demand prefers packing and the first agent is found
+// quickly, returns the offer on that agent. Otherwise returns no value, and fills `shape.agents`
+// with agents for all the copies that can be offered.
 std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::find_agents(
     ShapeEntry& shape) {
   std::optional<Offer> first;
@@ -205,7 +215,9 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::find_agen
   return first;
 }
 
-// Spreading gives each listed agent an equal part. Packing stays with one until it is full.
+// Returns an offer on the next usable agent in `shape.agents`, or no value if no agent is left.
+// With spreading, each listed agent gets an equal share of the copies. With packing, one agent gets
+// copies until it is full.
 std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next_listed(
     ShapeEntry& shape) {
   for (std::vector<AgentSlot>& agents = shape.agents; !agents.empty(); agents.pop_back()) {
@@ -225,7 +237,9 @@ Rank Allocator::DemandSearch::rank_for(const ShapeEntry& shape, AgentSlot agent,
   return state_.rank_of(agent, free, &task);
 }
 
-// Of equal ranks, packing prefers the agent of the latest grant, and spreading all others.
+// Ranks the agent and adds it to the heap. `granted` is true if the agent has just received a
+// grant. Among agents with equal ranks, packing prefers the agent with the latest grant, and
+// spreading puts that agent last.
 void Allocator::DemandSearch::add_ranked(RankedAgents& ranked, const ShapeEntry& shape,
                                          AgentSlot agent, bool granted) {
   const Resources& free = state_.agents[agent].free;
@@ -234,7 +248,8 @@ void Allocator::DemandSearch::add_ranked(RankedAgents& ranked, const ShapeEntry&
                agent, free});
 }
 
-// The first agent gets copies for as long as it would stay the first.
+// Returns an offer on the best-ranked agent in the heap, or no value if the heap has no usable
+// agent. The offer gets further copies only as long as that agent would keep the best rank.
 std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::first_ranked(
     RankedAgents& ranked, const ShapeEntry& shape) {
   const auto current = [&](const RankedAgents::Entry& entry) {
@@ -251,7 +266,9 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::first_ran
       most = std::move(fewer);
     }
   }
-  ranked.push(std::move(best));  // Another client may come first for the agent.
+  // The agent stays in the heap, because another client may get the agent before this offer is
+  // granted.
+  ranked.push(std::move(best));
   return most;
 }
 
@@ -268,14 +285,16 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::best_rank
     }
     if (auto offer = first_ranked(ranked, shape)) return offer;
   }
-  // Also if no entry is left, as only a whole search tells why the shape is stuck.
+  // Search all agents. This is also done when the heap has run empty, because only a full search
+  // shows why the shape is stuck.
   ranked.grants_seen = granted.size();
   std::vector<AgentSlot> agents;
   search_agents(shape, [&](AgentSlot agent) {
     agents.push_back(agent);
     return false;
   });
-  ranked.reserve(agents.size() + 1);  // Entries are large. The first grant adds one.
+  // Entries are large, so avoid reallocations. The first grant adds one more entry.
+  ranked.reserve(agents.size() + 1);
   for (std::size_t i = 0; i < agents.size(); ++i) {
     if (i + kRankedAhead < agents.size()) {
       prefetch_lines(&state_.agents[agents[i + kRankedAhead]], sizeof(AgentEntry));
@@ -290,7 +309,8 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next(Shap
   held_back_ = false;
   std::optional<Offer> found;
   if (state_.policy.decisions().rank_agent) found = best_ranked(shape);
-  if (!state_.policy.decisions().rank_agent) {  // Also if the policy has just failed.
+  // This condition also becomes true if the policy has just failed in best_ranked().
+  if (!state_.policy.decisions().rank_agent) {
     found = next_listed(shape);
     if (!found) found = find_agents(shape);
     if (!found) found = next_listed(shape);

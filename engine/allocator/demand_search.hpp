@@ -1,9 +1,11 @@
-// DemandSearch is the search for an agent on which a client can be offered copies of a shape.
+// DemandSearch finds an agent on which a client can be offered copies of a shape.
 //
-// An agent has room if the client is not excluded from it, the shape's constraints hold, and a copy
-// fits into the free resources that the client can use. Quotas and the maximum offer size limit the
-// copies. An offer is held back by a turn, or by a filter with at least its amounts. Ports and
-// cards count by their number, as they change from one offer to the next.
+// A shape fits on an agent if the client is not excluded from the agent, the agent meets the
+// shape's constraints, and one copy fits into the free resources that the client can use. Quotas
+// and the maximum offer size limit the number of copies. An offer is withheld if the client was
+// recently offered a part of the agent (turns.hpp), or has a filter with at least the offer's
+// amounts. For that comparison only the number of ports and GPU cards matters, because the specific
+// ports and cards differ from one offer to the next.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +15,8 @@
 
 namespace meseta {
 
-// Null unless the shape asks for one host and nothing else.
+// Returns the hostname that the shape requires, if this is the shape's only constraint. Otherwise
+// returns null.
 [[nodiscard]] const Text* only_hostname_of(const DemandShape& shape);
 
 class AllocatorBooks::DemandSearch {
@@ -21,24 +24,31 @@ class AllocatorBooks::DemandSearch {
   struct Offer {
     AgentSlot agent = kNoSlot;
     Resources resources;
-    std::uint32_t copies = 0;  // 0: no room, or the limits allow none.
-    bool capped = false;       // By the maximum offer size.
+    // The number of copies of the shape in the offer. 0 if no copy fits or the limits allow none.
+    std::uint32_t copies = 0;
+    bool capped = false;  // True if the maximum offer size reduced the number of copies.
   };
 
   DemandSearch(State& state, ClientSlot client);
 
-  // The next offer of a wanted shape. Without one the shape is stuck.
+  // Returns the next offer for a shape that needs more copies. If there is no such offer, marks the
+  // shape as stuck and returns no value.
   [[nodiscard]] std::optional<Offer> next(ShapeEntry& shape);
-  // Whether next() would have an offer for some shape. Turns are ignored.
+  // Returns true if next() would find an offer for at least one of the client's shapes. Waiting
+  // periods after partial offers (turns.hpp) are ignored.
   [[nodiscard]] bool fits_somewhere();
-  // The same for one shape. Filters are ignored, too.
+  // Returns true if a copy of the shape fits on some agent and is within the client's limits.
+  // Filters and waiting periods after partial offers (turns.hpp) are ignored.
   [[nodiscard]] bool has_room_within_limits(const ShapeEntry& shape);
 
-  // Whether a copy fits on the agent, whatever the limits are.
+  // Returns true if a copy of the shape fits on the agent. Quota limits and other limits are
+  // ignored.
   [[nodiscard]] bool has_room(AgentSlot agent, const ShapeEntry& shape);
-  // The offer that the agent would be chosen for, whatever holds it back.
+  // Returns the offer that the client would get for the shape on this agent. Filters and waiting
+  // periods after partial offers (turns.hpp) are ignored.
   [[nodiscard]] Offer on(AgentSlot agent, const ShapeEntry& shape);
-  // The last instant of the filters against the offer, if there is one from `at` on.
+  // Returns the time until which the client's filters reject the offer, or no value if no filter
+  // rejects the offer at the time `at` or later.
   [[nodiscard]] std::optional<Time> refused_until(const Offer& offer, Time at) const;
 
  private:
@@ -53,7 +63,7 @@ class AllocatorBooks::DemandSearch {
   void search(const ShapeEntry& shape, Take&& take);
   [[nodiscard]] std::optional<Offer> find_agents(ShapeEntry& shape);
   [[nodiscard]] std::optional<Offer> next_listed(ShapeEntry& shape);
-  // With a policy that ranks agents.
+  // These functions are used only if a module's policy ranks agents.
   [[nodiscard]] Rank rank_for(const ShapeEntry& shape, AgentSlot agent, const Resources& free);
   void add_ranked(RankedAgents& ranked, const ShapeEntry& shape, AgentSlot agent, bool granted);
   [[nodiscard]] std::optional<Offer> first_ranked(RankedAgents& ranked, const ShapeEntry& shape);
@@ -62,11 +72,16 @@ class AllocatorBooks::DemandSearch {
   State& state_;
   ClientSlot client_;
   ClientDemand& demand_;
-  std::optional<Limits> limits_;  // If there are any.
+  // The largest amounts that the client may be offered. No value if there are no quotas, team
+  // limits or maximum offer size.
+  std::optional<Limits> limits_;
   bool spread_;
   bool with_turns_ = true;
-  std::uint32_t passed_over_ = 0;  // The agents in the latest search that did not pass.
-  bool held_back_ = false;         // An agent with room did not pass.
+  // The number of agents that the latest search examined and rejected.
+  std::uint32_t passed_over_ = 0;
+  // True if a limit, a filter or a recent partial offer has prevented an offer that might otherwise
+  // have been possible.
+  bool held_back_ = false;
   bool with_filters_ = true;
 };
 

@@ -1,7 +1,7 @@
-// Demands is the table of all clients' demands, with the index that finds agents for them.
+// Demands holds the demands of all clients, and the index that finds agents for these demands.
 //
-// The index is brought up to date before a search, and not with each change of an agent. Until the
-// first search it costs nothing.
+// The index is updated just before a search, instead of after each change of an agent. So the index
+// costs nothing until the first search.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,8 @@
 
 namespace meseta {
 
-// A set of agents whose cost does not depend on the size of the cluster.
+// A set of agents. The time to iterate over the set or to clear it depends on the number of
+// members, not on the size of the cluster.
 class AgentList {
  public:
   void add(AgentSlot agent) {
@@ -44,7 +45,7 @@ struct Demands {
     clients.clear(client);
     ranked.clear(client);
   }
-  // The free resources or the facts of the agent have changed.
+  // Records that the agent's free resources or facts have changed.
   void touch(AgentSlot agent) {
     if (indexed) list(agent);
   }
@@ -53,18 +54,23 @@ struct Demands {
     changed.add(agent);
   }
 
-  std::vector<std::unique_ptr<ClientDemand>> by_client;  // Null if it never had a demand.
-  Bits clients;                                          // Those with a demand.
-  Bits hungry;             // The active ones of these. They want more copies.
-  Bits due;                // The hungry ones that may have a shape that is not stuck.
-  std::uint64_t turn = 0;  // The number of copies that were granted.
+  // The demand of each client, by client slot. Null for a client that never had a demand.
+  std::vector<std::unique_ptr<ClientDemand>> by_client;
+  Bits clients;  // The clients that have a demand.
+  Bits hungry;   // The active clients that have a demand and want more copies.
+  // The clients in `hungry` that may have a shape that is not marked as stuck. The next run serves
+  // these clients.
+  Bits due;
+  // The total number of copies granted so far. It is used to rotate choices, such as the agent at
+  // which spreading starts.
+  std::uint64_t turn = 0;
 
-  FreeIndex index;  // Of the idle agents.
+  FreeIndex index;  // The index of the agents that have enough free resources for an offer.
   bool indexed = false;
-  AgentList outdated;  // In the index.
-  AgentList changed;   // Since stuck shapes were last tried.
+  AgentList outdated;  // The agents whose entry in `index` must be updated before the next search.
+  AgentList changed;   // The agents that have changed since the stuck shapes were last checked.
 
-  Bits ranked;  // The clients whose latest demand has a priority other than 0.
+  Bits ranked;  // The clients whose latest demand has a shape with a priority other than 0.
 };
 
 }  // namespace meseta

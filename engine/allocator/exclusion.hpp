@@ -1,4 +1,5 @@
-// Exclusion is the reason why an agent is never offered to a client, whatever is free there.
+// Exclusion is the reason why an agent is never offered to a client, regardless of the agent's free
+// resources.
 #pragma once
 
 #include <cstddef>
@@ -9,10 +10,11 @@ namespace meseta {
 
 enum class Exclusion : std::uint8_t { NotWhitelisted, GpuAgent, RemoteRegion, Constraints, Policy };
 
-// A phrase such as `GPU agent`. See exclusions.hpp for the meaning of each.
+// Returns a short phrase for the exclusion, such as `GPU agent`. exclusions.hpp explains each
+// exclusion.
 [[nodiscard]] std::string_view to_string(Exclusion exclusion);
 
-// The most hostnames that a whitelist can have.
+// The maximum number of hostnames in a whitelist.
 inline constexpr std::size_t kWhitelistMax = 1'000'000;
 
 }  // namespace meseta

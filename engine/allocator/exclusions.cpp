@@ -23,7 +23,8 @@ std::string_view to_string(Exclusion exclusion) {
   return "unknown";
 }
 
-// Fields that rarely differ are left out, as equality is checked, too.
+// The hash omits fields that rarely differ. This is safe because the hash table also compares keys
+// for equality.
 std::size_t Exclusions::Hash::operator()(const Kind& kind) const {
   Digest digest;
   digest.fold(std::uint64_t{kind.gpus} << 1U | std::uint64_t{kind.whitelisted});
@@ -155,7 +156,9 @@ bool Exclusions::set_client(ClientSlot client, const Terms& terms) {
   const bool is_restricted = restricts(terms);
   if (!was_restricted && !is_restricted) return false;
   ++terms_set_;
-  bool more = asking_.test(client);  // The results for single agents are not stored.
+  // With constraints on hostnames, the client may have been excluded from single agents. This is
+  // not tracked, so assume that the client gains an agent.
+  bool more = asking_.test(client);
   asking_.clear(client);
   restricted_.clear(client);
   if (is_restricted) restricted_.set(client);

@@ -1,16 +1,18 @@
-// Exclusions is the table of clients that are never offered a certain agent.
+// Exclusions tracks, for each agent, the clients that are never offered that agent. The reasons
+// are:
 //
 //     not whitelisted     the agent is not in the operator's whitelist, so no client is offered it
-//     GPU agent           it has GPUs, and the client lacks the capability GPU_RESOURCES
-//     remote region       it is in another region than the masters, and the client lacks the
+//     GPU agent           the agent has GPUs, and the client lacks the capability GPU_RESOURCES
+//     remote region       the agent is not in the masters' region, and the client lacks the
 //                         capability REGION_AWARE; an agent without a region is never remote
-//     offer constraints   the client's offer constraints exclude it
+//     offer constraints   the client's offer constraints exclude the agent
 //     allocation policy   the policy of a module does not admit the client (admissions.hpp)
 //
-// Agents with equal properties form a class. The excluded clients of a class are computed when it
-// is created and when the terms of a client change. Hostnames are not part of a class, as each
-// agent has its own. Clients with constraints on hostnames are checked for each agent, when it is
-// examined for the first time after a change of terms.
+// Agents with equal properties form a class. The clients that a class excludes are computed when
+// the class is created, and again when a client's terms (role, capabilities and constraints)
+// change. The hostname is not a property of the class, because each agent has its own. So
+// constraints on hostnames are evaluated for each single agent, the first time that the agent is
+// examined after a change of terms.
 #pragma once
 
 #include <cstddef>
@@ -42,7 +44,8 @@ class Exclusions {
   struct Terms {
     Text role;
     Capabilities capabilities;
-    std::shared_ptr<ConstraintFilter> constraints;  // Null if there are none.
+    // The client's offer constraints. Null if it has none.
+    std::shared_ptr<ConstraintFilter> constraints;
 
     friend bool operator==(const Terms&, const Terms&) = default;
   };
@@ -50,42 +53,50 @@ class Exclusions {
   explicit Exclusions(Rules rules, PolicyInForce* policy = nullptr)
       : rules_(std::move(rules)), admissions_(policy) {}
 
-  // Whether no client can be excluded from any agent.
+  // Returns true if no client can be excluded from any agent, so that the caller can skip
+  // excluded().
   [[nodiscard]] bool none() const {
     return restricted_.empty() && !whitelist_ && !admissions_.any();
   }
 
-  // Must be told of new totals and clients, too.
+  // Returns the cache of the allocation policy's decisions. The caller must report new agent totals
+  // and new clients to this cache, too.
   [[nodiscard]] Admissions& admissions() { return admissions_; }
 
-  // Adds or changes an agent.
+  // Adds an agent, or updates a known agent. `gpus` is true if the agent has GPUs.
   void set_agent(AgentSlot agent, const AgentFacts& facts, bool gpus);
   void set_gpus(AgentSlot agent, bool gpus);
   void remove_agent(AgentSlot agent);
-  [[nodiscard]] const AgentFacts& facts(AgentSlot agent);  // Valid until the next call.
+  // Returns the agent's hostname, attributes and domain. The result is valid until the next call.
+  [[nodiscard]] const AgentFacts& facts(AgentSlot agent);
   void prefetch_facts(AgentSlot agent) const { agents_[agent].hostname.prefetch(); }
-  // The agent with this hostname, or kNoSlot if there is none. No value if there are several.
+  // Returns the agent that has this hostname. Returns kNoSlot if no agent has it, and no value if
+  // several agents have it.
   [[nodiscard]] std::optional<AgentSlot> only_agent_called(const Text& hostname);
 
-  // Adds or changes a client. Returns true if it may no longer be excluded from some agent.
+  // Adds a client, or updates a known client. Returns true if the change may have lifted the
+  // client's exclusion from some agent.
   bool set_client(ClientSlot client, const Terms& terms);
   void drop_client(ClientSlot client);
 
-  // If absent, all agents are whitelisted. Returns the agents that are newly whitelisted.
+  // Replaces the whitelist. If `hostnames` is absent, all agents are whitelisted. Returns the
+  // agents that this call has newly whitelisted.
   std::vector<AgentSlot> set_whitelist(const std::optional<std::vector<Text>>& hostnames);
 
-  // Valid until the next call.
+  // Returns the clients that are excluded from the agent. The result is valid until the next call.
   [[nodiscard]] const Bits& excluded(AgentSlot agent);
 
-  // The number of the agent's class.
+  // Returns a number that identifies the agent's class, which is the group of agents with equal
+  // properties.
   [[nodiscard]] Slot class_of(AgentSlot agent) const { return agents_[agent].in; }
 
-  // The first reason in the order above, if the client is excluded.
+  // Returns the reason why the client is excluded from the agent, or no value if it is not
+  // excluded. If several reasons apply, returns the first in the order of the enum Exclusion.
   [[nodiscard]] std::optional<Exclusion> why(ClientSlot client, AgentSlot agent);
 
  private:
   struct Kind {
-    AgentFacts facts;  // Without hostname.
+    AgentFacts facts;  // The agents' facts, with an empty hostname.
     bool gpus = false;
     bool whitelisted = true;
 
@@ -96,15 +107,20 @@ class Exclusions {
     std::size_t operator()(const Kind& kind) const;
   };
   struct Class {
-    Kind kind;  // The hostname is that of the agent that is being checked.
+    // The properties that the agents of the class share. facts() temporarily stores the hostname of
+    // the agent that is being checked here.
+    Kind kind;
     std::uint32_t agents = 0;
-    Bits excluded;  // Only clients without constraints on hostnames.
+    // The clients that are excluded from all agents of the class. Offer constraints that mention
+    // hostnames are not evaluated for this set.
+    Bits excluded;
   };
   struct Agent {
-    Slot in = kNoSlot;  // The class of the agent.
+    Slot in = kNoSlot;  // The index of the agent's class in `classes_`.
     Text hostname;
     std::uint64_t known = 0;  // The value of `terms_set_` for which `excluded` was computed.
-    Bits excluded;            // All excluded clients.
+    // All clients that their terms exclude from this agent, including by constraints on hostnames.
+    Bits excluded;
   };
 
   [[nodiscard]] bool restricts(const Terms& terms) const;
@@ -114,23 +130,27 @@ class Exclusions {
   void release(Slot slot);
   void move(AgentSlot agent, Kind kind);
   [[nodiscard]] std::optional<Exclusion> by_rule(const Terms& terms, const Kind& kind) const;
-  [[nodiscard]] bool excludes(ClientSlot client, const Kind& kind) const;  // A class.
+  // Returns true if the client is excluded from all agents of a class with these properties.
+  [[nodiscard]] bool excludes(ClientSlot client, const Kind& kind) const;
 
   Rules rules_;
   std::optional<Lookup<Text, bool>> whitelist_;
   std::vector<Agent> agents_;
-  // Built when it is needed, and dropped when an agent changes.
+  // Maps a hostname to its agent, or to no value if several agents have the hostname. The map is
+  // built on first use, and discarded when an agent changes.
   std::optional<Lookup<Text, std::optional<AgentSlot>>> by_hostname_;
   std::vector<Class> classes_;
-  std::vector<Slot> spare_;  // Classes without agents.
+  std::vector<Slot> spare_;  // The unused indexes in `classes_`.
   Lookup<Kind, Slot, Hash> classes_by_kind_;
-  std::vector<Terms> terms_;  // By client.
+  std::vector<Terms> terms_;  // The terms of each client, by client slot.
   Bits clients_;
-  Bits restricted_;              // Clients that could be excluded from some agent.
-  Bits asking_;                  // The part of these with constraints on hostnames.
-  std::uint64_t terms_set_ = 1;  // Grows with each change of terms.
+  Bits restricted_;  // The clients whose terms could exclude them from some agent.
+  Bits asking_;      // The clients in `restricted_` that have constraints on hostnames.
+  // A version number that increases with each change of terms that can affect exclusions.
+  std::uint64_t terms_set_ = 1;
   Admissions admissions_;
-  Bits excluded_;  // The latest result, if a policy admits clients.
+  // The storage for the result of excluded() when an allocation policy decides on admissions.
+  Bits excluded_;
 };
 
 }  // namespace meseta

@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// The ranks of names are distributed from the middle, so that there is room at both ends.
+// FairKey::rank orders siblings by name. The values are spaced kRankStep apart around kRankMiddle,
+// which leaves unused values for new siblings at both ends.
 constexpr std::uint64_t kRankStep = std::uint64_t{1} << 31U;
 constexpr std::uint64_t kRankMiddle = std::uint64_t{1} << 63U;
 
@@ -59,7 +60,8 @@ FairOrder::Index FairOrder::make(Index parent, Text name, FrameworkId framework)
     index = spare_.back();
     spare_.pop_back();
     nodes_[index] = Node{};
-    // A freed node may still be in dirty_. Then this entry counts for the new node.
+    // A freed node may still be listed in `dirty_`. Keep its flag, so that this list entry serves
+    // for the new node.
     keys_[index] = Key{.dirty = keys_[index].dirty};
     held_[index] = Quantities{};
   }
@@ -72,7 +74,8 @@ FairOrder::Index FairOrder::make(Index parent, Text name, FrameworkId framework)
   return index;
 }
 
-// Inserts the node between its siblings by name. Their ranks change only if there is no room.
+// Inserts the node into its parent's list of children by name, and gives it a FairKey::rank between
+// the ranks of its neighbors. The siblings are renumbered only if no unused value is left there.
 void FairOrder::rank(Index index) {
   Node& parent = nodes_[nodes_[index].parent];
   std::vector<Index>& siblings = parent.by_name;
@@ -82,7 +85,8 @@ void FairOrder::rank(Index index) {
   };
   auto from = siblings.begin();
   auto to = siblings.end();
-  // Names are often numbered, so that the new one comes directly after the latest.
+  // Names are often numbered, so the new name usually belongs directly after the most recently
+  // added name. Try that position first.
   if (parent.latest < siblings.size()) {
     const auto latest = from + parent.latest;
     if (named_before(index, *latest)) {
@@ -98,7 +102,8 @@ void FairOrder::rank(Index index) {
   const bool last = at == siblings.end();
   const std::uint64_t low = first ? 0 : keys_[*std::prev(at)].rank;
   const std::uint64_t high = last ? UINT64_MAX : keys_[*at].rank;
-  // Leave more room at the ends, as names are often created in order.
+  // At either end of the list, advance by at most kRankStep instead of halving the gap, because
+  // names are often added in sorted order.
   std::uint64_t gap = (high - low) / 2;
   if (first != last) gap = std::min(gap, kRankStep);
   keys_[index].rank = last ? low + gap : high - gap;
@@ -111,7 +116,7 @@ void FairOrder::rank_anew(const Node& parent) {
   for (const Index i : parent.by_name) keys_[i].rank = rank += kRankStep;
 }
 
-// Removes a node without children, and then nodes above it that have no children left.
+// Removes a node that has no children, and then each ancestor that is left without children.
 void FairOrder::unlink(Index index) {
   while (index != kRoot && nodes_[index].by_name.empty()) {
     Node& node = nodes_[index];
@@ -195,7 +200,8 @@ void FairOrder::list(Index index) {
   if (order.size() == 1) return;
   mark(index);
   if (order.size() > 2) return;
-  // It had no siblings until now, so its key was not updated.
+  // The first node had no siblings in the order before this call, so its key was not kept up to
+  // date.
   mark(order.front());
   recount(order.front());
 }
@@ -233,7 +239,8 @@ void FairOrder::set_blocked(ClientSlot client, bool blocked) {
 
 bool FairOrder::blocked(ClientSlot client) const { return nodes_[leaves_[client]].blocked; }
 
-// Notes that the share or the latest grant of a node has changed, and so perhaps its place.
+// Records that the node's share or latest grant has changed, so that refresh() updates the node's
+// position in the order.
 void FairOrder::mark(Index index) {
   const Node& node = nodes_[index];
   if (keys_[index].dirty || alone(node) || !settled(nodes_[node.parent])) return;
@@ -250,7 +257,8 @@ void FairOrder::grant(ClientSlot client, const Quantities& scalars) {
   charge(client, scalars);
 }
 
-// Changes the resources of the client's leaf and, unless it is blocked, of all nodes above.
+// Applies `change` to the resources of the client's leaf. Unless the client is blocked, also
+// applies it to the resources of all the leaf's ancestors.
 template <class Change>
 void FairOrder::change_held(ClientSlot client, Change&& change) {
   const Index leaf = leaves_[client];

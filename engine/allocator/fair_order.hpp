@@ -9,27 +9,29 @@
 //             |       +- eng/web --- eng/web/. -- ...
 //             +- ops --- ops/. ----- framework 3
 //
-// The frameworks in a role form a virtual child of it, such as `eng/.`, with weight 1. It competes
-// with the role's sub-roles.
+// The frameworks in a role form a virtual child of that role, such as `eng/.`, with weight 1. The
+// virtual child competes with the role's sub-roles.
 //
-// Among equal shares the sibling without a grant comes first, then the one whose latest grant is
-// the oldest. So each of n siblings with equal shares gets one of the next n grants. Counting
-// grants would have no such bound: an old sibling would lose to a new one until that has as many.
+// Among siblings with equal shares, a sibling that has had no grant comes first, then the sibling
+// whose latest grant is the oldest. So each of n siblings with equal shares gets one of the next n
+// grants. Breaking ties by the number of grants would not ensure this: an old sibling would lose to
+// a new sibling until the new sibling had received as many grants.
 //
-// Only nodes with an active client below are in the order. A node and its latest grant are kept
-// while it has any client below.
+// Only nodes with an active client below them are in the order. A node, and the record of its
+// latest grant, is kept as long as any client is below the node.
 //
-// The resources of a blocked client count for its own share, but not for the roles above it.
-// Otherwise a client that can get no more would keep the share of its role high, though its
-// siblings could use other resources (Bhattacharya et al., Hierarchical Scheduling for Diverse
+// The resources of a blocked client count for the client's own share, but not for the roles above
+// it. Otherwise a client that can get no more resources would keep its role's share high, although
+// its siblings could use other resources (Bhattacharya et al., Hierarchical Scheduling for Diverse
 // Datacenter Workloads, SoCC 2013).
 //
-// Changes are noted, and refresh() updates the order. A few nodes are moved by binary search, for
-// many the list is sorted. New totals change all shares, but rarely the order. So siblings are
-// compared again only when the order of their parent is needed. If only the first of them is, as
-// when agents join one by one, it is found in one pass that computes hardly any share.
+// A change only marks the affected nodes, and refresh() updates the order. If few siblings are
+// marked, each is moved by binary search. If many are marked, the list is sorted. A change of the
+// cluster's totals changes all shares, but rarely the order. So siblings are compared again only
+// when their order is needed. If only the first sibling is needed, as when agents join one by one,
+// a single pass finds it and computes very few shares.
 //
-// If a policy ranks clients, its ranks take the place of the shares.
+// If a module's policy ranks clients, siblings are ordered by these ranks instead of by shares.
 #pragma once
 
 #include <cstdint>
@@ -61,8 +63,8 @@ class FairOrder final : public ClientOrder {
   void set_active(ClientSlot client, bool active) override;
   void set_blocked(ClientSlot client, bool blocked) override;
   [[nodiscard]] bool blocked(ClientSlot client) const override;
-  // True if some node between the root and the leaves has a sibling in the order and two active
-  // clients below.
+  // Returns true if some inner node has at least two active clients below it, and also has a
+  // sibling with an active client. Only then can blocking a client change the order.
   [[nodiscard]] bool contested() const override { return contested_ > 0; }
   void grant(ClientSlot client, const Quantities& scalars) override;
   void charge(ClientSlot client, const Quantities& scalars) override;
@@ -125,26 +127,35 @@ class FairOrder final : public ClientOrder {
   [[nodiscard]] std::int64_t weight_of(const Node& node) const;
 
   Quantities totals_;
-  std::uint64_t totals_set_ = 1;  // Grows with each change of the totals.
-  ShareTotals parts_;             // The totals for which shares were computed.
-  std::uint64_t parts_of_ = 0;    // The value of totals_set_ for `parts_`.
+  std::uint64_t totals_set_ = 1;  // A version number that increases with each change of `totals_`.
+  // The totals from which shares are computed. update_parts() copies them from `totals_`.
+  ShareTotals parts_;
+  std::uint64_t parts_of_ = 0;  // The value of `totals_set_` when `parts_` was last updated.
   Lookup<Text, std::int64_t> weights_;
   Lookup<Text, Index> roles_;
   std::vector<Node> nodes_;
-  std::vector<Key> keys_;         // By node. Valid for nodes in a settled order with siblings.
-  std::vector<Quantities> held_;  // By node. Above the leaves without those of blocked clients.
-  // By shared volume and inner node: how many clients below hold it, without blocked ones.
+  // The sort key of each node. A key's share is up to date only if the node has active siblings and
+  // settled() is true for its parent.
+  std::vector<Key> keys_;
+  // The resources that each node holds. The sums of inner nodes do not include blocked clients.
+  std::vector<Quantities> held_;
+  // For each pair of a shared volume and an inner node, the number of clients below the node that
+  // hold the volume and are not blocked.
   Lookup<std::uint64_t, std::uint32_t> sharers_;
   std::vector<Index> spare_;
-  std::vector<Index> leaves_;  // By client.
+  std::vector<Index> leaves_;  // The leaf node of each client, by client slot.
   std::vector<Index> dirty_;
   std::uint64_t grants_ = 0;
   std::uint32_t contested_ = 0;
-  PolicyInForce* policy_;      // Null unless it ranks clients.
-  std::vector<Rank> ranks_;    // By node, like keys_. Used only with a policy.
-  std::size_t rank_keys_ = 1;  // The keys after these are 0 in all ranks.
-  std::vector<Text> names_;    // By client. Used only with a policy.
-  Quantities counted_;         // The totals of `parts_`. Used only with a policy.
+  // The module's policy that ranks clients. Null if there is no such policy, or if it has failed.
+  PolicyInForce* policy_;
+  std::vector<Rank> ranks_;  // The rank that `policy_` gave to each node. Used only with a policy.
+  // The number of leading keys of a Rank that must be compared. All later keys are 0 in all ranks.
+  std::size_t rank_keys_ = 1;
+  // The current framework name of each client, by client slot. Used only with a policy.
+  std::vector<Text> names_;
+  // The totals in `parts_`, in the form that is passed to `policy_`. Used only with a policy.
+  Quantities counted_;
 };
 
 }  // namespace meseta

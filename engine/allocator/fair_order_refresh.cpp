@@ -13,16 +13,20 @@ namespace meseta {
 
 namespace {
 
-// If more nodes of one list must move, the list is sorted.
+// If more siblings than this must be repositioned, the whole list is sorted instead of moving each
+// sibling.
 constexpr std::uint32_t kMovingMax = 8;
 
-// With fewer eligible clients the first is found by comparing them.
+// If at most this many clients are eligible, the first one is found by comparing them directly
+// instead of by walking the tree.
 constexpr std::uint32_t kFewEligible = 8;
 
-// If the first child is needed more often for the same totals, the children are sorted.
+// The first child of a node is found by a linear scan at most this many times after a change of the
+// cluster's totals. After that, the children are sorted.
 constexpr std::uint32_t kScansMax = 4;
 
-// Most siblings have equal weights, and then each side takes a single multiplication.
+// Compares two ratios. Most siblings have equal weights, and in that case each side of the
+// comparison needs only one multiplication.
 std::weak_ordering compare_ratios(const Ratio& a, const Ratio& b) {
   if (a.weight_milli != b.weight_milli) return a <=> b;
   return Int128{a.part} * b.whole <=> Int128{b.part} * a.whole;
@@ -30,7 +34,8 @@ std::weak_ordering compare_ratios(const Ratio& a, const Ratio& b) {
 
 }  // namespace
 
-// Whether the node is not in the order or has no siblings there.
+// Returns true if the node needs no sorting, because it has no active client or is the only child
+// of its parent that has one.
 bool FairOrder::alone(const Node& node) const {
   return node.active == 0 || nodes_[node.parent].order.size() <= 1;
 }
@@ -86,7 +91,8 @@ bool FairOrder::in_order(const std::vector<Index>& nodes) const {
   return std::is_sorted(nodes.begin(), nodes.end(), [&](Index a, Index b) { return before(a, b); });
 }
 
-// The order by name, which holds if all are equal, for instance without any tasks.
+// Sorts the parent's active children by name. This is already the correct order if their shares and
+// latest grants are all equal, for example before any task runs.
 void FairOrder::list_by_name(Node& parent) const {
   const std::vector<Index>& all = parent.by_name;
   if (parent.order.size() == all.size()) {
@@ -104,7 +110,8 @@ void FairOrder::sort(Node& parent) {
             [&](Index a, Index b) { return before(a, b); });
 }
 
-// The children with active clients, in order. After new totals their shares are computed here.
+// Returns the node's children that have active clients, in the order in which they are served. If
+// the cluster's totals have changed, first recomputes the children's shares.
 const std::vector<FairOrder::Index>& FairOrder::order_of(Index index) {
   Node& parent = nodes_[index];
   if (settled(parent)) return parent.order;
@@ -122,12 +129,13 @@ const std::vector<FairOrder::Index>& FairOrder::order_of(Index index) {
     last = i;
   }
   if (drop_failed_policy()) return order_of(index);
-  // New totals rarely change the order.
+  // A change of the totals rarely changes the order, so sorting can usually be skipped.
   if (!sorted) sort(parent);
   return parent.order;
 }
 
-// Returns whether the policy has failed. Then all orders are made again, by shares.
+// If the module's policy has failed, stops using it and returns true. All siblings are then ordered
+// again, by their shares.
 bool FairOrder::drop_failed_policy() {
   if (policy_ == nullptr || policy_->decisions().rank_client) return false;
   policy_ = nullptr;
@@ -168,7 +176,7 @@ void FairOrder::move_dirty() {
   dirty_.clear();
 }
 
-// Whether leaf `a` comes before another leaf `b`.
+// Returns true if leaf `a` comes before leaf `b` in the order. The two leaves must be different.
 bool FairOrder::precedes(Index a, Index b) {
   while (nodes_[a].depth > nodes_[b].depth) a = nodes_[a].parent;
   while (nodes_[b].depth > nodes_[a].depth) b = nodes_[b].parent;
@@ -176,7 +184,8 @@ bool FairOrder::precedes(Index a, Index b) {
     a = nodes_[a].parent;
     b = nodes_[b].parent;
   }
-  if (policy_ != nullptr) order_of(nodes_[a].parent);  // Asks once for each sibling.
+  // Sorting all siblings here means that the policy is called only once for each sibling.
+  if (policy_ != nullptr) order_of(nodes_[a].parent);
   if (settled(nodes_[nodes_[a].parent])) return before(a, b);
   update_parts();
   update_key(a);
@@ -184,8 +193,10 @@ bool FairOrder::precedes(Index a, Index b) {
   return before(a, b);
 }
 
-// The first of the children that may have an eligible client. A child that has more than the best
-// so far of that one's dominant resource has a larger share, which then need not be computed.
+// Returns the first child of `parent` that may have an eligible client, without sorting the
+// children. To save time, the scan looks at the dominant resource of the best child so far. A child
+// with the same weight that holds more of this resource must have a larger share, so its share is
+// not computed.
 FairOrder::Index FairOrder::least_child(const Node& parent, const Bits& eligible) {
   update_parts();
   Index best = kNoSlot;
@@ -229,7 +240,8 @@ ClientSlot FairOrder::first_below(Index index, const Bits& eligible) {
   return kNoSlot;
 }
 
-// The first client below the node that is accepted.
+// Returns the first client below the node for which `accept(client)` is true, or kNoSlot if there
+// is none.
 template <class Accept>
 ClientSlot FairOrder::walk(Index index, Accept&& accept) {
   for (const Index i : order_of(index)) {
@@ -253,7 +265,8 @@ ClientSlot FairOrder::first_of(const Bits& eligible) {
   return first;
 }
 
-// Finds the first clients one after another, as usually the first one takes the offer.
+// Implements first_taken() for a few eligible clients. It repeatedly selects the first remaining
+// client instead of sorting, because the very first client usually takes the offer.
 ClientSlot FairOrder::first_taken_of_few(const Bits& eligible, Taker take) {
   std::array<ClientSlot, kFewEligible> left{};
   std::size_t count = 0;
@@ -275,7 +288,7 @@ ClientSlot FairOrder::first_taken(const Bits& eligible, Taker take) {
   if (take(first)) return first;
   --left;
   ClientSlot taken = kNoSlot;
-  // Also stops at the last eligible client.
+  // The walk stops when a client takes the offer, or after the last eligible client.
   walk(kRoot, [&](ClientSlot client) {
     if (client == first || !eligible.test(client)) return false;
     if (take(client)) taken = client;

@@ -8,18 +8,20 @@ namespace meseta {
 
 namespace {
 
-// With more filters a crowd is worth its memory.
+// The maximum length of an agent's linked list of filters. With more filters, the faster Crowd is
+// worth its extra memory.
 constexpr std::uint8_t kListedMax = 8;
 
-// With fewer filters a crowd becomes a list again.
+// A Crowd with fewer filters than this is converted back to a linked list.
 constexpr std::size_t kCrowdMin = 4;
 
-// The largest capacity of a crowd, as a multiple of its members.
+// A Crowd's vector is shrunk when its capacity is more than this many times its size.
 constexpr std::size_t kRoom = 4;
 
 }  // namespace
 
-// Makes sure that there are records for the client and the agent, and a spare filter.
+// Makes sure that there are records for the client and the agent, and at least one unused filter
+// record.
 [[gnu::noinline]] void Filters::grow(ClientSlot client, AgentSlot agent) {
   if (agents_.size() <= agent) {
     make_room(agents_, agent + 1);
@@ -32,7 +34,8 @@ constexpr std::size_t kRoom = 4;
   ends_.add();
 }
 
-// Creates the client's newest filter. It is not in an agent's list yet.
+// Creates a filter and adds it to the client's list as the newest. The caller must still add the
+// filter to its agent.
 inline Filters::Index Filters::enlist(ClientSlot client, Time end) {
   const Index index = spare_;
   Filter& filter = filters_[index];
@@ -92,14 +95,16 @@ void Filters::remove(Index index) {
   retire(index);
 }
 
-// Frees a filter that is in no list.
+// Marks the filter's record as unused. The filter must already be unlinked from its client and its
+// agent.
 void Filters::retire(Index index) {
   refusals_.release(filters_[index].refused);
   filters_[index].next = std::exchange(spare_, index);
   --count_;
 }
 
-// If the filter is a leader, the next one of its group takes its place.
+// Unlinks the filter from its client's list. If the filter is in the heap of end times, the next
+// filter with the same end time replaces it there.
 void Filters::leave_client(Index index) {
   const Filter& filter = filters_[index];
   if (filter.turn != kNone) {
@@ -142,7 +147,7 @@ void Filters::leave_agent(Index index) {
   }
 }
 
-// Converts the agent's list to a crowd.
+// Moves the agent's filters from its linked list into a new Crowd.
 void Filters::gather(Agent& agent) {
   Crowd crowd;
   crowd.members.reserve(agent.listed + 1);
@@ -155,7 +160,7 @@ void Filters::gather(Agent& agent) {
   agent = {.first = crowds_.make(std::move(crowd)), .crowded = true};
 }
 
-// Converts the agent's crowd to a list.
+// Moves the agent's filters from its Crowd back into a linked list.
 void Filters::scatter(Agent& agent) {
   const Index slot = agent.first;
   agent = {};

@@ -1,24 +1,26 @@
-// Filters is the table of refused resources: what clients do not want to be offered on an agent.
+// Filters is the table of offer filters. A filter records resources that a client has declined on
+// an agent and does not want to be offered again for some time.
 //
-// A filter excludes all offers of an agent that are contained in the refused resources. It holds up
-// to and including its last instant. A client can have several filters for an agent. An offer is
-// excluded if one of them contains it.
+// A filter rejects each offer of its agent that is contained in the refused resources. The filter
+// applies up to and including its end time. A client can have several filters for an agent, and an
+// offer is rejected if any single filter contains it.
 //
-// An agent with few filters has a list of them, and each query reads the whole list. An agent with
-// many has a crowd, which caches the set of refusing clients for the present free resources. The
-// set is computed again when these change, with one comparison for each distinct refusal.
+// An agent with few filters keeps them in a linked list, and each query reads the whole list. An
+// agent with many filters keeps them in a Crowd, which also caches the set of clients that refuse
+// the agent's current free resources. That set is recomputed when the free resources change, with
+// one comparison for each distinct value of refused resources.
 //
-// A client has a list of its filters in the order of adding. Adjacent filters with the same end,
-// such as those of one DECLINE with many offers, are a group. Only the oldest filter of a group,
-// its leader, is in the heap of ends:
+// Each client has a list of its filters, in the order in which they were added. Adjacent filters
+// with the same end time form a group, such as the filters of one DECLINE call with many offers.
+// Only the oldest filter of a group, the group's leader, is in the heap of end times:
 //
 //     client    o <-> o <-> o <-> o <-> o <-> o        o  a filter
 //               |                 |     |
 //     heap     12:00             12:07 12:05
 //
-// A filter takes 36 bytes, a leader 4 more, and a filter in a crowd 8 more. A crowd takes 120 bytes
-// and a bit for each client. Equal refused resources are stored once. An agent takes 12 bytes, a
-// client 4.
+// A filter takes 36 bytes. It takes 4 more if it leads a group, and 8 more if it is in a Crowd. A
+// Crowd takes 120 bytes, plus one bit for each client. Equal refused resources are stored only
+// once. Each agent takes 12 bytes, and each client 4 bytes.
 #pragma once
 
 #include <cstdint>
@@ -40,31 +42,37 @@ using AgentSlot = std::uint32_t;
 
 class Filters {
  public:
-  // `free` is the agent's free resources. `whole` tells that offers always have all of them.
-  // Returns the stored copy of the refused resources, which is valid until the next call.
+  // Adds a filter by which the client refuses `refused` on the agent until `end`. `free` is the
+  // agent's current free resources. `whole` is true if all clients can use all of `free`, because
+  // nothing is reserved or revocable. Returns the stored copy of `refused`, which is valid until
+  // the next call.
   const Resources& add(ClientSlot client, AgentSlot agent, const Resources& refused, Time end,
                        const Resources& free, bool whole);
   void drop_client(ClientSlot client);
   void drop_agent(AgentSlot agent);
 
-  // Drops the filters that ended before `now` and calls `ended(agent, end)` for each.
+  // Removes the filters that expired before `now`, and calls `ended(agent, end)` for each of them.
   template <class Ended>
   void expire(Time now, Ended&& ended);
 
-  // The end of the filter that ends first.
+  // Returns the earliest end time of any filter, or no value if there are no filters.
   [[nodiscard]] std::optional<Time> next_end() const;
   [[nodiscard]] std::uint64_t count() const { return count_; }
-  [[nodiscard]] std::uint64_t count(ClientSlot client) const;  // Reads each of them.
+  // Returns the number of the client's filters. This takes linear time.
+  [[nodiscard]] std::uint64_t count(ClientSlot client) const;
 
-  // The clients that have refused the offer they would get if `free` were free. Valid until the
-  // next call. `offer(client)` returns {resources, number}, where equal numbers mean equal
-  // resources.
+  // Returns the clients whose filters reject the offer that they would get from the agent's free
+  // resources `free`. `offer(client)` must return that offer as {resources, number}. Offers with
+  // the same number must have equal resources, which lets comparisons be cached. The result is
+  // valid until the next call.
   template <class OfferTo>
   const Bits& refusing(AgentSlot agent, const Resources& free, OfferTo&& offer);
-  // Call this when the client would get another part of the free resources than before.
+  // Discards the cached results of refusing() that involve the client. Call this when the client
+  // can use a different part of an agent's free resources than before, for example after its
+  // capabilities have changed.
   void recheck_client(ClientSlot client);
 
-  // Whether the client has refused exactly this offer.
+  // Returns true if one of the client's filters for the agent contains `offer`.
   [[nodiscard]] bool refuses(ClientSlot client, AgentSlot agent, const Resources& offer) const;
   [[nodiscard]] bool any_of(ClientSlot client, AgentSlot agent) const;
   [[nodiscard]] bool any_of(ClientSlot client) const {
@@ -85,10 +93,14 @@ class Filters {
     ClientSlot client = kNoSlot;
     AgentSlot agent = kNoSlot;
     Refusals::Number refused = 0;
-    Index older = kNone;  // The client's previous filter.
-    Index newer = kNone;  // The client's next filter.
-    Index turn = kNone;   // The index in the heap, if it is a leader.
-    Index next = kNone;  // The next in the agent's list, the index in the crowd, or the next spare.
+    Index older = kNone;  // The same client's next older filter.
+    Index newer = kNone;  // The same client's next newer filter.
+    // The filter's index in the heap `turns_`. kNone unless the filter is the oldest in a group
+    // with the same end time.
+    Index turn = kNone;
+    // If the agent has a linked list, the next filter in that list. If the agent has a Crowd, this
+    // filter's index in Crowd::members. For an unused record, the next unused record.
+    Index next = kNone;
   };
   struct Member {
     ClientSlot client;
@@ -100,10 +112,13 @@ class Filters {
     Resources known_for;  // The free resources for which `refusing` was computed.
   };
   struct Agent {
-    Index first = kNone;          // The first filter of its list, or the number of its crowd.
-    Refusals::Number latest = 0;  // What was refused last, which is often refused again.
+    // The first filter in the agent's linked list, or the index in `crowds_` if `crowded` is true.
+    Index first = kNone;
+    // The resources that were most recently refused on this agent. The next filter often has the
+    // same resources.
+    Refusals::Number latest = 0;
     bool crowded = false;
-    bool known = false;  // The cached answer of its crowd is valid.
+    bool known = false;  // True if the cached set Crowd::refusing of this agent is valid.
     std::uint8_t listed = 0;
   };
 
@@ -126,7 +141,7 @@ class Filters {
   void sift_down(Index turn);
   void put(Index turn, Index index) { filters_[turns_[turn] = index].turn = turn; }
 
-  // Whether `holds(client, filter)` is true for one of the agent's filters.
+  // Returns true if `holds(client, filter)` is true for at least one of the agent's filters.
   template <class Holds>
   bool any_such(AgentSlot agent, Holds&& holds) const;
   template <class OfferTo>
@@ -135,11 +150,16 @@ class Filters {
   Refusals refusals_;
   std::vector<Agent> agents_;
   Pages<Filter> filters_;
-  Pages<Time> ends_;  // By filter. Separate, as the heap reads nothing else.
+  // The end time of each filter. These are stored apart from `filters_` because heap operations
+  // read only the end times.
+  Pages<Time> ends_;
   Slots<Crowd> crowds_;
-  std::vector<Index> newest_;  // By client.
-  std::vector<Index> turns_;   // The heap of leaders by their ends.
-  Bits listed_refusing_;       // The latest result for an agent without a crowd.
+  std::vector<Index> newest_;  // The newest filter of each client, by client slot.
+  // A min-heap by end time. For each group of a client's adjacent filters with the same end time,
+  // it has the oldest filter.
+  std::vector<Index> turns_;
+  // The storage for the result of refusing() for an agent that keeps its filters in a linked list.
+  Bits listed_refusing_;
   Index spare_ = kNone;
   std::uint64_t count_ = 0;
   std::uint64_t questions_ = 0;

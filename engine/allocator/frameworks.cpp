@@ -48,8 +48,9 @@ bool Allocator::State::refresh_client(ClientSlot slot) {
   return active;
 }
 
-// Makes a run due for a client that wants offers from now on. A client at its limit can only get
-// reserved resources, so other agents are not examined earlier because of it.
+// Schedules an allocation run for a client that has started to want offers. A client that has
+// reached its limit can only get reserved or revocable resources, so in that case only agents with
+// such resources are scheduled.
 void Allocator::State::wake(ClientSlot client) {
   if (demands.hungry.test(client)) {
     ClientDemand& demand = demands.of(client);
@@ -63,8 +64,9 @@ void Allocator::State::wake(ClientSlot client) {
   });
 }
 
-// Clients are woken last: which agents are idle, and so what a client can get, depends on the
-// smallest offers of all roles.
+// Applies a new or changed subscription to the framework's clients. wake() is called only at the
+// end, because the agents that can be offered depend on the minimum offer sizes of all the
+// framework's roles.
 void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscription) {
   const bool has_other_owner = frameworks[slot].principal != subscription.principal ||
                                frameworks[slot].space != subscription.space;
@@ -85,7 +87,7 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
     const bool was_suppressed = record.subscribed && record.suppressed;
     record.subscribed = contains(subscription.roles, record.role);
     record.suppressed = contains(subscription.suppressed, record.role);
-    // The end of a suppression has the effects of revive(), as in Mesos.
+    // Removing a role from the suppressed roles has the same effects as revive(), as in Mesos.
     const bool revived = was_suppressed && record.subscribed && !record.suppressed;
     any_revived = any_revived || revived;
     if (revived || !record.subscribed || !subscription.active) filters.drop_client(client);

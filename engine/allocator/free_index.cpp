@@ -5,7 +5,8 @@
 
 namespace meseta {
 
-// Rounding and limiting both sides of a comparison alike never hides an agent with room.
+// Converts resources to 32-bit amounts. Free and needed resources are rounded and clamped in the
+// same way, so the conversion never hides an agent that has enough free capacity.
 FreeIndex::Amounts FreeIndex::amounts_of(const Resources& resources) {
   const auto limited = [](std::int64_t amount) {
     return static_cast<std::int32_t>(std::min<std::int64_t>(amount, INT32_MAX));
@@ -14,7 +15,8 @@ FreeIndex::Amounts FreeIndex::amounts_of(const Resources& resources) {
           limited(resources.mem().milli / 1000), limited(resources.disk().milli / 1000)};
 }
 
-// Four steps from each power of two to the next, from 0.064 CPUs on.
+// Returns the bucket for the amount of CPUs. Bucket 0 is for less than 0.064 CPUs. Above that, each
+// doubling of the amount is divided into four buckets.
 unsigned FreeIndex::cpu_step(const Amounts& amounts) {
   const auto milli = static_cast<std::uint32_t>(amounts[kCpus]);
   const auto bits = static_cast<unsigned>(std::bit_width(milli));
@@ -26,14 +28,16 @@ unsigned FreeIndex::gpu_step(const Amounts& amounts) {
   return std::min((static_cast<unsigned>(amounts[kGpus]) + 999) / 1000, kGpuSteps - 1);
 }
 
-// Unused positions have the amounts 0.
+// Stores the amounts at a position of the level's lowest tier, and updates the maximums in the
+// tiers above. An unused position must be set to zero amounts.
 void FreeIndex::write(Level& level, std::size_t position, const Amounts& amounts) {
   Amounts value = amounts;
   for (std::size_t tier = 0;; ++tier, position /= kGroup) {
     std::vector<Amounts>& nodes = level.tiers[tier];
     const Amounts before = std::exchange(nodes[position], value);
     if (before == value || tier + 1 == level.tiers.size()) return;
-    // Where the node was not the largest of its group, the largest is still there.
+    // For each resource in which this node was below its group's maximum, another node still has
+    // that maximum.
     const Amounts above = level.tiers[tier + 1][position / kGroup];
     for (std::size_t i = 0; i < value.size(); ++i) {
       if (before[i] < above[i]) value[i] = std::max(value[i], above[i]);
@@ -46,7 +50,8 @@ void FreeIndex::write(Level& level, std::size_t position, const Amounts& amounts
   }
 }
 
-// Makes room for one more agent. All tiers but the top have whole groups.
+// Extends the level's tree so that it can hold one more agent. The size of each tier except the top
+// tier is a multiple of kGroup.
 void FreeIndex::grow(Level& level) {
   if (level.tiers.empty()) level.tiers.emplace_back(1);
   std::size_t needed = level.agents.size() + 1;
@@ -79,7 +84,7 @@ void FreeIndex::set(AgentSlot agent, const Resources& free) {
   write(level, places_[agent].position, amounts);
 }
 
-// The last agent of the level takes the place.
+// The last agent of the level is moved into the position of the removed agent.
 void FreeIndex::erase(AgentSlot agent) {
   if (agent >= places_.size() || places_[agent].level == kNoSlot) return;
   const Place place = std::exchange(places_[agent], {});

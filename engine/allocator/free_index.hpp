@@ -1,19 +1,23 @@
-// FreeIndex is the index of agents by their free resources. It finds those with room for a task.
+// FreeIndex is an index of agents by their free resources. It finds the agents with enough free
+// capacity for a task.
 //
-// Agents with about as many free GPUs and CPUs form a level. The levels are in order, so the
-// tightest agent is in the first level that has one with room, and the emptiest in the last. Each
-// level has a tree of the greatest amounts, which leads past agents that lack memory or disk:
+// Agents with similar amounts of free GPUs and CPUs form a level. The levels are sorted by these
+// amounts. So the fullest suitable agent is in the first level that has a suitable agent, and the
+// emptiest agent is in the last level. Each level has a tree whose inner nodes store the maximum
+// amounts below them, so that a search skips agents that lack memory or disk:
 //
-//     level: 1 GPU, 8 to 10 CPUs          (most of all)
+//     level: 1 GPU, 8 to 10 CPUs          (max of all)
 //                                        /      |      \.
-//                                    (most)  (most)  (most)       16 below each
-//                                     /|\     /|\     /|\.
-//                                    agents, in no order
+//                                     (max)   (max)   (max)        16 children each
+//                                      /|\     /|\     /|\.
+//                                     agents, in no order
 //
-// A step of CPUs is at most a quarter wide, a step of GPUs one card. An update reads one group of
-// each tier, usually only the lowest. An agent takes 29 bytes.
+// Within a level, the free CPUs differ by at most 25%, and the free GPUs by less than one card. An
+// update reads one group of 16 nodes in each tier of the tree, and usually only in the lowest tier.
+// Each agent takes 29 bytes.
 //
-// The result is a guess: an agent that it does not exclude can still have no room.
+// The index only preselects agents. The caller must still check that the task fits on each agent
+// that a search returns.
 #pragma once
 
 #include <algorithm>
@@ -31,19 +35,20 @@ namespace meseta {
 
 class FreeIndex {
  public:
-  // Adds or changes an agent.
+  // Adds an agent to the index, or updates its free resources.
   void set(AgentSlot agent, const Resources& free);
-  void erase(AgentSlot agent);  // It need not be in the index.
+  void erase(AgentSlot agent);  // Removes the agent. Does nothing if the agent is not in the index.
 
-  // Calls `take(agent)` for the agents that may have room for `needed`, the preferred ones first,
-  // until it returns true. `take` must not change the index. With Spread, `turn` chooses where in a
-  // level the search begins.
+  // Calls `take(agent)` for each agent that may have enough free capacity for `needed`, until a
+  // call returns true. The agents that `placement` prefers come first. `take` must not change the
+  // index. With PreferredPlacement::Spread, `turn` rotates the starting point among agents with
+  // similar free resources.
   template <class Take>
   void search(const Resources& needed, PreferredPlacement placement, std::uint64_t turn,
               Take&& take) const {
     const Amounts least = amounts_of(needed);
     const bool spread = placement == PreferredPlacement::Spread;
-    // A task without GPUs always prefers the agents with the fewest.
+    // A task that needs no GPUs always prefers the agents with the fewest free GPUs.
     const bool most_gpus_first = spread && least[kGpus] > 0;
     for (std::uint64_t rows = rows_ >> gpu_step(least) << gpu_step(least); rows != 0;) {
       const unsigned row = take_bit(rows, most_gpus_first);
@@ -60,7 +65,8 @@ class FreeIndex {
   }
 
  private:
-  using Amounts = std::array<std::int32_t, 4>;  // Thousandths of CPUs and GPUs, memory and disk.
+  // In this order: thousandths of CPUs, thousandths of GPUs, MB of memory and MB of disk.
+  using Amounts = std::array<std::int32_t, 4>;
   static constexpr std::size_t kCpus = 0;
   static constexpr std::size_t kGpus = 1;
   static constexpr unsigned kCpuSteps = 64;
@@ -70,7 +76,9 @@ class FreeIndex {
 
   struct Level {
     std::vector<AgentSlot> agents;
-    // The amounts of the agents, then the greatest of each group, and so on up to a single one.
+    // The tree of maximum amounts. Tier 0 has the free amounts of each agent. Each higher tier has
+    // the maximum of each group of kGroup nodes in the tier below, and the top tier has a single
+    // node.
     std::vector<std::vector<Amounts>> tiers;
   };
   struct Place {
@@ -79,7 +87,8 @@ class FreeIndex {
   };
   struct Query {
     const Amounts& least;
-    std::size_t from;  // Positions in the level.
+    // The search covers the positions in Level::agents from `from` up to, but not including, `to`.
+    std::size_t from;
     std::size_t to;
   };
 
@@ -111,10 +120,13 @@ class FreeIndex {
     return false;
   }
 
-  std::vector<Level> levels_;  // By step of GPUs, then of CPUs. Empty before the first agent.
-  std::vector<Place> places_;  // By agent.
-  std::array<std::uint64_t, kGpuSteps> steps_{};  // A bit for each level with agents.
-  std::uint64_t rows_ = 0;                        // A bit for each step of GPUs with agents.
+  // The levels, at the index gpu_step() * kCpuSteps + cpu_step(). Empty until the first agent is
+  // added.
+  std::vector<Level> levels_;
+  std::vector<Place> places_;  // The level and position of each agent, by agent slot.
+  // For each GPU step, a bit mask of the CPU steps whose level has agents.
+  std::array<std::uint64_t, kGpuSteps> steps_{};
+  std::uint64_t rows_ = 0;  // A bit mask of the GPU steps that have agents.
 };
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// The resources of clients: grants, declines, launches and releases.
+// Keeps account of the resources that clients hold, as offers are declined, rescinded or launched
+// and as tasks release resources.
 #include <algorithm>
 
 #include "engine/allocator/listed.hpp"
@@ -8,7 +9,8 @@ namespace meseta {
 
 using Part = SharedVolumes::Part;
 
-// The part of giving an offer back that concerns the agent. discharge() must follow.
+// Returns the resources of an offer to its agent, and adds their amounts to `sums`. The caller must
+// then pass `sums` to discharge(), which updates the client.
 [[gnu::flatten]] void Allocator::State::free_offer(const Holder& holder, const Resources& resources,
                                                    OfferSums& sums) {
   Agent& agent = agents[holder.agent];
@@ -45,18 +47,20 @@ void Allocator::State::refuse_offer(ClientSlot client, AgentSlot agent, const Re
                                     Time end) {
   Agent& record = agents[agent];
   const Resources& refused = filters.add(client, agent, resources, end, record.free, !record.mixed);
-  // Equal refused resources are stored once, so this comparison rarely reads their lists.
+  // Make `free` share its storage with the filter's copy. Equal refused resources are stored once,
+  // so comparing them with `free` then rarely has to read their lists.
   if (!resources.simple() && record.free == resources) record.free = refused;
 }
 
-// With quotas or limits, released resources of one agent can allow offers of other agents.
+// Schedules an allocation run for an agent on which resources have become free. With quotas or team
+// limits, all agents are scheduled, because the release may also allow offers of other agents.
 void Allocator::State::free_again(AgentSlot agent, Time now) {
   candidates.freed(agent, now);
   if (rations()) candidates.all_freed(now);
 }
 
-// The last instant before the next instant of the grid. Until then a client is not offered the
-// resources again that it has given back.
+// Returns the last nanosecond before the next multiple of the allocation interval. Until then, a
+// client is not offered resources again that it has given back.
 Time Allocator::State::end_of_turn(Time now) const {
   return candidates.grid_after(now) - Duration{1};
 }
@@ -91,7 +95,8 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
     state.free_offer({client, slot}, *resources, sums);
     state.refuse_offer(client, slot, *resources, end);
     if (rations) continue;
-    // If all clients have refused the resources now, nothing has changed.
+    // If every client's filters reject the agent's free resources, the agent needs no allocation
+    // run.
     if (!state.agents[slot].mixed && ((alone && all) || state.everybody_refuses(slot))) continue;
     state.candidates.from(slot, grid, now);
   }
@@ -196,7 +201,8 @@ void Allocator::occupy(FrameworkId framework, const Text& role, AgentId agent,
   record.give(taken);
   state.begin_use(state.clients[client].framework, slot, resources);
   state.refresh_idle(slot);
-  // It may have satisfied a guarantee with resources that the agent no longer has.
+  // The occupied resources may have satisfied a guarantee without reducing the free resources, if
+  // the agent's total does not include them. This can allow offers of other agents.
   if (state.rations()) state.candidates.all_from(state.candidates.grid_after(now), now);
 }
 

@@ -35,7 +35,8 @@ void Allocator::State::end_hold(const Hold& hold) {
   teams.discharge(hold.client, hold.wanted);
 }
 
-// The caller removes it from the table.
+// Cancels a hold and frees the resources that it has set aside. The caller must remove the hold
+// from `holds.by_agent`.
 void Allocator::State::drop_hold(AgentSlot agent, const Hold& hold) {
   end_hold(hold);
   agents[agent].take_back(hold.collected);
@@ -92,7 +93,8 @@ void Allocator::State::serve_holds(std::vector<Grant>& grants) {
   for (auto at = holds.by_agent.begin(); at != holds.by_agent.end();) {
     const AgentSlot agent = at->first;
     std::vector<Hold>& held = at->second;
-    // Of too many holds the latest are dropped, as they have collected the least.
+    // Go through the holds from the newest to the oldest. If a demand has too many holds, the
+    // newest are dropped, because they have collected the least.
     for (auto hold = held.end(); hold != held.begin();) {
       if (still_wanted(agent, *--hold)) continue;
       drop_hold(agent, *hold);

@@ -1,12 +1,13 @@
-// Hold is room on an agent that is collected for one copy of a shape while tasks end there.
+// A Hold sets resources of an agent aside for one copy of a shape, while preempted tasks on that
+// agent end and release them.
 //
-//     made --each run takes what is free of it--> full --> granted
-//       +--its time is over, the demand no longer wants it, the agent is deactivated--> dropped
+//     created --each run collects the wanted resources that are free--> full --> granted
+//        +--it expires, the demand does not want it any more, the agent is deactivated--> dropped
 //
-//  1. From the start the copy counts as offered in its demand and for quotas. So it is not offered
-//     elsewhere, which would make the tasks end in vain.
-//  2. The holds of an agent fill in the order of their making, before anything else is granted.
-//  3. A full hold waits until its role is within its limits.
+//  1. From the start, the copy counts as offered, both in its demand and for quotas. So the copy is
+//     not offered on another agent, which would make the preemption pointless.
+//  2. The holds of an agent are filled in the order of their creation, before any other grant.
+//  3. A full hold is granted only when its role is within its quota limits.
 #pragma once
 
 #include <cstdint>
@@ -22,18 +23,23 @@ namespace meseta {
 
 struct Hold {
   ClientSlot client = kNoSlot;
-  Ref<DemandShape> shape;  // Null, without a client, if the hold closes the whole agent.
+  // The shape for which the resources are held. Null if the hold blocks the whole agent from
+  // offers, in which case `client` is kNoSlot.
+  Ref<DemandShape> shape;
   Priority priority = 0;
   Resources wanted;
-  Resources collected;  // A part of `wanted`. It is not free.
+  // The part of `wanted` that has been set aside so far. These resources do not count as free.
+  Resources collected;
   Time until;
 };
 
 struct Holds {
   std::map<AgentSlot, std::vector<Hold>> by_agent;
-  std::uint32_t count = 0;  // Of those with a client, like the next.
-  RoleSums wanted;          // Ordinary resources.
-  Quantities collected;     // Ordinary resources.
+  std::uint32_t count = 0;  // The number of holds that belong to a client.
+  // The unreserved, non-revocable resources that the holds of clients want, summed by role.
+  RoleSums wanted;
+  // The unreserved, non-revocable resources that all holds have set aside so far.
+  Quantities collected;
 };
 
 }  // namespace meseta

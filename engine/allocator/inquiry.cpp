@@ -18,7 +18,8 @@ Result<void> check_listed(const char* field, std::uint32_t most) {
                 std::to_string(OfferDiagnosisQuery::kListedMax));
 }
 
-// Whether `a` is a better example than `b`.
+// Returns true if the example agent of `a` is a better example than the one of `b`: its obstacle
+// ends earlier, or ends at the same time and the agent has a lower id.
 bool example_before(const SimilarAgents& a, const SimilarAgents& b) {
   const Time x = a.obstacle.when.value_or(kTimeMax);
   const Time y = b.obstacle.when.value_or(kTimeMax);
@@ -77,7 +78,8 @@ std::vector<ClientSlot> Allocator::Inquiry::clients() const {
 
 Result<OfferDiagnosis> Allocator::Inquiry::answer() {
   DiagnosisProgress progress;
-  // Another inquiry, as blocked() needs the order of clients restored.
+  // Use a separate Inquiry for this step. Its destructor restores the order of clients, which
+  // blocked() below relies on.
   auto whole = Inquiry(state_, question_, now_).step(SIZE_MAX, progress);
   if (!whole) return refuse(whole.error().message);
   OfferDiagnosis answer = **std::move(whole);
@@ -132,7 +134,8 @@ ClientDiagnosis Allocator::Inquiry::about(ClientSlot slot) {
   return why;
 }
 
-// Adds time and other clients as obstacles, if there is no other.
+// Handles an agent that has no obstacle for the client. Records in `found` if the client must still
+// wait for an allocation run, or if another client may get the agent first.
 void Allocator::Inquiry::add_others(ClientSlot client, AgentSlot slot, ObstacleDetails& found) {
   if (found.when != now_) {
     found.kind = OfferObstacle::Waits;

@@ -1,11 +1,11 @@
-// Inquiry is the computation of an OfferDiagnosis.
+// Inquiry computes an OfferDiagnosis, which explains why clients get no offers.
 //
-// It makes the same checks as a run, for one client and one agent at a time. It changes no state
-// that affects a run: expired filters stay in the table, and the order of clients, which it
-// computes like a run, is restored at the end.
+// An inquiry makes the same checks as an allocation run, for one client and one agent at a time. It
+// changes no state that affects a run: expired filters stay in the table, and the order of clients,
+// which the inquiry updates as a run would, is restored at the end.
 //
-// A query about one client examines each agent once. The first client is computed only for agents
-// that a run would examine now.
+// A query about one client examines each agent once. Which client would get an agent first is
+// computed only for the agents that a run would examine at present.
 #pragma once
 
 #include <optional>
@@ -29,28 +29,34 @@ class AllocatorBooks::Inquiry {
  private:
   struct Ask {
     ClientSlot client = kNoSlot;
-    Time at;            // The time of the assumed run, at which filters and turns may have ended.
-    Quantities demand;  // Empty for any offer.
-    bool turns = true;  // If false, turns are ignored.
+    // The time of the assumed allocation run. Filters and waiting periods that end before this time
+    // are ignored.
+    Time at;
+    Quantities demand;  // The amounts that the offer must have. Empty if any offer is enough.
+    // If false, the waiting periods after partial offers (turns.hpp) are ignored.
+    bool turns = true;
   };
-  // `offer` is what the client would be offered, if there is no obstacle.
+  // The result of checking one client against one agent. If there is no obstacle, `offer` is what
+  // the client would be offered.
   struct Found {
     ObstacleDetails obstacle;
     Resources offer;
-    Priority priority = 0;  // Of the shape that it is for.
+    Priority priority = 0;  // The priority of the shape for which `offer` would be made.
   };
 
-  // inquiry.cpp
+  // These functions are defined in inquiry.cpp.
   [[nodiscard]] Result<void> check() const;
   [[nodiscard]] std::vector<ClientSlot> clients() const;
   ClientDiagnosis about(ClientSlot client);
-  // Takes the agents that it examines from `budget`. False if that ends before the last agent.
+  // Examines agents for the client and adds the results to `found`. Subtracts 1 from `budget` for
+  // each agent. Returns false if the budget runs out before the last agent.
   bool examine(ClientSlot client, std::size_t& budget, DiagnosisProgress::Findings& found);
   void count(ClientSlot client, AgentSlot slot, DiagnosisProgress::Findings& found);
   void add_reasons(DiagnosisProgress::Findings found, ClientDiagnosis& why) const;
   void add_others(ClientSlot client, AgentSlot agent, ObstacleDetails& found);
 
-  // inquiry_obstacles.cpp: all obstacles but time and other clients.
+  // These functions find all obstacles except waiting for a run and competing clients. They are
+  // defined in inquiry_obstacles.cpp.
   Found look(const Ask& ask, AgentSlot agent);
   Found look_for_shapes(Ask ask, AgentSlot slot);
   Found look_for(const ShapeEntry& shape, const Ask& ask, AgentSlot slot);
@@ -65,7 +71,8 @@ class AllocatorBooks::Inquiry {
   [[nodiscard]] std::optional<Time> refused_until(const Ask& ask, AgentSlot agent,
                                                   const Resources& offer) const;
 
-  // inquiry_bounds.cpp: limits and guarantees.
+  // These functions find the limits and guarantees that reduce an offer. They are defined in
+  // inquiry_bounds.cpp.
   [[nodiscard]] std::vector<RoleAmount> at_limit(const Ask& ask) const;
   [[nodiscard]] RoleAmount limit_of(ClientSlot client, const ResourceName& name) const;
   [[nodiscard]] RoleAmount owed_beside(const Text& role, const ResourceName& name) const;
@@ -75,7 +82,8 @@ class AllocatorBooks::Inquiry {
                                                const Resources& before,
                                                const Resources& part) const;
 
-  // inquiry_order.cpp: time and other clients.
+  // These functions find when a run examines an agent, and which client gets the agent first. They
+  // are defined in inquiry_order.cpp.
   [[nodiscard]] std::optional<Time> opens(Ask ask, AgentSlot agent, ObstacleDetails found);
   [[nodiscard]] std::optional<Time> due(AgentSlot agent) const;
   bool could_have(ClientSlot client, AgentSlot agent);
@@ -89,10 +97,12 @@ class AllocatorBooks::Inquiry {
   State& state_;
   const OfferDiagnosisQuery& question_;
   Time now_;
-  bool some_ended_;  // There are expired filters in the table.
+  bool some_ended_;  // True if the table of filters still contains filters that have expired.
   bool ordered_ = false;
-  std::vector<ClientSlot> changed_;  // Clients whose `blocked` must be restored at the end.
-  Bits owed_;                        // Clients with unsatisfied guarantees. Valid if `ordered_`.
+  // The clients whose blocked flag this inquiry has changed in the client order. The destructor
+  // restores the flags.
+  std::vector<ClientSlot> changed_;
+  Bits owed_;  // The clients with unsatisfied quota guarantees. Valid only if `ordered_` is true.
 };
 
 }  // namespace meseta

@@ -14,8 +14,9 @@ bool at_or_above(const Text& role, const Text& other) {
 
 }  // namespace
 
-// Returns the limit with the least room among the client's role, the roles above it, and its teams.
-// Of limits with equal room it returns the first in that order.
+// Returns the limit on the resource `name` that has the least unused amount, among the limits of
+// the client's role, of the roles above it, and of its teams. A tie goes to the first limit in that
+// order.
 RoleAmount Allocator::Inquiry::limit_of(ClientSlot client, const ResourceName& name) const {
   const Text& role = state_.clients[client].role;
   RoleAmount least{{}, name, {}};
@@ -39,8 +40,10 @@ RoleAmount Allocator::Inquiry::limit_of(ClientSlot client, const ResourceName& n
   return least;
 }
 
-// The first role by name with an unsatisfied own guarantee that is not lent, other than this role
-// and those above it. There is one, or no resources would be held back.
+// Returns a role for whose guarantee the resource `name` is withheld from `role`, with the amount
+// that this guarantee lacks. The result is the first role by name whose own guarantee is
+// unsatisfied and not lent, other than `role` and its ancestors. Such a role exists whenever
+// resources are withheld.
 RoleAmount Allocator::Inquiry::owed_beside(const Text& role, const ResourceName& name) const {
   RoleAmount owed{{}, name, {}};
   state_.quotas.for_each([&](const Text& other, const Quota& quota) {
@@ -52,7 +55,7 @@ RoleAmount Allocator::Inquiry::owed_beside(const Text& role, const ResourceName&
   return owed;
 }
 
-// Whether the client wants more of this resource than the part has.
+// Returns true if the client needs more of the resource `name` than the reduced offer `part` has.
 bool Allocator::Inquiry::falls_short(const Ask& ask, const Resources& part,
                                      const ResourceName& name) const {
   const Quantity there = part.total(name);

@@ -1,4 +1,5 @@
-// Finds the first obstacle between a client and an agent, in the order of the checks of a run.
+// Finds the first obstacle that keeps an agent from being offered to a client. The checks are made
+// in the same order as in an allocation run.
 #include <algorithm>
 
 #include "engine/allocator/demand_search.hpp"
@@ -25,7 +26,7 @@ OfferObstacle obstacle_of(Exclusion exclusion) {
   return OfferObstacle::Constraints;
 }
 
-// The capabilities that a client needs to use all of these resources.
+// Returns the capabilities that a client needs to use all of these resources.
 Capabilities needed_for(const Resources& resources) {
   Capabilities needed;
   resources.for_each([&](const Resource& resource) {
@@ -57,12 +58,14 @@ ObstacleDetails Allocator::Inquiry::less(const Ask& ask, OfferObstacle kind,
   return found;
 }
 
-// The offer without shared volumes in use, which alone are no reason for an offer.
+// Returns `offer` without the shared volumes that are already held. Such volumes alone do not
+// justify an offer.
 Resources Allocator::Inquiry::counting(AgentSlot slot, const Resources& offer) const {
   return state_.agents[slot].sharing ? state_.volumes.without_held(slot, offer) : offer;
 }
 
-// Sets `usable` to the free resources that the client can use, if these are enough.
+// Returns the obstacle if the agent has too few free resources that the client can use. Otherwise
+// returns no value, and sets `usable` to these resources.
 std::optional<ObstacleDetails> Allocator::Inquiry::too_little(const Ask& ask, AgentSlot slot,
                                                               Resources& usable) {
   const AgentEntry& agent = state_.agents[slot];
@@ -86,7 +89,8 @@ std::optional<ObstacleDetails> Allocator::Inquiry::too_little(const Ask& ask, Ag
   return found;
 }
 
-// The end of the client's filters against this offer.
+// Returns the time until which the client's filters reject this offer, or no value if no filter
+// rejects it.
 std::optional<Time> Allocator::Inquiry::refused_until(const Ask& ask, AgentSlot slot,
                                                       const Resources& offer) const {
   std::optional<Time> until;
@@ -108,7 +112,8 @@ std::optional<ObstacleDetails> Allocator::Inquiry::had(const Ask& ask, AgentSlot
   return ObstacleDetails{.kind = OfferObstacle::RecentlyOffered, .when = *next - Duration{1}};
 }
 
-// Cuts `offer` to limits and headroom, if the rest is enough.
+// Reduces `offer` to what limits, the maximum offer size and the guarantees of other roles allow.
+// If the reduced offer would be too small, returns the obstacle and leaves `offer` unchanged.
 std::optional<ObstacleDetails> Allocator::Inquiry::cut_down(const Ask& ask, AgentSlot slot,
                                                             Resources& offer) const {
   if (!state_.cuts()) return std::nullopt;
@@ -141,7 +146,7 @@ Allocator::Inquiry::Found Allocator::Inquiry::look_for(const ShapeEntry& shape, 
   }
   Resources usable;
   if (auto found = too_little(ask, slot, usable)) return {*std::move(found), {}};
-  // The amounts are there, but not the cards, ports or disks.
+  // The agent has enough of each amount, but it may lack suitable GPU cards, ports or disks.
   if (!state_.candidates.idle(slot) || !copy_of(*shape.shape, usable, 0)) {
     return {less(ask, OfferObstacle::TooLittleFree, usable), {}};
   }
@@ -160,7 +165,8 @@ Allocator::Inquiry::Found Allocator::Inquiry::look_for(const ShapeEntry& shape, 
   return {{}, std::move(offer.resources), shape.priority};
 }
 
-// The obstacle of the shape that gets furthest.
+// Checks each wanted shape of the client's demand against the agent. Returns the result for the
+// shape that passes the most checks.
 Allocator::Inquiry::Found Allocator::Inquiry::look_for_shapes(Ask ask, AgentSlot slot) {
   Found best{{.kind = OfferObstacle::Constraints}, {}};
   for (const ShapeEntry& shape : state_.demands.of(ask.client).shapes()) {

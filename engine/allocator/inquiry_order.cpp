@@ -1,4 +1,5 @@
-// Finds the run that examines an agent, and the client that comes first in it.
+// Finds when an allocation run will examine an agent, and which client would get the agent first in
+// that run.
 #include <algorithm>
 #include <utility>
 
@@ -6,7 +7,8 @@
 
 namespace meseta {
 
-// The time of the next run that examines the agent, as if expired filters had been removed.
+// Returns the time of the next allocation run that examines the agent, or no value if none is
+// scheduled. Expired filters are treated as if they had already been removed.
 std::optional<Time> Allocator::Inquiry::due(AgentSlot slot) const {
   if (!state_.candidates.idle(slot)) return std::nullopt;
   std::optional<Time> due = state_.candidates.due(slot, now_);
@@ -19,9 +21,10 @@ std::optional<Time> Allocator::Inquiry::due(AgentSlot slot) const {
   return due;
 }
 
-// The time of the run that could make the offer, as things are, with the present obstacle. The
-// agent is examined at the next instant of the grid after the obstacle's end, or earlier with a
-// batch.
+// Returns the time of the first allocation run that could make the offer if nothing else changes.
+// `found` is the current obstacle. Returns no value if an obstacle does not end by itself, or if no
+// run is scheduled. After an obstacle ends, the agent is examined at the next multiple of the
+// allocation interval, or earlier if a batched run is due.
 std::optional<Time> Allocator::Inquiry::opens(Ask ask, AgentSlot slot, ObstacleDetails found) {
   const std::optional<Time> look_at = state_.demands.due.test(ask.client) ? now_ : due(slot);
   std::optional<Time> then = look_at;
@@ -35,13 +38,14 @@ std::optional<Time> Allocator::Inquiry::opens(Ask ask, AgentSlot slot, ObstacleD
   return then;
 }
 
-// The result of State::could_have() for a run now.
+// Returns what State::could_have() would return in an allocation run at the present time.
 bool Allocator::Inquiry::could_have(ClientSlot client, AgentSlot slot) {
   return state_.candidates.idle(slot) && due(slot).value_or(now_) <= now_ &&
          look({client, now_, {}, false}, slot).obstacle.kind == OfferObstacle::None;
 }
 
-// If the client was blocked at the last check, only changed agents must be checked again.
+// Returns true if the client cannot be offered anything. If the client was blocked at the last
+// check, only the agents that have changed since then are checked.
 bool Allocator::Inquiry::blocked(ClientSlot client) {
   if (state_.demands.clients.test(client)) {
     return state_.candidates.first_idle([&](AgentSlot slot) {
@@ -72,7 +76,8 @@ void Allocator::Inquiry::order_as_in_a_run() {
   order.refresh();
 }
 
-// It goes through the table of volumes, as a role counts a volume once for all its holders.
+// Inverts the blocked flag of each client in `changed_`. This must go through SharedVolumes,
+// because a role counts a shared volume only once for all clients that hold it.
 void Allocator::Inquiry::switch_blocked() {
   for (const ClientSlot client : changed_) {
     state_.volumes.set_blocked(client, !state_.order->blocked(client));
@@ -81,10 +86,12 @@ void Allocator::Inquiry::switch_blocked() {
 
 Allocator::Inquiry::~Inquiry() { switch_blocked(); }
 
-// The first of all clients, or kNoSlot. Clients whose guarantees the offer helps come first.
+// Returns the client that an allocation run would offer the agent to first, or kNoSlot if there is
+// none. Clients for which the offer helps to satisfy a quota guarantee come first.
 ClientSlot Allocator::Inquiry::first(AgentSlot slot) {
   order_as_in_a_run();
-  // The set of refusing clients is valid unless some filters have expired.
+  // eligible() uses the cached set of refusing clients, which is only correct if no filter in the
+  // table has expired.
   state_.notes.role_offers.clear();
   Bits takers = some_ended_ ? state_.active_clients : state_.eligible(slot);
   takers |= state_.demands.hungry;
@@ -102,7 +109,8 @@ ClientSlot Allocator::Inquiry::first(AgentSlot slot) {
   });
 }
 
-// A client leaves its turn to demands of higher priority. See demand_run.cpp.
+// Returns the client that actually gets the agent when `first` is first in the fair order. A client
+// whose demand has a higher priority can take precedence. See demand_run.cpp.
 ClientSlot Allocator::Inquiry::most_urgent(ClientSlot first, AgentSlot slot) {
   CHECK(first != kNoSlot);
   const ClientEntry& client = state_.clients[first];

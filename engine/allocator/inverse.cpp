@@ -1,4 +1,4 @@
-// Inverse offers to frameworks that use agents with planned maintenance.
+// Makes inverse offers to the frameworks that use agents with planned maintenance.
 #include <algorithm>
 
 #include "engine/allocator/state.hpp"
@@ -34,7 +34,8 @@ void Allocator::State::leave_agent_alone(AgentSlot agent) {
   }
 }
 
-// The refusals of a framework are dropped when it becomes active.
+// Activates or deactivates a framework. On activation, the framework's earlier refusals of inverse
+// offers are dropped, so it is asked again.
 void Allocator::State::set_active(std::uint32_t framework, bool active) {
   if (frameworks[framework].active == active) return;
   frameworks[framework].active = active;

@@ -1,7 +1,8 @@
-// Decides which guarantees are lent at present.
+// Decides which roles currently lend their unused quota guarantee to other roles.
 //
-// A loan returns only for a demand. So a role lends nothing while it has a keeper: a client that
-// takes offers without a demand, or may do so when its framework is back.
+// Preemption takes lent resources back only for a client that has a demand. So a role lends nothing
+// while it has a "keeper": a client that takes offers without a demand, or may do so when its
+// framework reconnects.
 #include <set>
 
 #include "engine/allocator/state.hpp"

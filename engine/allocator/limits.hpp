@@ -1,6 +1,7 @@
-// Limits is the largest allowed amount of each resource.
+// Limits holds an upper limit for each resource.
 //
-// An absent name has no limit. This differs from a limit of 0, which is stored.
+// A resource that is not listed has no limit. This differs from a limit of 0, which is stored
+// explicitly.
 #pragma once
 
 #include <array>
@@ -16,7 +17,7 @@ namespace meseta {
 
 class Limits {
  public:
-  // More than any amount.
+  // The value that stands for "no limit". It is greater than any valid amount.
   static constexpr Quantity kUnlimited{INT64_MAX};
 
   Limits() { known_.fill(kUnlimited); }
@@ -29,21 +30,21 @@ class Limits {
 
   [[nodiscard]] bool empty() const { return *this == Limits{}; }
 
-  // Sets each limit to the lower of the two.
+  // Lowers each limit to the corresponding limit in `other`, if that limit is lower.
   void lower(const Limits& other);
 
-  // The limits minus the amounts in `taken`, but at least 0.
+  // Returns these limits, each reduced by the amount in `taken`, but not below 0.
   [[nodiscard]] Limits without(const Quantities& taken) const;
 
-  // The part of `wanted` within the limits.
+  // Returns `wanted` with each amount reduced to at most its limit.
   [[nodiscard]] Quantities cap(const Quantities& wanted) const;
 
-  // The part of `offer` within the limits. Only ordinary resources are cut. See
-  // Resource::ordinary().
+  // Returns `offer` with its unreserved, non-revocable scalars reduced to the limits (see
+  // Resource::ordinary()). All other resources of the offer are returned unchanged.
   [[nodiscard]] Resources cut(const Resources& offer) const;
 
-  // Calls `visit(const ResourceName&, Quantity)` for each limit: first the known names, then the
-  // others, both in order.
+  // Calls `visit(const ResourceName&, Quantity)` for each limit: first for the resources in
+  // KnownName, in the order of that enum, and then for other resources, sorted by name.
   template <class Visit>
   void for_each(Visit&& visit) const {
     for (std::size_t i = 0; i < kKnownNames; ++i) {
@@ -56,7 +57,8 @@ class Limits {
 
  private:
   std::array<Quantity, kKnownNames> known_{};
-  std::vector<Quantities::Amount> others_;  // Sorted by name.
+  // The limits of resources that are not in KnownName, sorted by name.
+  std::vector<Quantities::Amount> others_;
 };
 
 }  // namespace meseta

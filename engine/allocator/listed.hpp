@@ -1,7 +1,9 @@
-// for_each_listed() is a fast loop over the entries of Resources other than plain amounts.
+// for_each_listed() iterates quickly over the entries of a Resources object that are not plain
+// amounts.
 //
-// These are all reserved, revocable and shared resources, ranges and sets. Resources keeps them in
-// a separate list. Most resources are plain amounts, so the list is usually empty.
+// These entries are all reserved, revocable and shared resources, and all ranges and sets.
+// Resources keeps them in a separate list. Most resources are plain amounts, so that list is
+// usually empty.
 #pragma once
 
 #include <vector>
@@ -11,7 +13,8 @@
 
 namespace meseta {
 
-// Calls `visit(const Resource&)` for each entry of the list.
+// Calls `visit(const Resource&)` for each entry of `resources` that is not a plain amount, such as
+// a reserved resource or a port range.
 template <class Visit>
 void for_each_listed(const Resources& resources, Visit&& visit) {
   struct Fields {
@@ -28,7 +31,8 @@ void for_each_listed(const Resources& resources, Visit&& visit) {
   Resources::visit_fields(resources, fields);
 }
 
-// Returns true if a scalar is reserved or revocable. Otherwise scalars() and ordinary() are equal.
+// Returns true if any scalar in `resources` is reserved or revocable. If none is,
+// `resources.scalars()` and `resources.ordinary()` are equal.
 inline bool has_special_scalars(const Resources& resources) {
   bool found = false;
   for_each_listed(resources, [&](const Resource& one) {

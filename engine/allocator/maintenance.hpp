@@ -1,14 +1,14 @@
 // Maintenance is the table of frameworks that use agents with planned maintenance.
 //
-// For each of these agents it has the frameworks that use it, and when each can get an inverse
-// offer:
+// For each such agent, the table lists the frameworks that use the agent, and when each framework
+// can get an inverse offer. An entry goes through these states:
 //
-//     uses something --> due --asked--> asked --answered--> refusing --its end--> due
+//     uses something --> due --asked--> asked --answered--> refusing --refusal ends--> due
 //                         ^               |
 //                         +--taken back---+   if the agent or the framework is deactivated
 //
-// Entries are sorted by the time at which they are due, so later ones cost nothing. Agents without
-// planned maintenance cost one bit.
+// Entries are sorted by the time at which they are due, so entries that are due later add no work
+// to a run. An agent without planned maintenance takes one bit.
 #pragma once
 
 #include <cstdint>
@@ -38,37 +38,46 @@ class Maintenance {
   // See AllocatorOptions for `batch`.
   explicit Maintenance(std::optional<Duration> batch) : batch_(batch) {}
 
-  // Adds an agent. Call drop_agent() first if its maintenance was planned before.
+  // Records that maintenance is planned for the agent. If maintenance was already planned for the
+  // agent, call drop_agent() first.
   void plan(AgentSlot agent) { planned_.set(agent); }
   [[nodiscard]] bool planned(AgentSlot agent) const { return planned_.test(agent); }
 
   void drop_agent(AgentSlot agent);
   void drop_framework(FrameworkSlot framework);
 
-  // The agent must be planned.
+  // Records that the framework has started to use `resources` on the agent. plan() must have been
+  // called for the agent.
   void add_use(Pair pair, const Resources& resources);
-  // If nothing remains in use, the framework is not asked. Its latest inverse offer and refusal
-  // stay.
+  // Records that the framework has stopped using `resources` on the agent. If the framework then
+  // uses nothing there, it gets no further inverse offer. An unanswered inverse offer and a refusal
+  // stay recorded.
   void end_use(Pair pair, const Resources& resources);
 
-  // The earliest time for new entries: a batch after the latest inverse offers.
+  // Returns the earliest time for which new inverse offers should be scheduled, which is one batch
+  // duration after the latest inverse offers.
   [[nodiscard]] Time soon() const { return soon_; }
 
-  // The framework can be asked from `from` on, or from the end of its refusal if that is later. No
-  // effect if an inverse offer is unanswered, if it uses nothing, or if it is due earlier.
+  // Schedules an inverse offer for the pair at the time `from`, or at the end of the framework's
+  // refusal if that is later. Does nothing if an earlier inverse offer is still unanswered, if the
+  // framework uses nothing on the agent, or if an inverse offer is already scheduled for an earlier
+  // time.
   void ask(Pair pair, Time from);
-  // The framework is not asked until the next ask().
+  // Cancels the scheduled inverse offer for the pair. The next call of ask() can schedule another.
   void call_off(Pair pair);
 
   [[nodiscard]] bool asked(Pair pair) const;
-  // The inverse offer was taken back.
+  // Records that the inverse offer for the pair has been answered or withdrawn, so that it is not
+  // outstanding any more.
   void take_back(Pair pair);
-  void refuse(Pair pair, Time until);  // `until` is the first instant for the next inverse offer.
+  // Records that the framework wants no inverse offer for the agent before the time `until`.
+  void refuse(Pair pair, Time until);
   void drop_refusal(Pair pair);
 
-  // The time at which the first entry is due, if there is one.
+  // Returns the time at which the next inverse offer is due, or no value if none is scheduled.
   [[nodiscard]] std::optional<Time> next() const;
-  // Appends the entries that are due by `now`. They count as asked from then on.
+  // Appends to `pairs` each pair whose inverse offer is due by `now`, and marks these pairs as
+  // asked.
   void take(Time now, std::vector<Pair>& pairs);
 
   [[nodiscard]] std::vector<Pair> of_agent(AgentSlot agent) const;
@@ -78,8 +87,12 @@ class Maintenance {
   struct Entry {
     Resources used;
     bool asked = false;
-    Time refuses_until;       // In the past if it does not refuse.
-    std::optional<Time> due;  // The same time as in due_.
+    // The time before which the framework wants no inverse offer. It is in the past if the
+    // framework is not refusing.
+    Time refuses_until;
+    // The time of the scheduled inverse offer, which is also stored in `due_`. No value if none is
+    // scheduled.
+    std::optional<Time> due;
   };
   void set_due(Pair pair, Entry& entry, std::optional<Time> due);
   void erase(Pair pair);
@@ -88,7 +101,8 @@ class Maintenance {
   Time soon_;
   Bits planned_;
   std::map<Pair, Entry> entries_;
-  std::set<std::pair<FrameworkSlot, AgentSlot>> by_framework_;  // The keys of entries_.
+  // The keys of `entries_`, sorted by framework first.
+  std::set<std::pair<FrameworkSlot, AgentSlot>> by_framework_;
   std::set<std::pair<Time, Pair>> due_;
 };
 

@@ -34,7 +34,7 @@ constexpr std::array<std::string_view, 24> kObstacles{"not connected",
                                                       "next in order",
                                                       "demand is met"};
 
-// Text such as `1.5s`.
+// Formats a duration in seconds, such as `1.5s`.
 std::string seconds_of(Duration span) {
   std::string decimals = std::to_string(span.ns % 1'000'000'000 + 1'000'000'000).substr(1);
   decimals.erase(decimals.find_last_not_of('0') + 1);
@@ -60,7 +60,7 @@ std::string names_of(const Capabilities& needed) {
   return names;
 }
 
-// The details of an example, after the name of the obstacle.
+// Formats the details of an obstacle, for the end of the line that describes a group of agents.
 std::string detail(const ObstacleDetails& of, Time now, const DiagnosisNames& names) {
   std::string text;
   const bool sized = (OfferObstacle::TooSmall <= of.kind && of.kind <= OfferObstacle::Unusable) ||

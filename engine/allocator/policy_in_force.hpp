@@ -1,4 +1,5 @@
-// PolicyInForce is an allocator's AllocationPolicy, until it fails. Then it gives the defaults.
+// PolicyInForce wraps an allocator's AllocationPolicy. It forwards calls to the policy until the
+// policy returns an error, and returns the default answers from then on.
 #pragma once
 
 #include <memory>
@@ -11,7 +12,7 @@ namespace meseta {
 
 class PolicyInForce {
  public:
-  // Without a maker there is no policy.
+  // If `maker` is null, there is no policy, and all functions return the default answers.
   explicit PolicyInForce(const AllocationPolicyMaker* maker)
       : policy_(maker == nullptr ? nullptr : maker->make()) {
     if (!policy_) return;
@@ -52,7 +53,8 @@ class PolicyInForce {
     return {};
   }
 
-  // Whether agents that the failed policy withheld must still be offered.
+  // Returns true if a policy that could withhold agents from clients has failed, and no allocation
+  // run has offered these agents since then.
   [[nodiscard]] bool withheld() const { return withheld_; }
   [[nodiscard]] bool take_withheld() { return std::exchange(withheld_, false); }
 

@@ -30,7 +30,8 @@ std::string amount_of(const ResourceName& name, Quantity quantity) {
   return std::string(name.view()) + ":" + to_string(quantity);
 }
 
-// The error in one amount, or an empty text.
+// Returns a message that says why the amount is invalid in a quota, or an empty string if it is
+// valid.
 std::string fault_of(const Quantities::Amount& amount) {
   if (!amount.name.is_known()) {
     if (auto name = parse_resource_name(amount.name.view()); !name) return name.error().message;
@@ -46,7 +47,8 @@ std::string fault_of(const Quantities::Amount& amount) {
   return {};
 }
 
-// A text about the first amount in `a` above its `bound`, or an empty text.
+// Returns a message about the first amount in `a` that exceeds `bound(name)`, or an empty string if
+// no amount does. `what` names the bound in the message.
 template <class Bound>
 std::string exceeding(const Quantities& a, std::string_view what, Bound&& bound) {
   std::string why;
@@ -63,7 +65,8 @@ std::string exceeding(const Quantities& a, const Limits& limits, std::string_vie
   return exceeding(a, what, [&](const ResourceName& name) { return limits.get(name); });
 }
 
-// The sums of effective guarantees, including the new quotas.
+// Computes and checks the sums of effective guarantees over the role tree. It works on a copy of
+// the current quotas, to which set() applies the new quotas.
 class Sums {
  public:
   explicit Sums(const Quotas& quotas) {
@@ -78,8 +81,9 @@ class Sums {
     }
   }
 
-  // In reverse order of names, so that lower roles come first. `blame(role)` returns the role of
-  // the quota to name in an error.
+  // Adds up the guarantees and checks them. Roles are visited in reverse order of their names, so
+  // that sub-roles come before their parents. `blame(role)` must return the role that an error
+  // message names when the check of `role` fails.
   template <class Blame>
   Result<void> add_up(Blame&& blame) {
     for (auto quota = quotas_.rbegin(); quota != quotas_.rend(); ++quota) {
@@ -89,7 +93,7 @@ class Sums {
     return {};
   }
 
-  // The sum over top-level roles.
+  // Returns the sum of the effective guarantees of all top-level roles. Call add_up() first.
   [[nodiscard]] const Quantities& all() { return below_[Text()]; }
 
  private:
@@ -97,7 +101,8 @@ class Sums {
   Result<void> add(const Text& role, const Quota& quota, Blame&& blame) {
     const std::string there = " of role " + quote_input(role.view());
     const Quantities children = below_[role];
-    // The role's guarantee, or the sum of its children if it has none.
+    // For each resource, the effective guarantee is the role's own guarantee, or else the sum over
+    // its children.
     Quantities effective = quota.guarantee;
     std::string why;
     children.for_each([&](const ResourceName& name, Quantity sum) {
@@ -110,8 +115,9 @@ class Sums {
     if (!why.empty()) return refuse_quota(blame(role), kGuarantees, why);
     why = exceeding(effective, quota.limits, "the limit" + there);
     if (!why.empty()) {
-      // Its own guarantee is within the limit, so either the sum below is too high or the limit is
-      // too low for it.
+      // read_quota() has checked the role's own guarantee against its limit. So the sum of the
+      // sub-roles' guarantees exceeds the limit, and either one of those guarantees or the limit is
+      // to blame.
       const Text& blamed = blame(role);
       return refuse_quota(blamed, blamed == role ? kLimits : kGuarantees, why);
     }
@@ -125,7 +131,7 @@ class Sums {
     return {};
   }
 
-  // The next role above with a quota, or an empty text.
+  // Returns the nearest ancestor of `role` that has a quota, or an empty text if there is none.
   [[nodiscard]] Text next_above(const Text& role) const {
     std::string_view above = parent(role.view());
     while (!above.empty() && quotas_.count(Text(above)) == 0) above = parent(above);
@@ -136,8 +142,9 @@ class Sums {
   std::map<Text, Quantities> below_;
 };
 
-// A new quota that can cause an error at this role or at the root: the role's own, or one below it.
-// There is one, as the existing quotas were valid.
+// Returns the role of a new quota that can have caused an error at `role`: `role` itself, or a role
+// below it. An empty `role` means the root. Such a new quota always exists, because the previous
+// quotas were valid.
 const Text& to_blame(const std::vector<QuotaConfig>& configs, const Text& role) {
   const QuotaConfig* found = &configs.front();
   for (const QuotaConfig& config : configs) {
@@ -231,7 +238,7 @@ Result<Quota> read_quota(const QuotaConfig& config) {
 
 namespace {
 
-// The new quotas, if they are valid.
+// Returns the quotas in `configs`, converted to Quota, or an error if they are invalid.
 Result<std::vector<Quota>> checked(const Quotas& quotas, const std::vector<QuotaConfig>& configs,
                                    const QuotaCheck& given) {
   if (configs.size() > kQuotaConfigsMax) {
@@ -281,8 +288,8 @@ Result<void> configure(Quotas& quotas, const std::vector<QuotaConfig>& configs,
                        const QuotaCheck& given) {
   auto wanted = checked(quotas, configs, given);
   if (!wanted) return tl::unexpected(std::move(wanted.error()));
-  // All old quotas are removed first. Otherwise the sum of old and new ones could exceed
-  // kQuantityMax in between.
+  // Remove the old quotas of all these roles first. Otherwise an intermediate mix of old and new
+  // quotas could have a sum above kQuantityMax.
   for (const QuotaConfig& config : configs) quotas.set(config.role, {});
   for (std::size_t i = 0; i < configs.size(); ++i) {
     quotas.set(configs[i].role, std::move((*wanted)[i]));

@@ -9,7 +9,8 @@
 namespace meseta {
 
 Quotas::Quotas() : nodes_(1) {
-  // The root counts as a role with a quota, so that searches upwards end here.
+  // The root counts as a role with a quota, so that a search for the nearest ancestor with a quota
+  // ends at the root.
   nodes_[kRoot].has_quota = true;
 }
 
@@ -35,7 +36,7 @@ Quotas::Index Quotas::node_of(const Text& role) {
   return index;
 }
 
-// Removes a role that is not needed, and then the roles above it that are not needed any longer.
+// Removes the role's node if nothing uses it, and then each ancestor that becomes unused.
 void Quotas::prune(Index index) {
   while (index != kRoot) {
     const Node& node = nodes_[index];
@@ -68,7 +69,8 @@ void Quotas::drop(RoleSlot role) {
   prune(role);
 }
 
-// Updates the need of a role with a quota, and the sum above it. Returns true if it changed.
+// Recomputes the need of a role with a quota, and updates the sum in the nearest ancestor with a
+// quota. Returns true if the need changed.
 bool Quotas::settle(Index index) {
   if (!kept_.empty()) settle_kept(index);
   Node& node = nodes_[index];
@@ -94,7 +96,8 @@ void Quotas::lend(std::span<const Text> roles) {
   if (roles.empty()) return;
   kept_.resize(nodes_.size());
   for (const Text& role : roles) kept_[*roles_.find(role)].lent = true;
-  // In reverse order of names lower roles come first.
+  // Go through the roles in reverse order of their names, so that sub-roles come before their
+  // parents.
   for (auto at = by_role_.rbegin(); at != by_role_.rend(); ++at) settle_kept(at->second);
 }
 
@@ -156,7 +159,8 @@ void Quotas::set(const Text& role, Quota quota) {
   if (removed) uncover(index);
 }
 
-// Visits the roles below a role, down to and including the next ones with a quota.
+// Calls `visit(index)` for the descendants of a role. A descendant with a quota is visited, but the
+// roles below that descendant are not.
 template <class Visit>
 void Quotas::for_region(Index index, Visit&& visit) const {
   std::vector<Index> left = nodes_[index].children;
@@ -169,7 +173,8 @@ void Quotas::for_region(Index index, Visit&& visit) const {
   }
 }
 
-// Inserts an empty quota between those above and below. The sums above do not change.
+// Gives the role an empty quota, and links it between the nearest quotas above and below it. The
+// sums of its ancestors do not change.
 void Quotas::cover(Index index) {
   Node& node = nodes_[index];
   node.consumed = node.charged + node.reserved;
@@ -184,7 +189,8 @@ void Quotas::cover(Index index) {
   by_role_.emplace(node.role, index);
 }
 
-// Removes an empty quota.
+// Removes the role's quota, which must already be empty, and links the quotas below the role to the
+// nearest quota above it.
 void Quotas::uncover(Index index) {
   Node& node = nodes_[index];
   for_region(index, [&](Index i) { nodes_[i].above = node.above; });
@@ -221,7 +227,8 @@ Quotas::Index Quotas::covering(const Text& role) const {
 RolePriorities Quotas::priorities(const Text& role) const {
   std::optional<Priority> usual;
   std::optional<Priority> highest;
-  Priority least = kPriorityMin;  // A role may use the priorities set below the nearest maximum.
+  // A default priority that is set at or below the nearest `priority_max` is always allowed.
+  Priority least = kPriorityMin;
   for_each_over(role, [&](const Text&, const Quota& quota) {
     if (!usual) usual = quota.priority;
     if (highest) return;

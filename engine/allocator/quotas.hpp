@@ -1,4 +1,5 @@
-// Quotas is the table of guarantees and limits of roles, with the resources that count for them.
+// Quotas is the table of the guarantees and limits of roles. It also tracks the resources that
+// count against them.
 //
 // A quota applies to a role and all roles below it. For each resource it has a guarantee (default
 // 0) and a limit (default none).
@@ -9,27 +10,32 @@
 //     owed         the sum of need over top-level roles
 //     room(r)      min over r and all roles above it of limit - consumed, not below 0
 //
-// The effect of a grant in r on these needs has a closed form. Let surplus(n) be the own need of n:
-// need(n) - sum of need(children). A grant of x in r lowers need(r) by min(x, surplus(r)). If it
-// lowers the need of a child by min(x, u), it lowers the need of the parent n by
+// The effect of a grant in role r on these needs has a closed form. Let surplus(n) be the part of
+// n's need that does not come from its children: need(n) - sum of need(children). A grant of x in r
+// lowers need(r) by min(x, surplus(r)). If the grant lowers the need of a child by min(x, u), it
+// lowers the need of the parent n by
 //
 //     surplus(n) = 0:  min(x, u)                as n needs only what its children need
 //     otherwise:       min(x, u + surplus(n))   as the own need of n falls, too
 //
-// So unsatisfied(r) is the sum of surplus over r and all roles above it, and a grant of x in r uses
-// exactly min(x, unsatisfied(r)) of the headroom. Siblings of r can satisfy a part of the same sum,
-// so it must be computed again after each grant.
+// So unsatisfied(r) is the sum of surplus over r and all roles above r, and a grant of x in r uses
+// exactly min(x, unsatisfied(r)) of the headroom. A grant to a sibling of r can satisfy a part of
+// the same sum, so unsatisfied(r) must be computed again after each grant.
 //
-//  1. Roles without a quota are skipped: needs and consumption pass from a role with a quota to the
-//     next one above. A change takes a few nanoseconds for each role with a quota at or above it.
-//  2. Each role keeps its own charges and reservations, so a quota can be set at any time. A change
-//     without a quota at or above is one addition. A new quota takes a walk over its subtree.
-//  3. need and owed are at most the sum of effective guarantees, which check() keeps addable.
-//  4. A role is kept while it is held, has reservations or a quota, or has such roles below.
+//  1. Roles without a quota are skipped: needs and consumption pass from a role with a quota to its
+//     nearest ancestor with a quota. Updating a role's consumption takes a few nanoseconds for each
+//     quota at or above that role.
+//  2. Each role records its own charges and reservations, so a quota can be set at any time. If no
+//     quota applies to a role, an update is one addition. A new quota takes a walk over its
+//     subtree.
+//  3. `need` and `owed` are at most the sum of effective guarantees, which check() keeps within
+//     kQuantityMax.
+//  4. A role stays in the table while it is held (see hold()), has reservations or a quota, or has
+//     such roles below it.
 //
-// The headroom is computed like `owed`, but without the guarantees that are lent at present.
+// The headroom is computed like `owed`, but ignores the guarantees that are currently lent.
 //
-// Quotas are not checked here. See quota_check.hpp.
+// This class does not validate quotas. See quota_check.hpp.
 #pragma once
 
 #include <cstdint>
@@ -50,7 +56,7 @@ namespace meseta {
 struct Quota {
   Quantities guarantee;
   Limits limits;
-  bool lend = false;  // For these see QuotaConfig.
+  bool lend = false;  // This field and the next two have the same meaning as in QuotaConfig.
   std::optional<Priority> priority = {};
   std::optional<Priority> priority_max = {};
 
@@ -59,61 +65,72 @@ struct Quota {
   friend bool operator==(const Quota&, const Quota&) = default;
 };
 
-// The small number of a role that is held.
+// The index of a role in Quotas. It is valid from Quotas::hold() until the matching drop().
 using RoleSlot = std::uint32_t;
 
 class Quotas {
  public:
   Quotas();
 
-  // Each hold() needs a drop(). The last drop() CHECKs that nothing is charged.
+  // hold() returns the slot of a role, and keeps the role in the table until a matching drop(). The
+  // last drop() CHECKs that no resources are charged to the role.
   RoleSlot hold(const Text& role);
   void drop(RoleSlot role);
 
-  // Unreserved, non-revocable resources, offered or in use. CHECKs that no more than the charged
-  // amount is discharged.
+  // These functions add to or subtract from the unreserved, non-revocable resources that a role
+  // uses or is offered. discharge() CHECKs that it subtracts no more than was charged.
   void charge(RoleSlot role, const Quantities& scalars);
   void discharge(RoleSlot role, const Quantities& scalars);
 
-  // Reservations on any agent, in use or not. Charged resources must be discharged when they are
-  // reserved.
+  // These functions add to or subtract from the resources that are reserved for a role on any
+  // agent, whether in use or not. When charged resources become reserved, the caller must discharge
+  // them, so that they do not count twice.
   void reserve(const Text& role, const Quantities& scalars);
   void unreserve(const Text& role, const Quantities& scalars);
 
-  // Replaces the quota of the role. An empty quota removes it. Sums must be within kQuantityMax
-  // after each call.
+  // Replaces the quota of the role, or removes it if `quota` is empty. The caller must ensure that
+  // the sums of guarantees are within kQuantityMax after each call.
   void set(const Text& role, Quota quota);
-  // Lends the guarantees of exactly these roles, which must have quotas, until the next set().
+  // Lends the guarantees of these roles, and of no others, until the next call of set(). Each of
+  // the roles must have a quota.
   void lend(std::span<const Text> roles);
 
   [[nodiscard]] const Quantities& owed() const { return nodes_.front().below; }
   [[nodiscard]] Quantities unsatisfied(RoleSlot role) const;
-  // What must be kept free, and the part of it that the role can use.
+  // Returns the resources that must stay free for unsatisfied guarantees that are not lent.
+  // own_headroom() returns the part of this amount that a given role may use.
   [[nodiscard]] const Quantities& headroom() const {
     return kept_.empty() ? owed() : kept_.front().below;
   }
   [[nodiscard]] Quantities own_headroom(RoleSlot role) const;
-  // The decrease of owed() by the grant.
+  // Returns by how much owed() would decrease if `grant` were charged to the role.
   [[nodiscard]] Quantities headroom_used(RoleSlot role, const Quantities& grant) const;
   [[nodiscard]] Limits room(RoleSlot role) const;
-  // Whether the role or one above it has a quota. If not, it has no limits and needs nothing.
+  // Returns true if the role or one of its ancestors has a quota. Otherwise the role has no limits
+  // and no guarantees.
   [[nodiscard]] bool covered(RoleSlot role) const { return covering(role) != 0; }
 
-  // These accept any role. Without a quota they walk down to the next quotas.
+  // These functions accept any role name. For a role without a quota, they compute the result by
+  // walking down its subtree to the nearest roles with quotas.
   [[nodiscard]] Quantities consumed(const Text& role) const;
   [[nodiscard]] Quantities need(const Text& role) const;
-  [[nodiscard]] bool lends(const Text& role) const;  // At present.
+  // Returns true if the role's guarantee is currently lent to other roles.
+  [[nodiscard]] bool lends(const Text& role) const;
   [[nodiscard]] RolePriorities priorities(const Text& role) const;
 
-  [[nodiscard]] bool any() const { return with_amounts_ > 0; }  // Priorities do not count.
+  // Returns true if any quota has a guarantee or a limit. Quotas that only set priorities are
+  // ignored.
+  [[nodiscard]] bool any() const { return with_amounts_ > 0; }
   [[nodiscard]] const Quota* find(const Text& role) const;
-  // Calls `visit(const Text& role, const Quota&)`, in the order of names.
+  // Calls `visit(const Text& role, const Quota&)` for each role with a quota, in the order of role
+  // names.
   template <class Visit>
   void for_each(Visit&& visit) const {
     for (const auto& [role, index] : by_role_) visit(role, nodes_[index].quota);
   }
 
-  // The same for the quotas of a role and of those above it, upwards.
+  // Calls `visit(const Text& role, const Quota&)` for the quotas of `role` and of its ancestors,
+  // from `role` upwards.
   template <class Visit>
   void for_each_over(const Text& role, Visit&& visit) const {
     for (Index i = covering(role); i != kRoot; i = nodes_[i].above) {
@@ -128,21 +145,21 @@ class Quotas {
   struct Node {
     Text role;
     Index parent = kNoSlot;
-    Index above = 0;          // The next role with a quota strictly above, or the root.
-    std::uint32_t place = 0;  // The index in the parent's children.
+    Index above = 0;  // The nearest ancestor that has a quota, or the root if there is none.
+    std::uint32_t place = 0;  // The node's index in its parent's `children`.
     std::uint32_t holders = 0;
     bool has_quota = false;
     std::vector<Index> children;
-    Quantities charged;  // In this role only, without the roles below.
+    Quantities charged;  // The resources charged to this role itself, without its sub-roles.
     Quantities reserved;
-    // Only for roles with a quota and for the root.
+    // The remaining fields are used only for roles with a quota and for the root.
     Quota quota;
     Quantities consumed;
     Quantities need;
-    Quantities below;  // The sum of need over the next roles with a quota.
+    Quantities below;  // The sum of `need` over the nearest descendants that have a quota.
   };
 
-  // Like `need` and `below`, without what is lent.
+  // The values of Node::need and Node::below when lent guarantees are ignored.
   struct Kept {
     Quantities need;
     Quantities below;
@@ -165,8 +182,10 @@ class Quotas {
   std::vector<Node> nodes_;
   std::vector<Index> spare_;
   Lookup<Text, Index> roles_;
-  std::map<Text, Index> by_role_;   // Roles with a quota.
-  std::vector<Kept> kept_;          // By index, of roles with a quota. Empty if nothing is lent.
+  std::map<Text, Index> by_role_;  // The node of each role that has a quota.
+  // The needs without lent guarantees, by node index. Only the entries of roles with a quota are
+  // used. Empty if no guarantee is lent.
+  std::vector<Kept> kept_;
   std::uint32_t with_amounts_ = 0;  // The number of quotas with guarantees or limits.
 };
 

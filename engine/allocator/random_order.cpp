@@ -42,7 +42,7 @@ RandomOrder::Index RandomOrder::role_node(std::string_view role) {
   return index;
 }
 
-// Removes a node without children, and then nodes above it that have no children left.
+// Removes a node that has no children, and then each ancestor that is left without children.
 void RandomOrder::unlink(Index index) {
   while (index != kRoot && nodes_[index].children == 0) {
     Node& node = nodes_[index];
@@ -171,7 +171,8 @@ void RandomOrder::begin_run() {
 
 void RandomOrder::refresh() { put_back(); }
 
-// Restores the places, latest draw first, as the next draws depend on them.
+// Undoes all draws, the latest first. Each child must return to its original position, because the
+// results of later draws depend on the positions.
 void RandomOrder::put_back() {
   for (; !drawn_.empty(); drawn_.pop_back()) {
     const Drawn& drawn = drawn_.back();
@@ -183,9 +184,11 @@ void RandomOrder::put_back() {
   order_.clear();
 }
 
-// The child to which a number below the sum of weights belongs.
+// Returns the index of the child that the random number `chosen` selects. `chosen` must be less
+// than `node.weight_sum`.
 std::size_t RandomOrder::place_of(const Node& node, std::uint64_t chosen) const {
-  if (weights_.empty()) return chosen / kWeightMilliDefault;  // All weights are equal.
+  // No weight was ever set, so all children have the default weight.
+  if (weights_.empty()) return chosen / kWeightMilliDefault;
   std::size_t place = 0;
   for (;; ++place) {
     const auto weight = static_cast<std::uint64_t>(node.active[place].weight_milli);
@@ -194,7 +197,7 @@ std::size_t RandomOrder::place_of(const Node& node, std::uint64_t chosen) const 
   }
 }
 
-// The next client of the order, or kNoSlot at the end.
+// Draws the next client of the order. Returns kNoSlot if all active clients have been drawn.
 ClientSlot RandomOrder::draw() {
   if (nodes_[kRoot].left == 0) return kNoSlot;
   const std::size_t before = drawn_.size();
@@ -206,10 +209,12 @@ ClientSlot RandomOrder::draw() {
                       : 0;
     drawn_.push_back({index, place});
     index = node.active[place].node;
-  } while (nodes_[index].sole == kNoSlot);  // A single client needs no choice.
+    // A subtree with a single active client needs no further random choice.
+  } while (nodes_[index].sole == kNoSlot);
   const ClientSlot client = nodes_[index].sole;
   order_.push_back(client);
-  // Nodes with remaining clients below stay, and so do all nodes above them.
+  // Remove the drawn nodes from their parents, from the bottom up. Stop at the first parent that
+  // has clients left, because that parent and its ancestors can be drawn again.
   std::reverse(drawn_.begin() + static_cast<std::ptrdiff_t>(before), drawn_.end());
   std::size_t gone = before;
   while (gone < drawn_.size()) {

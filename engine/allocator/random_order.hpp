@@ -1,17 +1,19 @@
 // RandomOrder is a random order of clients, weighted by role.
 //
-// The first client is drawn from the root down. At each level a child with an active client below
-// is drawn by weight. So the probability that a client comes first is
+// The first client is drawn by descending from the root of the role tree. At each level, one of the
+// children that have an active client is drawn according to its weight w. So the probability Rw
+// that a client comes first is
 //
 //     Rw(root) = 1        Rw(child) = Rw(parent) * w(child) / sum of w over its active siblings
 //
-// where the sum includes the child. The next client is drawn without the previous ones. The
-// frameworks in a role have equal weights, and together the weight 1 among its sub-roles. The
-// resources of clients have no effect, so blocked clients have none either.
+// where the sum includes the child itself. Each further client is drawn from the clients that
+// remain. The frameworks in a role have equal weights. Together they have the weight 1 in the
+// competition with the role's sub-roles. The resources that clients hold have no effect on the
+// order, so marking a client as blocked has no effect either.
 //
-// Each refresh() makes a new order. Clients are drawn only when needed. A draw takes a walk over
-// the siblings at each level. Choices depend on the seed, the run and the draw, so equal calls give
-// equal orders.
+// Each refresh() starts a new order. Clients are drawn only when they are needed. A draw scans the
+// siblings at each level. Each random choice depends only on the seed, the number of the run and
+// the number of the draw, so the same sequence of calls gives the same orders.
 #pragma once
 
 #include <cstddef>
@@ -63,16 +65,25 @@ class RandomOrder final : public ClientOrder {
     std::int64_t weight_milli = kWeightMilliDefault;
   };
   struct Node {
-    Text name;  // The role, or the role with `/.` for its frameworks. Empty for leaves.
+    // The role's path, or that path followed by `/.` for the group of the role's frameworks. Empty
+    // for a leaf.
+    Text name;
     Index parent = kNoSlot;
-    ClientSlot client = kNoSlot;  // Set for leaves.
-    ClientSlot sole = kNoSlot;  // The only active client of the subtree, if there is one and known.
-    std::uint32_t children = 0;    // The number of all children.
-    std::vector<Child> active;     // Children with an active client below. Drawn ones come last.
-    std::size_t left = 0;          // The number of these that are not drawn.
-    std::uint64_t weight_sum = 0;  // The sum of the weights of those.
+    ClientSlot client = kNoSlot;  // The client of a leaf. kNoSlot for other nodes.
+    // The only active client in the node's subtree. kNoSlot if there is not exactly one, or if it
+    // is not known.
+    ClientSlot sole = kNoSlot;
+    std::uint32_t children = 0;  // The number of children, active or not.
+    // The children that have an active client. Children whose clients have all been drawn are at
+    // the end.
+    std::vector<Child> active;
+    // The number of leading entries in `active` that still have a client to draw.
+    std::size_t left = 0;
+    // The sum of the weights of the first `left` entries in `active`.
+    std::uint64_t weight_sum = 0;
   };
-  // A child without remaining clients was swapped with the last child that has some.
+  // Records that the child at index `place` ran out of clients to draw, and was swapped with the
+  // parent's last child that still had some. put_back() undoes these swaps.
   struct Drawn {
     Index parent;
     std::size_t place;
@@ -93,17 +104,18 @@ class RandomOrder final : public ClientOrder {
   ShareTotals totals_;
   Choices choices_;
   Lookup<Text, std::int64_t> weights_;
-  Lookup<Text, Index> roles_;  // Also has the nodes with `/.`.
+  // The node of each role. Also has the nodes such as `eng/.` that group a role's frameworks.
+  Lookup<Text, Index> roles_;
   std::vector<Node> nodes_;
   std::vector<Index> spare_;
-  std::vector<Index> leaves_;  // By client.
+  std::vector<Index> leaves_;  // The leaf node of each client, by client slot.
   std::vector<Quantities> held_;
   Bits active_;
   Bits blocked_;
-  std::vector<ClientSlot> order_;  // The clients drawn so far.
+  std::vector<ClientSlot> order_;  // The clients drawn so far, in the order of drawing.
   std::vector<Drawn> drawn_;
   std::uint64_t run_ = 0;
-  std::uint64_t draws_ = 0;  // The number of choices in this run.
+  std::uint64_t draws_ = 0;  // The number of random choices made in the current allocation run.
 };
 
 }  // namespace meseta

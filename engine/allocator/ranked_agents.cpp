@@ -1,4 +1,5 @@
-// The ranks that a policy gives to agents, and their order for ordinary offers.
+// Asks a module's policy for the ranks of agents, and sorts agents by rank for offers to clients
+// without a demand.
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -17,7 +18,8 @@ void Allocator::State::sort_by_rank(std::vector<AgentSlot>& slots) {
   ranked.reserve(slots.size());
   for (const AgentSlot slot : slots)
     ranked.emplace_back(rank_of(slot, agents[slot].free, nullptr), slot);
-  if (!policy.decisions().rank_agent) return;  // It has failed meanwhile.
+  // The policy failed in the loop above, so keep the default order.
+  if (!policy.decisions().rank_agent) return;
   std::stable_sort(ranked.begin(), ranked.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
   for (std::size_t i = 0; i < slots.size(); ++i) slots[i] = ranked[i].second;

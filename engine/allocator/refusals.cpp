@@ -7,8 +7,8 @@ namespace meseta {
 
 namespace {
 
-// A hash of the fields in which refused resources usually differ. It only needs to keep lists
-// short, as equality is checked, too.
+// Hashes only the fields in which refused resources usually differ. This is enough to keep the hash
+// chains short, and entries are also compared for equality.
 struct Hasher {
   Digest digest;
 

@@ -1,7 +1,8 @@
-// Refusals is the table of refused resources, in which equal ones are stored once.
+// Refusals stores the resources that filters refuse. Equal resources are stored only once, and are
+// identified by a number.
 //
-// A framework that declines a thousand similar agents refuses equal resources each time. So a
-// filter has a number of 4 bytes instead of resources of 72 bytes.
+// A framework that declines a thousand similar agents refuses equal resources each time. With this
+// table, each filter needs only a 4-byte number instead of 72 bytes of resources.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +17,10 @@ class Refusals {
  public:
   using Number = std::uint32_t;
 
-  // Returns the number of these resources, and counts one more user.
+  // Returns the number that identifies these resources, and increments their reference count.
+  // Stores the resources if they are new.
   Number acquire(const Resources& resources);
-  // The same if `guess` is probably that number.
+  // A faster form of acquire() for callers that can guess the number. A wrong `guess` is harmless.
   Number acquire(const Resources& resources, Number guess) {
     if (guess >= refusals_.size() || refusals_[guess].users == 0 ||
         refusals_[guess].resources != resources) {
@@ -34,8 +36,9 @@ class Refusals {
     return refusals_[number].resources;
   }
 
-  // Whether the refused resources contain the offer. `question` is a number that the caller chooses
-  // for the offer. The latest answer is cached by this number.
+  // Returns true if the refused resources with this number contain `offer`. `question` is a nonzero
+  // cache key for the offer, chosen by the caller. If it equals the key in the previous call for
+  // `number`, the previous answer is returned.
   [[nodiscard]] bool contains(Number number, const Resources& offer, std::uint64_t question) {
     Refusal& refusal = refusals_[number];
     if (refusal.question != question) {
@@ -51,9 +54,12 @@ class Refusals {
   struct Refusal {
     Resources resources;
     std::uint64_t hash = 0;
-    std::uint64_t question = 0;  // The latest one. 0 is never used.
+    // The cache key for `answer`, from the latest call of contains(). 0 means that nothing is
+    // cached.
+    std::uint64_t question = 0;
     std::uint32_t users = 0;
-    Number next = kNone;  // The next with the same hash, or the next spare.
+    // The next entry with the same hash. For an unused entry, the next unused entry.
+    Number next = kNone;
     bool answer = false;
   };
 
@@ -61,9 +67,12 @@ class Refusals {
   void forget(Number number);
 
   std::vector<Refusal> refusals_;
-  Lookup<std::uint64_t, Number> by_hash_;  // The first of each hash.
+  // Maps a hash to the first entry in the chain of entries with that hash.
+  Lookup<std::uint64_t, Number> by_hash_;
   Number spare_ = kNone;
-  Number last_ = kNone;  // The latest one. In a long DECLINE the next is usually the same.
+  // The most recently acquired entry. In a DECLINE call with many offers, the next resources are
+  // usually equal to it.
+  Number last_ = kNone;
 };
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// RoleSums is an amount for each role, which includes those of the roles below it.
+// RoleSums keeps a sum of resources for each role. A role's sum includes the amounts of all roles
+// below it.
 #pragma once
 
 #include <string_view>
@@ -22,7 +23,8 @@ class RoleSums {
     if (!role.empty()) subtract(Text(parent(role.view())), amounts);
   }
 
-  // The empty role has the sum of all.
+  // Returns the sum for the role and its sub-roles. For the empty role name, returns the sum over
+  // all roles.
   [[nodiscard]] Quantities of(const Text& role) const {
     const Quantities* const sum = sums_.find(role);
     return sum == nullptr ? Quantities{} : *sum;

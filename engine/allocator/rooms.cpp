@@ -60,7 +60,8 @@ bool Allocator::Rooms::has_room(const WaitingShape& waiting) {
   return DemandSearch(state_, waiting.client).has_room_within_limits(*waiting.entry);
 }
 
-// If less is free than guarantees need, the shape need not make up for that. It must not add to it.
+// If less is already free than the guarantees need, the shape does not have to make up for that
+// shortfall. It only must not increase the shortfall.
 Quantities Allocator::Rooms::lacking_headroom(const WaitingShape& waiting,
                                               const Quantities& leaving) const {
   const Quantities& headroom = state_.quotas.headroom();

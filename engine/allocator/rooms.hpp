@@ -1,6 +1,8 @@
-// Rooms is the part of an allocator that preemption uses: the shapes that wait, and holds.
+// Rooms is the allocator's interface for preemption. It lists the shapes that wait for resources,
+// and holds resources for them (holds.hpp).
 //
-// The allocator knows no tasks. So its owner decides which tasks end, and tells it what to hold.
+// The allocator knows nothing about tasks. So the master decides which tasks to preempt, and tells
+// the allocator which resources to hold.
 #pragma once
 
 #include <optional>
@@ -15,13 +17,16 @@
 
 namespace meseta {
 
-// Valid until a demand, a framework or a quota changes.
+// A reference to one shape in a client's demand. It is valid until a demand, a framework or a quota
+// changes.
 struct WaitingShape {
   FrameworkId framework;
   Text role;
   ClientSlot client = kNoSlot;
   ShapeEntry* entry = nullptr;
-  bool has_victims = false;  // Tasks were ended for its next copy, so that takes no headroom.
+  // True if tasks were already preempted for the shape's next copy. That copy then uses none of the
+  // headroom for quota guarantees.
+  bool has_victims = false;
 
   [[nodiscard]] const DemandShape& shape() const { return *entry->shape; }
   [[nodiscard]] Priority priority() const { return entry->priority; }
@@ -31,49 +36,62 @@ class Allocator::Rooms {
  public:
   explicit Rooms(Allocator& allocator) : state_(*allocator.state_) {}
 
-  // Whether a demand waits, room is held or lending has stopped.
+  // Returns true if preemption may have work to do: a demand wants more copies, resources are held,
+  // or a role has stopped lending its guarantee.
   [[nodiscard]] bool busy() const;
   [[nodiscard]] bool paused() const;
   [[nodiscard]] const std::vector<Text>& lenders() const;
   [[nodiscard]] bool take_lending_stopped();
 
-  // The shapes that want copies, the highest priority first. After a run none can be offered.
+  // Returns the shapes that want more copies, with the highest priority first. Directly after an
+  // allocation run, these are the shapes that cannot be offered.
   [[nodiscard]] std::vector<WaitingShape> waiting() const;
-  // All shapes of a client's demand. None if it is unknown or suppressed.
+  // Returns all shapes in the framework's demand for this role. The result is empty if the
+  // framework is unknown, has no demand in the role, or has suppressed the role.
   [[nodiscard]] std::vector<WaitingShape> shapes(FrameworkId framework, const Text& role) const;
   [[nodiscard]] std::uint32_t due(const WaitingShape& waiting) const;
-  // Whether it would be offered something but for a filter or a turn.
+  // Returns true if the shape could be offered without preemption, when filters and waiting periods
+  // after partial offers (turns.hpp) are ignored.
   [[nodiscard]] bool has_room(const WaitingShape& waiting);
-  // Returns true if the limits of its teams have room for one more copy of the shape.
+  // Returns true if one more copy of the shape is within the limits of the client's teams.
   [[nodiscard]] bool is_within_team_limits(const WaitingShape& waiting) const;
-  // What it lacks of the resources that need not be kept free for others, once `leaving` are free
-  // and all holds are full.
+  // Returns the amounts by which one copy of the shape would cut into the resources that must stay
+  // free for the guarantees of other roles. This assumes that the resources `leaving` have been
+  // released and that all holds are full.
   [[nodiscard]] Quantities lacking_headroom(const WaitingShape& waiting,
                                             const Quantities& leaving) const;
 
-  // The free resources of a known agent. Null if the shape cannot be offered there.
+  // Returns the free resources of the agent, or null if the shape cannot be offered on the agent.
+  // The agent must be known.
   [[nodiscard]] const Resources* free(const WaitingShape& waiting, AgentId agent);
   [[nodiscard]] const Resources& free(AgentId agent) const;
-  // No value if the shape can have several agents. Not valid() if its host is unknown.
+  // Returns the agent to which a hostname constraint ties the shape. Returns no value if several
+  // agents may be suitable, and an id that is not valid() if no agent has the hostname.
   [[nodiscard]] std::optional<AgentId> only_host(const WaitingShape& waiting) const;
-  // What the shape can count on. That is nothing revocable or shared.
+  // Returns the part of `resources` that can be held for the shape: the resources that the client
+  // can use, except revocable and shared resources.
   [[nodiscard]] Resources usable(const WaitingShape& waiting, const Resources& resources) const;
   [[nodiscard]] std::optional<Time> refused_until(const WaitingShape& waiting, AgentId agent);
-  [[nodiscard]] std::uint64_t turn() const;  // For copy_of().
+  // Returns the `turn` argument for copy_of(), which rotates the choice of ports.
+  [[nodiscard]] std::uint64_t turn() const;
 
   [[nodiscard]] bool ranks_victims() const;
   [[nodiscard]] Rank rank_victim(const PolicyVictim& victim, AgentId agent);
 
-  // A copy must be due.
+  // Starts to hold the resources `copy` on the agent for one copy of the shape, until the time
+  // `until` at the latest. due(waiting) must be more than 0.
   void hold(const WaitingShape& waiting, AgentId agent, Resources copy, Time until);
-  // Nothing of a closed agent is offered but what its earlier holds collect.
+  // close() stops all offers of the agent, except for the resources that its existing holds
+  // collect. open() undoes this.
   void close(AgentId agent);
   void open(AgentId agent);
   [[nodiscard]] const Holds& holds() const;
   [[nodiscard]] std::span<const Hold> holds(AgentId agent) const;
   [[nodiscard]] AgentId id_of(AgentSlot agent) const;
 
-  // For observers. Keepers are explained in lending.cpp. The pool is what is free for guarantees.
+  // Read-only access for code that observes the allocator. pool_of() returns the free resources
+  // that can satisfy quota guarantees. keepers_of() returns the clients that keep their roles from
+  // lending (see lending.cpp).
   [[nodiscard]] static const Holds& holds_of(const Allocator& allocator);
   [[nodiscard]] static const Quantities& pool_of(const Allocator& allocator);
   [[nodiscard]] static std::vector<std::pair<FrameworkId, Text>> keepers_of(

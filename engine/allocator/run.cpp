@@ -9,6 +9,7 @@ namespace meseta {
 
 namespace {
 
+// A run prefetches each agent's free resources this many iterations before it examines the agent.
 constexpr std::size_t kAhead = 4;
 
 }  // namespace
@@ -20,7 +21,8 @@ void Allocator::State::expire(Time now) {
   });
 }
 
-// The eligible clients without a filter against their offer of this agent.
+// Returns the clients that may be offered the agent: the active clients without a demand that are
+// not excluded from the agent and have no filter that rejects the offer.
 const Bits& Allocator::State::eligible(AgentSlot slot) {
   const Bits& wanted = exclusions.none() ? open_clients : not_excluded(slot);
   if (!filters.any(slot)) return wanted;
@@ -34,7 +36,8 @@ const Bits& Allocator::State::eligible(AgentSlot slot) {
     const RoleOffer& offer = role_offer(agent, client);
     return Answer{offer.resources, static_cast<std::uint64_t>(&offer - notes.role_offers.data())};
   });
-  if (wanted.within(refusing)) {  // Often all clients refuse.
+  // This shortcut is common, because often all clients have declined the agent.
+  if (wanted.within(refusing)) {
     notes.may_have.clear();
   } else {
     notes.may_have.assign_difference(wanted, refusing);
@@ -61,7 +64,8 @@ void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
   refresh_idle(slot);
 }
 
-// Offers the agent, or the part that the client can use, to the first eligible client.
+// Grants the agent's free resources, or the part that the client may have, to the first eligible
+// client. Returns false if no grant was made.
 bool Allocator::State::grant_next(AgentSlot slot, std::vector<Grant>& grants) {
   Agent& agent = agents[slot];
   notes.role_offers.clear();
@@ -77,7 +81,9 @@ bool Allocator::State::grant_next(AgentSlot slot, std::vector<Grant>& grants) {
   return true;
 }
 
-// Clients with unsatisfied guarantees come first.
+// Grants the first client in `takers` the part of the agent that it may have. Clients with
+// unsatisfied guarantees come first. Returns false if no client can get an offer, or if `rival`
+// comes first.
 bool Allocator::State::grant_part(AgentSlot slot, const Bits& takers, Rival rival,
                                   std::vector<Grant>& grants) {
   Agent& agent = agents[slot];
@@ -114,14 +120,16 @@ void Allocator::State::finish(AgentSlot slot) {
   if (turns.any(slot)) candidates.from(slot, turns.end(), seen);
 }
 
-// Several clients can get parts of one agent.
+// Makes grants for the agent until no client takes any more. Several clients can each get a part of
+// the agent.
 void Allocator::State::examine(AgentSlot slot, std::vector<Grant>& grants) {
   while (candidates.idle(slot) && grant_next(slot, grants)) continue;
   finish(slot);
 }
 
-// Examines all agents if a single client wants offers and nothing cuts them. No order is needed
-// then, so the client is charged once for all agents that it gets whole.
+// A faster way to examine all scheduled agents when only one client wants offers and no limit
+// applies. The order of clients is not needed then, so the client is charged only once, for the sum
+// of all agents that it gets whole.
 void Allocator::State::examine_for(ClientSlot client, std::vector<Grant>& grants) {
   Client& record = clients[client];
   const FrameworkId framework = frameworks[record.framework].id;

@@ -1,7 +1,7 @@
 // RunNotes is the temporary data of an allocation run.
 //
-// All of it can be computed again. It is kept after the run to reuse its memory. The blocked
-// clients and the witnesses also make the next search for blocked clients shorter.
+// All this data can be recomputed. It is kept after the run so that its memory is reused. Keeping
+// `blocked` and `witnesses` also speeds up the next search for blocked clients.
 #pragma once
 
 #include <map>
@@ -17,26 +17,34 @@ namespace meseta {
 
 struct RunNotes {
   std::vector<AgentSlot> visiting;
-  Bits unsatisfied;  // Clients whose guarantees were not satisfied when the run began.
-  Bits full;         // Clients to which quotas allow no unreserved, non-revocable resources.
+  Bits unsatisfied;  // The clients whose quota guarantees were not satisfied when the run began.
+  // The clients that cannot be offered any more unreserved, non-revocable resources in this run,
+  // because of quotas or other limits.
+  Bits full;
   Bits blocked;
-  std::vector<AgentSlot> witnesses;  // By client; see blocked.cpp.
+  // For each client, an agent that the client could be offered, which proves that the client is not
+  // blocked. See blocked.cpp.
+  std::vector<AgentSlot> witnesses;
 
-  // The following are about the present agent.
+  // The fields in this group refer to the agent that the run is currently examining.
   std::vector<RoleOffer> role_offers;
-  Bits admitted;  // Active clients that are not excluded.
+  Bits admitted;  // The active clients without a demand that are not excluded from the agent.
   Bits may_have;
-  Bits takers;                // Clients that can get a part of the agent.
-  Bits owed_takers;           // The part of these with unsatisfied guarantees.
-  Resources offered_volumes;  // Shared volumes that were offered in this run.
+  Bits takers;                // The clients that can get a part of the agent.
+  Bits owed_takers;           // The clients in `takers` that have unsatisfied quota guarantees.
+  Resources offered_volumes;  // The agent's shared volumes that were offered in this run.
   Resources unshared_part;
   Resources counting_part;
 
-  Bits owed_demands;  // Clients whose next copies may help to satisfy a guarantee.
+  // The clients with a demand whose next copies may help to satisfy a quota guarantee.
+  Bits owed_demands;
 
-  // Used only with a policy that ranks agents, and emptied when the demands are served.
-  std::map<std::pair<ClientSlot, Text>, RankedAgents> ranked;  // By client and name of the shape.
-  std::vector<AgentSlot> granted;                              // Since the first of these was made.
+  // The heap of candidate agents for each pair of client and shape name. This field and `granted`
+  // are used only with a policy that ranks agents, and are cleared after the run has served the
+  // demands.
+  std::map<std::pair<ClientSlot, Text>, RankedAgents> ranked;
+  // The agents that have received a grant since the first heap in `ranked` was created.
+  std::vector<AgentSlot> granted;
 };
 
 }  // namespace meseta

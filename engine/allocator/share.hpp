@@ -1,9 +1,9 @@
 // DominantShare is the largest share that a client has of any resource, as an exact fraction.
 //
-// It is that of dominant resource fairness (Ghodsi et al., NSDI 2011): a client with 2 of 9 cpus
-// and 8 of 18 GB has the share 8/18. It is divided by the weight. To compare a/(A w) with b/(B v),
-// the products a B v and b A w are compared: 52 bits for an amount, 52 for a total, 20 for a
-// weight.
+// The term comes from dominant resource fairness (Ghodsi et al., NSDI 2011): a client with 2 of 9
+// cpus and 8 of 18 GB has the dominant share 8/18. The share is divided by the client's weight. To
+// compare a/(A*w) with b/(B*v) exactly, the products a*B*v and b*A*w are compared. These fit into
+// 128 bits: 52 bits for an amount, 52 for a total and 20 for a weight.
 #pragma once
 
 #include <array>
@@ -20,7 +20,8 @@
 
 namespace meseta {
 
-// The namespace lets a source include this header and the one with the signed Wide.
+// Another header declares a signed type that is also named Wide. This inline namespace lets a
+// source file include both headers.
 inline namespace share_names {
 using Wide [[deprecated("use Uint128")]] = Uint128;
 }  // namespace share_names
@@ -45,15 +46,17 @@ struct DominantShare {
   }
 };
 
-// The totals of which shares are parts.
+// The cluster's total resources, from which the shares of clients are computed.
 class ShareTotals {
  public:
   explicit ShareTotals(std::vector<ResourceName> excluded) : excluded_(std::move(excluded)) {}
 
   void set(const Quantities& totals);
-  [[nodiscard]] Quantities counted() const;  // Without the excluded names.
+  // Returns the totals without the resources that are excluded from shares.
+  [[nodiscard]] Quantities counted() const;
 
-  // A known resource of which `share` is the share, for a client that holds `held`.
+  // Returns the resource from which `share` results, for a client that holds `held`. Returns no
+  // value if that resource is not in KnownName.
   [[nodiscard]] std::optional<KnownName> name_of(const DominantShare& share,
                                                  const Quantities& held) const {
     for (std::size_t i = 0; i < known_count_; ++i) {
@@ -63,7 +66,7 @@ class ShareTotals {
     return std::nullopt;
   }
 
-  // The share with the default weight.
+  // Returns the dominant share of a client that holds `held` and has the default weight.
   [[nodiscard]] DominantShare dominant(const Quantities& held) const {
     DominantShare most;
     if (known_count_ > 0) most = {held.get(known_[0].name).milli, known_[0].whole};
@@ -81,7 +84,8 @@ class ShareTotals {
 
  private:
   std::vector<ResourceName> excluded_;
-  // The positive totals without excluded names, in the order of names.
+  // The total of one resource in KnownName. `known_` and `others_` list the totals that are
+  // positive and not excluded, in the order of their names.
   struct Known {
     KnownName name = KnownName::Cpus;
     std::int64_t whole = 0;

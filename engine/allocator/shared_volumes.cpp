@@ -132,7 +132,8 @@ Quantities SharedVolumes::sum(std::span<const ClientSlot> clients) const {
   return sum_where(clients, [](const Hold&) { return true; });
 }
 
-// Removes the client's volumes from the order, changes `blocked`, and adds them again.
+// A client must hold no shared volume while the order changes its blocked flag. So the client's
+// volumes are discharged first, and charged again afterwards.
 void SharedVolumes::set_blocked(ClientSlot client, bool blocked) {
   if (order_.blocked(client) == blocked) return;
   std::span<const Hold> holds;

@@ -1,8 +1,8 @@
 // SharedVolumes is the table of shared volumes and the clients that hold them.
 //
-// A shared volume stays free when it is offered or in use. The table counts how many offers and
-// tasks of each client hold it. A volume counts once in the share of a client and in that of each
-// role above it. See ClientOrder::charge_shared().
+// A shared volume counts as free even while it is offered or in use. The table counts how many
+// offers and tasks of each client hold the volume. A volume counts once in the share of a client,
+// and once in the share of each role above that client. See ClientOrder::charge_shared().
 //
 // Volumes without holders are not stored.
 #pragma once
@@ -24,32 +24,39 @@ class SharedVolumes {
  public:
   enum class Part : std::uint8_t { Offered, Used };
 
-  // Charges the volumes to clients in `order`.
+  // The table charges each volume to its holders in `order`, so that the volume counts for their
+  // shares.
   explicit SharedVolumes(ClientOrder& order) : order_(order) {}
 
-  // These ignore all resources but shared volumes. take() CHECKs that the client holds them.
+  // add() records that the client holds the shared volumes in `resources`, and take() that it has
+  // given them back. Other resources are ignored. take() CHECKs that the client holds the volumes.
   void add(ClientSlot client, AgentSlot agent, const Resources& resources, Part part);
   void take(ClientSlot client, AgentSlot agent, const Resources& resources, Part part);
 
   [[nodiscard]] bool any(AgentSlot agent) const {
     return agent < of_agent_.size() && !of_agent_[agent].empty();
   }
-  // The number of offers and tasks of all clients that hold the volume.
+  // Returns the number of offers and tasks, of any client, that hold the volume.
   [[nodiscard]] std::uint64_t uses(AgentSlot agent, const Resource& volume) const;
-  // The resources without shared volumes that any client holds.
+  // Returns `resources` without the shared volumes that some client currently holds.
   [[nodiscard]] Resources without_held(AgentSlot agent, const Resources& resources) const;
 
-  // The sum over these clients, where each volume counts once.
+  // Returns the total size of the shared volumes that are offered to these clients or used by them,
+  // depending on `part`. Each volume counts once.
   [[nodiscard]] Quantities sum(std::span<const ClientSlot> clients, Part part) const;
-  [[nodiscard]] Quantities sum(std::span<const ClientSlot> clients) const;  // Offered or used.
+  // Returns the total size of the shared volumes that these clients use or are offered. Each volume
+  // counts once.
+  [[nodiscard]] Quantities sum(std::span<const ClientSlot> clients) const;
 
-  void set_blocked(ClientSlot client, bool blocked);  // Also sets it in the order.
+  // Calls ClientOrder::set_blocked(), and keeps the charges for the client's shared volumes
+  // correct.
+  void set_blocked(ClientSlot client, bool blocked);
 
  private:
   using Number = std::uint32_t;
 
   struct Volume {
-    Resource resource;  // With one use.
+    Resource resource;  // The volume, with its use count set to 1.
     Quantities scalars;
     std::uint64_t uses = 0;
   };
@@ -74,9 +81,12 @@ class SharedVolumes {
 
   ClientOrder& order_;
   Slots<Volume> volumes_;
-  std::vector<std::vector<Number>> of_agent_;    // Sorted by Resource::compare_identity().
-  std::vector<std::vector<Hold>> of_client_;     // Unsorted.
-  Lookup<std::uint64_t, std::uint32_t> places_;  // The index of a hold in of_client_.
+  // The held volumes of each agent, sorted by Resource::compare_identity().
+  std::vector<std::vector<Number>> of_agent_;
+  // The volumes that each client holds, in no particular order.
+  std::vector<std::vector<Hold>> of_client_;
+  // Maps key(client, volume) to the index of that volume in `of_client_[client]`.
+  Lookup<std::uint64_t, std::uint32_t> places_;
 };
 
 }  // namespace meseta

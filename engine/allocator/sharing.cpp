@@ -1,12 +1,14 @@
-// Agents with shared volumes. These stay free while they are in use, so they are in `free`, except
-// during a run from their offer until the agent has been examined.
+// Handles agents with shared volumes. A shared volume stays in the agent's `free` resources even
+// while it is in use. The only exception is during an allocation run: an offered volume is taken
+// out of `free` until the run has finished with the agent.
 #include <utility>
 
 #include "engine/allocator/state.hpp"
 
 namespace meseta {
 
-// Volumes that were offered in this run can be offered to other clients in the next one.
+// Puts the shared volumes that this run has offered back into the agent's free resources, so that a
+// later run can offer them to other clients.
 void Allocator::State::share_again(AgentSlot slot, Time now) {
   agents[slot].free += std::exchange(notes.offered_volumes, Resources{});
   candidates.from(slot, candidates.grid_after(now), now);

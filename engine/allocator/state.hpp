@@ -1,4 +1,5 @@
-// State is the data of an allocator: agents, frameworks, clients and the parts that decide.
+// State holds all data of an allocator: its agents, frameworks and clients, and the components that
+// make its decisions.
 #pragma once
 
 #include <map>
@@ -30,9 +31,10 @@ class AllocatorBooks::State {
   using Client = ClientEntry;
   using Framework = FrameworkEntry;
   using RoleOffer = meseta::RoleOffer;
-  explicit State(AllocatorOptions given);  // CHECKs that the policy is known.
+  explicit State(AllocatorOptions given);  // CHECKs that `given` names a known allocation policy.
 
-  // Must be called first in each function with a `now`. Handles the filters that have ended.
+  // Advances the allocator's clock, and removes the filters that have expired. Each function that
+  // has a `now` parameter must call this first.
   void advance_to(Time now);
   [[deprecated("use advance_to")]] void see(Time now) { advance_to(now); }
   void expire(Time now);
@@ -44,14 +46,17 @@ class AllocatorBooks::State {
   [[nodiscard]] ClientSlot client_slot(FrameworkId framework, const Text& role) const;
   ClientSlot client_made(std::uint32_t framework, const Text& role);
   void subscribe(std::uint32_t framework, const Subscription& subscription);
-  // Returns true if the client may no longer be excluded from some agent.
+  // Applies the subscription's capabilities and constraints to the client. Returns true if the
+  // client may be offered resources that it could not be offered before.
   bool set_terms(ClientSlot client, const Subscription& terms);
-  // Updates whether the client is active. Returns true if it became active.
+  // Recomputes whether the client is active, which means that it wants offers. Returns true if the
+  // client has just become active.
   bool refresh_client(ClientSlot client);
   void wake(ClientSlot client);
 
   bool set_smallest(ClientSlot client, std::span<const SmallestOffer> given);
-  void refresh_all_idle();  // Must be called after set_smallest() has returned true.
+  // Calls refresh_idle() for all agents. Must be called after set_smallest() has returned true.
+  void refresh_all_idle();
   [[deprecated("pass the framework's SmallestOffers")]] bool set_smallest(
       ClientSlot client, std::optional<std::vector<Quantities>> smallest) {
     std::vector<SmallestOffer> given;
@@ -64,10 +69,14 @@ class AllocatorBooks::State {
   [[nodiscard]] bool large_enough(const Resources& offer, ClientSlot client) const;
   [[nodiscard]] bool large_enough_for_somebody(const Resources& offer) const;
   void set_total(AgentSlot agent, const Resources& total);
-  void classify(AgentSlot agent);      // Must be called after each other change of its total.
-  void refresh_idle(AgentSlot agent);  // Must be called after each change of the free resources.
+  // Updates the agent's flags `mixed` and `sharing`. Must be called after each change of the
+  // agent's total that does not go through set_total().
+  void classify(AgentSlot agent);
+  // Recomputes whether the agent has enough free resources for an offer. Must be called after each
+  // change of the agent's free resources.
+  void refresh_idle(AgentSlot agent);
   void change_total(const Resources& before, const Resources& after);
-  // Gives offered resources back to the agent.
+  // Returns offered resources to the agent's free resources, and discharges them from the client.
   Holder take_offer_back(FrameworkId framework, const Text& role, AgentId agent,
                          const Resources& resources);
   void free_offer(const Holder& holder, const Resources& resources, OfferSums& sums);
@@ -80,19 +89,27 @@ class AllocatorBooks::State {
   [[nodiscard]] Time end_of_turn(Time now) const;
   [[nodiscard]] Time end_of_refusal(Time now, std::optional<Duration> refuse) const;
 
-  // Updates `notes.role_offers` for an agent with reservations.
+  // Returns the agent's free resources that the client can use, given its role and capabilities.
+  // The result is cached in `notes.role_offers`, which the caller must clear when the agent or its
+  // free resources change.
   RoleOffer& role_offer(const Agent& agent, ClientSlot client);
   [[nodiscard]] Resources usable_part(const Resources& resources, ClientSlot client) const;
-  const Bits& not_excluded(AgentSlot agent);  // Open clients only.
+  // Returns the active clients without a demand that are not excluded from the agent.
+  const Bits& not_excluded(AgentSlot agent);
   const Bits& eligible(AgentSlot agent);
-  bool everybody_refuses(AgentSlot agent);  // False while any demand wants copies.
+  // Returns true if the agent could be offered, but every client is excluded from it or has a
+  // filter against it. Always false while any demand wants more copies.
+  bool everybody_refuses(AgentSlot agent);
   bool grant_next(AgentSlot agent, std::vector<Grant>& grants);
   bool grant_part(AgentSlot agent, const Bits& takers, Rival rival, std::vector<Grant>& grants);
   void grant(ClientSlot client, AgentSlot agent, Resources offer, std::vector<Grant>& grants);
   void examine(AgentSlot agent, std::vector<Grant>& grants);
   void examine_for(ClientSlot client, std::vector<Grant>& grants);
-  void finish(AgentSlot agent);  // Must be called after the grants of an agent.
-  // See demand_run.cpp and ranked_agents.cpp.
+  // Schedules the agent for a later run if needed, and makes its offered shared volumes free again.
+  // Must be called after a run has made grants on the agent.
+  void finish(AgentSlot agent);
+  // These functions rank agents and serve demands. They are defined in ranked_agents.cpp and
+  // demand_run.cpp.
   [[nodiscard]] Rank rank_of(AgentSlot agent, const Resources& free, const PolicyTask* task);
   void sort_by_rank(std::vector<AgentSlot>& slots);
   void loosen_shapes();
@@ -100,36 +117,47 @@ class AllocatorBooks::State {
   void serve_demands(std::vector<Grant>& grants);
   void rank_shapes(ClientSlot client);
   [[nodiscard]] ClientSlot most_urgent(ClientSlot first, const Bits& among);
-  // See holds.cpp.
+  // These functions manage the resources that preemption holds. They are defined in holds.cpp.
   [[nodiscard]] bool still_wanted(AgentSlot agent, const Hold& hold);
   [[nodiscard]] bool within_limits(const Hold& hold) const;
   void end_hold(const Hold& hold);
   void drop_hold(AgentSlot agent, const Hold& hold);
   void drop_holds_on(AgentSlot agent);
   void drop_holds_of(ClientSlot client);
-  void empty_holds(AgentSlot agent);  // They fill again in the next run.
+  // Frees the resources that the agent's holds have collected. The holds remain, and fill again in
+  // the next run.
+  void empty_holds(AgentSlot agent);
   void fill_holds(AgentSlot agent, std::vector<Hold>& held);
   void serve_holds(std::vector<Grant>& grants);
-  // See lending.cpp.
-  void find_lenders();                     // Must be called after each change of quotas.
-  bool refresh_keeper(ClientSlot client);  // Returns true if refresh_lending() must follow.
+  // These functions decide which quota guarantees are lent. They are defined in lending.cpp.
+  // Recomputes which roles lend their guarantees. Must be called after each change of quotas.
+  void find_lenders();
+  // Updates whether the client is in `keepers`. Returns true if this changed, in which case the
+  // caller must call refresh_lending().
+  bool refresh_keeper(ClientSlot client);
   void refresh_lending();
-  // See sharing.cpp.
+  // These functions handle shared volumes (see sharing.cpp), and operations that change
+  // reservations and volumes (see convert.cpp).
   const Resources& unshared(AgentSlot agent, const Resources& resources);
   const Resources& counting(AgentSlot agent, const Resources& offer);
   void share_again(AgentSlot agent, Time now);
   void convert_held(ClientSlot client, const Quantities& from, const Quantities& to);
   void convert_shared(const Holder& holder, const Resources& from, const Resources& to);
-  // Agents with planned maintenance. See inverse.cpp.
+  // These functions schedule inverse offers for agents with planned maintenance. They are defined
+  // in inverse.cpp.
   void begin_use(std::uint32_t framework, AgentSlot agent, const Resources& resources);
   void ask(Maintenance::Pair pair, Time from);
   void ask_agent(AgentSlot agent);
-  void ask_framework(std::uint32_t framework);  // At once, even if it has refused before.
+  // Makes the framework's inverse offers due immediately, even if the framework has refused them
+  // before.
+  void ask_framework(std::uint32_t framework);
   void leave_agent_alone(AgentSlot agent);
   void set_active(std::uint32_t framework, bool active);
-  // Quotas, the limits of teams and the maximum offer size. See cuts.cpp.
+  // Returns true if quotas, team limits or the maximum offer size can reduce an offer. See
+  // cuts.cpp.
   [[nodiscard]] bool cuts() const { return rations() || has_max_offer; }
-  // Returns true if what is held on one agent can decide the offers of another.
+  // Returns true if there are quotas or team limits, so that the resources held on one agent can
+  // affect the offers of another agent.
   [[nodiscard]] bool rations() const { return quotas.any() || teams.any(); }
   void count_reserved(const Resources& total, bool there);
   void enroll_in_teams(ClientSlot client);
@@ -142,7 +170,8 @@ class AllocatorBooks::State {
   [[nodiscard]] bool within_reach(ClientSlot client, const Limits& most) const;
   std::optional<Resources> offer(AgentSlot agent, ClientSlot client);
   std::optional<Resources> owed_offer(AgentSlot agent, ClientSlot client);
-  // See blocked.cpp.
+  // These functions find the clients that cannot be offered anything. They are defined in
+  // blocked.cpp.
   bool could_have(ClientSlot client, AgentSlot agent);
   bool find_witness(ClientSlot client);
   void find_blocked();
@@ -161,33 +190,45 @@ class AllocatorBooks::State {
   Demands demands;
   Quantities totals;
   Quantities capacity;  // The non-revocable part of `totals`.
-  Quantities pool;     // The ordinary free resources of idle agents. Used only if there are quotas.
-  Bits known_clients;  // All clients.
-  Bits active_clients;  // Those that want offers.
-  Bits open_clients;    // The part of these without a demand.
-  Bits particular;      // Clients with smallest offers of their own.
-  Bits present;         // All agents.
+  // The sum of the free unreserved, non-revocable resources on all agents that can be offered. It
+  // is maintained only if there are quotas.
+  Quantities pool;
+  Bits known_clients;   // All clients, active or not.
+  Bits active_clients;  // The clients that want offers.
+  Bits open_clients;    // The clients that want offers and have no demand.
+  Bits particular;      // The clients that have set their own minimum offer sizes.
+  Bits present;         // The slots of all agents that the allocator has.
   Bits mixed_agents;
 
   Slots<Agent> agents;
-  std::vector<AgentId> agent_ids;  // Separate, as each run sorts the agents by id.
+  // The id of each agent, by slot. The ids are stored apart from `agents` because each run sorts
+  // the agents by id.
+  std::vector<AgentId> agent_ids;
   Slots<Client> clients;
   Slots<Framework> frameworks;
   IdLookup<AgentId, AgentSlot> agent_slots;
   IdLookup<FrameworkId, std::uint32_t> framework_slots;
 
   bool has_max_offer = !options.max_offer.empty();
-  Resources cpus_enough;  // Unreserved cpus that are a large enough offer.
+  // The smallest amount of unreserved cpus that is enough for an offer on its own. refresh_idle()
+  // uses it for a quick test.
+  Resources cpus_enough;
   bool paused = false;
   Stats stats;
-  Time seen;  // The latest `now`.
+  Time seen;  // The `now` of the latest call of advance_to().
   RunNotes notes;
 
   Holds holds;
-  std::vector<Text> lenders;     // The roles with `lend`, if the options allow it.
-  Bits keepers;                  // The clients of these roles that cannot ask for a loan back.
-  bool lending_stopped = false;  // For some role, since Rooms last asked.
-  std::map<AgentId, SuspectCards> suspect_cards;  // None is empty.
+  // The roles whose quota has `lend` set. Empty unless preemption is enabled.
+  std::vector<Text> lenders;
+  // The clients that keep their roles from lending, because they have no demand and so could not
+  // get lent resources back. See lending.cpp.
+  Bits keepers;
+  // True if some role has stopped lending since the last call of Rooms::take_lending_stopped().
+  bool lending_stopped = false;
+  // For each agent, the GPU cards on which the latest task failed. Agents without such cards have
+  // no entry.
+  std::map<AgentId, SuspectCards> suspect_cards;
 };
 
 inline void AllocatorBooks::State::advance_to(Time now) {
@@ -223,15 +264,14 @@ inline ClientSlot AllocatorBooks::State::client_slot(FrameworkId framework,
   return *client;
 }
 
-// The resources without shared volumes. The results of this and the next function are valid until
-// the next call.
+// Returns `resources` without its shared volumes. The result is valid until the next call.
 inline const Resources& AllocatorBooks::State::unshared(AgentSlot slot,
                                                         const Resources& resources) {
   if (!agents[slot].sharing) return resources;
   return notes.unshared_part = resources.non_shared();
 }
 
-// Counts resources for the quotas and the teams of a client.
+// Charges unreserved, non-revocable resources to the quotas and the teams of a client.
 inline void AllocatorBooks::State::charge_limits(ClientSlot client, const Quantities& ordinary) {
   quotas.charge(clients[client].quota, ordinary);
   teams.charge(client, ordinary);
@@ -247,14 +287,16 @@ inline void AllocatorBooks::State::discharge_limits(ClientSlot client, const Qua
   teams.discharge(client, ordinary);
 }
 
-// The part of an offer that is a reason to make it. A shared volume in use is added to offers, but
-// is no reason for one. Otherwise it would be offered again and again.
+// Returns the part of an offer that counts when deciding whether the offer is large enough. The
+// result is valid until the next call. A shared volume that is in use is included in offers, but
+// does not count. Otherwise the volume alone would be offered again and again.
 inline const Resources& AllocatorBooks::State::counting(AgentSlot slot, const Resources& offer) {
   if (!agents[slot].sharing) return offer;
   return notes.counting_part = volumes.without_held(slot, offer);
 }
 
-// If all free resources are too little for an offer, then so is the part for any role.
+// It is enough to test all free resources of the agent together. If they are too few for an offer,
+// then so is the part that any single role can use.
 inline void AllocatorBooks::State::refresh_idle(AgentSlot slot) {
   const Agent& agent = agents[slot];
   const bool enough =

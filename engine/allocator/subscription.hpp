@@ -1,4 +1,5 @@
-// Subscription is the set of terms on which a framework wants offers.
+// Subscription describes the roles in which a framework wants offers, and the conditions for these
+// offers.
 #pragma once
 
 #include <memory>
@@ -14,16 +15,23 @@
 
 namespace meseta {
 
-// An argument of Allocator. The data behind the spans is needed only during the call.
+// The argument of Allocator::add_framework() and update_framework(). The data that the spans refer
+// to must stay valid only during the call.
 struct Subscription {
   FrameworkId framework;
-  Text name;                         // Breaks ties. Need not be unique. Later changes are ignored.
-  std::span<const Text> roles;       // Without duplicates.
-  std::span<const Text> suppressed;  // The part of `roles` without offers.
-  bool active = true;                // If false, it begins as after deactivate_framework().
+  // The framework's name, which breaks ties in the order of clients. It need not be unique. If the
+  // name changes later, ties are still broken by the first name.
+  Text name;
+  std::span<const Text> roles;  // The roles in which the framework subscribes, without duplicates.
+  // The roles in `roles` for which the framework wants no offers.
+  std::span<const Text> suppressed;
+  // If false, the framework is in the same state as after deactivate_framework().
+  bool active = true;
   Capabilities capabilities;
-  std::span<const SmallestOffer> smallest_offers;  // validate_smallest_offers() must accept them.
-  // Null if there are none. An equal pointer means that they are unchanged.
+  // The framework's own minimum offer sizes, by role. They must pass validate_smallest_offers().
+  std::span<const SmallestOffer> smallest_offers;
+  // The framework's offer constraints, or null if it has none. If an update passes the same
+  // pointer, the constraints count as unchanged.
   std::shared_ptr<ConstraintFilter> constraints;
   std::optional<Priority> priority = {};
   Text principal = {};

@@ -1,7 +1,8 @@
-// SuspectCards are the cards of one agent on which the latest task has failed.
+// SuspectCards tracks the GPU cards of one agent on which the latest task has failed.
 //
-// The fault may be the task's, so they stay in offers. But where the master chooses cards, it takes
-// them last, and first the one whose failure is oldest. A card is cleared when a task starts on it.
+// The task itself may have caused the failure, so suspect cards are still offered. But when the
+// master chooses cards, it takes suspect cards last, starting with the card whose failure is the
+// oldest. A card stops being suspect when a task starts on it.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +20,9 @@ class SuspectCards {
   [[nodiscard]] bool empty() const { return order_.empty(); }
   [[nodiscard]] bool has_any(const Cards& cards) const;
 
-  // The result of `take` for the part of `free` with the fewest suspects in which it finds room.
+  // Calls `take(part)` with growing parts of `free`, and returns the first successful result. The
+  // first part has no suspect cards, and each further part adds one, in the order of their
+  // failures.
   template <class Take>
   [[nodiscard]] auto choose(const Resources& free, const Take& take) const {
     for (std::size_t allowed = 0; allowed < order_.size(); ++allowed) {
@@ -31,10 +34,12 @@ class SuspectCards {
   }
 
  private:
-  // `free` without the suspects, except for the first `count`.
+  // Returns `free` without the suspect cards, except for the `count` cards whose failures are the
+  // oldest.
   [[nodiscard]] Resources with_oldest(std::size_t count, const Resources& free) const;
 
-  std::vector<std::uint32_t> order_;  // By the time of the failure.
+  // The indexes of the suspect cards, with the oldest failure first.
+  std::vector<std::uint32_t> order_;
 };
 
 }  // namespace meseta

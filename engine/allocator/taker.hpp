@@ -1,13 +1,14 @@
-// Taker is a reference to a function that tells whether a client takes an offer.
+// Taker is a non-owning reference to a callable that returns whether a client takes an offer.
 //
-// It is for functions that are not templates. The function must outlive the reference.
+// It lets such a callable be passed to a function that is not a template. The callable must outlive
+// the Taker.
 #pragma once
 
 #include <cstdint>
 
 namespace meseta {
 
-// The small number of a client, which the owner assigns.
+// A small number that identifies a client (a framework in one role). The allocator assigns it.
 using ClientSlot = std::uint32_t;
 
 class Taker {

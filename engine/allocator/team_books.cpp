@@ -15,8 +15,9 @@ namespace meseta {
 
 namespace {
 
-// Returns true if the first label marks a volume. Meseta gives such a reservation no other label,
-// and reading all labels would slow down each offer of a reservation with many.
+// Returns true if the reservation's first label marks it as the volume of a service. Only the first
+// label is read, because Meseta gives such a reservation no other label, and reading all labels
+// would slow down offers of reservations with many labels.
 bool is_service_volume(const Reservation& reservation) {
   return !reservation.labels.empty() &&
          reservation.labels.front().key.view() == kServiceVolumeLabel;
@@ -143,7 +144,8 @@ void TeamBooks::discharge(Client client, const Resources& resources) {
 Quantities& TeamBooks::reserved_sum(Client client, const ReservationStack& stack) {
   auto& sums = holdings_of(client).reserved;
   if (const auto found = sums.find(stack); found != sums.end()) return found->second;
-  // Empty amounts are erased only here, because a declined offer is usually made again.
+  // Entries with empty amounts are erased only when a new entry is added. A declined offer is
+  // usually made again, and then reuses its entry.
   std::erase_if(sums, [](const auto& entry) { return entry.second.empty(); });
   return sums[stack];
 }
@@ -175,7 +177,8 @@ void TeamBooks::count_reserved(const Resources& total, bool add) {
 }
 
 void TeamBooks::await_agent(AgentId agent, const Resources& total) {
-  // The registry can have agents that were never counted together, so their sum can be too large.
+  // Ignore an agent that would make the sum too large. This can happen because the registry may
+  // list agents that were never registered at the same time.
   const Quantities scalars = total.scalars();
   if (awaited_.addable(scalars) && awaited_agents_.try_emplace(agent, scalars).second)
     awaited_ += scalars;

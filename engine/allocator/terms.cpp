@@ -1,4 +1,5 @@
-// The terms of clients, agents and the whitelist, which exclude clients from agents.
+// Handles what restricts a client's offers: its capabilities, constraints and minimum offer sizes,
+// the facts of agents, and the whitelist.
 #include <algorithm>
 
 #include "engine/allocator/state.hpp"
@@ -31,7 +32,7 @@ bool contains_one(const Resources& offer, const std::vector<Quantities>& alterna
 
 }  // namespace
 
-// Whether the client can be offered more than before.
+// Returns true if the client may be offered resources that it could not be offered before.
 bool Allocator::State::set_terms(ClientSlot client, const Subscription& terms) {
   Client& record = clients[client];
   const bool others = !uses_the_same(record.capabilities, terms.capabilities);
@@ -53,7 +54,8 @@ bool Allocator::State::set_smallest(ClientSlot client, std::span<const SmallestO
   return true;
 }
 
-// An agent that becomes idle can meet guarantees, so less must be kept free on the other agents.
+// If an agent's free resources become enough for an offer, they can satisfy quota guarantees. Less
+// must then be kept free on the other agents, so all agents are examined again.
 void Allocator::State::refresh_all_idle() {
   const Quantities before = pool;
   present.for_each([&](AgentSlot agent) { refresh_idle(agent); });

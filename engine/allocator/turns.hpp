@@ -1,9 +1,10 @@
-// Turns is the table of clients that were offered a part of an agent in the present interval.
+// Turns records which clients were offered a part of an agent in the current allocation interval.
+// Such a record is called a turn.
 //
-// If `max_offer` or a quota limits an offer, the client is not offered the rest of the agent before
-// the next instant of the grid, unless more is free then than the client left. A client that was
-// offered everything needs no turn, as there is a filter for the resources it gives back
-// (filters.hpp).
+// If `max_offer` or a quota reduces an offer, the client is not offered the rest of the agent
+// before the next multiple of the allocation interval, unless more becomes free than the offer
+// left. A client that was offered all free resources needs no turn, because a filter covers the
+// resources that it gives back (filters.hpp).
 #pragma once
 
 #include <cstdint>
@@ -19,7 +20,8 @@ namespace meseta {
 
 class Turns {
  public:
-  // All turns end at `end`, the next instant of the grid.
+  // If the current turns have expired by `now`, removes them all, and sets `end` as the expiry time
+  // of new turns. `end` is the next multiple of the allocation interval.
   void see(Time now, Time end);
   [[nodiscard]] Time end() const { return end_; }
 
@@ -30,10 +32,13 @@ class Turns {
   [[nodiscard]] bool any(AgentSlot agent) const {
     return agent < agents_.size() && !agents_[agent].empty();
   }
-  // The end of the client's turn, if it has one and no more than the rest it left is free.
+  // Returns the time at which the client may be offered the agent again. Returns no value if the
+  // client need not wait, because it has no turn on the agent or because `free` has more than the
+  // client's last offer left.
   [[nodiscard]] std::optional<Time> next(ClientSlot client, AgentSlot agent,
                                          const Resources& free) const;
-  // Calls `visit(client)` for the clients that have a turn, with the same condition.
+  // Calls `visit(client)` for each client that must wait before it is offered the agent again: the
+  // client has a turn on the agent, and `free` has no more than the client's last offer left.
   template <class Visit>
   void for_each(AgentSlot agent, const Resources& free, Visit&& visit) const {
     if (!any(agent)) return;
@@ -49,7 +54,8 @@ class Turns {
   };
 
   std::vector<std::vector<Turn>> agents_;
-  std::vector<AgentSlot> used_;  // The agents with turns, and perhaps others.
+  // The agents that have turns. The list may also contain agents whose turns were removed.
+  std::vector<AgentSlot> used_;
   Time end_;
 };
 

@@ -1,11 +1,12 @@
-// VictimPolicy is a second interface of an AllocationPolicy, which orders the victims of
-// preemption.
+// VictimPolicy is an optional second interface of an AllocationPolicy. It decides which tasks are
+// preempted first. A policy derives from both classes:
 //
 //     class Mine final : public AllocationPolicy, public VictimPolicy { ... };
 //
-// It orders tasks of equal priority, and the smallest rank ends first. It is asked only about tasks
-// that a demand may end, so it can neither add a victim nor protect one. After a refusal none of
-// the policy's functions is called again. The class needs run-time type information.
+// The policy orders tasks of equal priority, and the task with the smallest rank is preempted
+// first. The policy is asked only about tasks that a demand is allowed to preempt, so it can
+// neither add a victim nor protect one. After the policy has returned an error, none of its
+// functions is called again. The class must be compiled with run-time type information.
 #pragma once
 
 #include <cstring>
@@ -19,9 +20,9 @@ namespace meseta {
 struct PolicyVictim {
   const Text& name;  // The id of the task.
   const Text& role;
-  const Text& framework;  // Its name.
+  const Text& framework;  // The name of the task's framework.
   const Resources& resources;
-  Priority priority = 0;  // The effective one.
+  Priority priority = 0;  // The task's effective priority.
   Duration run_time;
 };
 
@@ -32,14 +33,16 @@ class VictimPolicy {
   VictimPolicy& operator=(const VictimPolicy&) = delete;
   virtual ~VictimPolicy() = default;
 
-  // Whether rank_victim() is called. Asked once.
+  // Returns true if the allocator should call rank_victim(). This is asked only once, when the
+  // policy is created.
   [[nodiscard]] virtual bool ranks_victims() const { return true; }
 
   virtual Result<Rank> rank_victim(const PolicyVictim& victim, const PolicyAgent& agent) = 0;
 };
 
-// Null unless the policy ranks victims. A class that was compiled with -fno-rtti has null in place
-// of its type before its virtual functions (Itanium ABI), on which dynamic_cast would crash.
+// Returns the policy as a VictimPolicy, or null if it does not rank victims. The vtable is
+// inspected first: a class that was compiled with -fno-rtti has a null type information pointer
+// just before its virtual functions (Itanium ABI), and dynamic_cast would crash on it.
 [[nodiscard]] inline VictimPolicy* victim_policy_of(AllocationPolicy& policy) {
   const void* const* functions = nullptr;
   std::memcpy(&functions, static_cast<const void*>(&policy), sizeof(functions));

@@ -1,5 +1,5 @@
-// OfferDiagnosis is in engine/allocator/offer_diagnosis.hpp. This header keeps programs working
-// that use its older path and names.
+// This header provides deprecated names for the types in engine/allocator/offer_diagnosis.hpp, so
+// that programs that use this path and these names still compile.
 #pragma once
 
 #include "engine/allocator/offer_diagnosis.hpp"  // IWYU pragma: export
