@@ -7,7 +7,8 @@ namespace meseta {
 
 namespace {
 
-// The only mutable variable outside of objects, as a failed CHECK has access to no object.
+// The hook of this thread. It has to be a global variable, because a failed CHECK has no object
+// from which to get the hook.
 thread_local CheckHook installed_hook;
 
 }  // namespace
@@ -20,7 +21,8 @@ CheckHook install_check_hook(CheckHook hook) {
 
 void check_failed(const char* expression, const char* file, int line) {
   std::fprintf(stderr, "%s:%d: CHECK failed: %s\n", file, line, expression);
-  // A CHECK that fails inside the hook must not call it again.
+  // Uninstall the hook before calling it, so that a CHECK that fails inside the hook does not call
+  // the hook again.
   const CheckHook hook = install_check_hook({});
   if (hook.call != nullptr) hook.call(hook.context);
   std::fflush(stderr);

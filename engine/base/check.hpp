@@ -1,13 +1,13 @@
 // CHECK is an assertion that is active in every build.
 //
-// A failed CHECK is a bug in Meseta, never invalid input and never a failure of the system. It
-// prints the expression and its source line, calls the hook of the running loop, which prints what
-// a stack trace lacks (the seed, the event number, the last events), and aborts.
+// A failed CHECK always means a bug in Meseta, never invalid input or a failure of the system. It
+// prints the expression and its source line, calls the hook of the running event loop, and aborts.
+// The hook prints what a stack trace does not show: the seed, the event number and the last events.
 #pragma once
 
 namespace meseta {
 
-// A function that a failed CHECK calls before it aborts. It may only print.
+// A function that a failed CHECK calls before it aborts. The function must do nothing except print.
 struct CheckHook {
   void (*call)(void* context) = nullptr;
   void* context = nullptr;

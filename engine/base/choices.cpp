@@ -7,25 +7,28 @@
 #include "engine/base/check.hpp"
 #include "engine/base/int128.hpp"
 
-// All values are fixed-point numbers. Qn means that the value is the integer divided by 2^n.
+// The calculations in this file use fixed-point numbers. "Qn" means that a number's value is the
+// stored integer divided by 2^n.
 namespace meseta {
 
 namespace {
 
-constexpr std::uint64_t kLn2 = 0xb17217f7d1cf79abU;              // Q64
-constexpr std::uint64_t kLog2EByThousand = 0x5e8c6804caccc4fbU;  // log2(e) / 1000, Q72
+constexpr std::uint64_t kLn2 = 0xb17217f7d1cf79abU;  // ln(2) as a Q64 fixed-point number.
+// log2(e) / 1000 as a Q72 fixed-point number.
+constexpr std::uint64_t kLog2EByThousand = 0x5e8c6804caccc4fbU;
 constexpr Duration kMeanMax = days(2000);
 static_assert(kMeanMax.ns <= INT64_MAX / 45);
 constexpr Duration kLogNormalMax = days(3000);
 constexpr std::int64_t kSigmaMilliMax = 4000;
 
-// The high half of a product. For a Qn and a Q64 it is a Qn.
+// Returns the upper 64 bits of the product. The product of a Qn and a Q64 fixed-point number is
+// thus a Qn number.
 constexpr std::uint64_t high_product(std::uint64_t a, std::uint64_t b) {
   return static_cast<std::uint64_t>(Uint128{a} * b >> 64U);
 }
 
-// ln(1 + i / 256), Q64, by the bits of the binary logarithm: squaring x doubles its logarithm, and
-// whether the square reaches 2 is the next bit.
+// Returns ln(1 + i / 256) as a Q64 fixed-point number. The binary logarithm is computed bit by bit:
+// squaring x doubles its logarithm, and the next bit is 1 if the square is at least 2.
 constexpr std::uint64_t ln_by_squaring(std::uint64_t i) {
   std::uint64_t x = (256 + i) << 55U;  // Q63, in [1, 2).
   std::uint64_t log2 = 0;              // Q64
@@ -44,13 +47,14 @@ constexpr auto kLnTable = [] {
   return table;
 }();
 
-// -ln(word / 2^64), Q58, for a word that is not 0: at most 45.
+// Returns -ln(word / 2^64) as a Q58 fixed-point number, which is at most 45. `word` must not be 0.
 std::uint64_t minus_ln(std::uint64_t word) {
   const auto zeros = static_cast<unsigned>(std::countl_zero(word));
   const std::uint64_t mantissa = word << zeros;  // Q63, in [1, 2).
   const std::uint64_t i = (mantissa >> 55U) % 256;
   const std::uint64_t known = (256 + i) << 55U;
-  // The rest of the mantissa is 1 + r with r < 1 / 256, so seven terms of ln(1 + r) are enough.
+  // The mantissa is `known` * (1 + r) with r < 1 / 256, so seven terms of the series for ln(1 + r)
+  // are enough.
   const auto r = static_cast<std::uint64_t>((Uint128{mantissa - known} << 64U) / known);  // Q64
   std::uint64_t sum = UINT64_MAX / 7;
   for (std::uint64_t n = 6; n > 0; --n) sum = UINT64_MAX / n - high_product(r, sum);
@@ -58,7 +62,7 @@ std::uint64_t minus_ln(std::uint64_t word) {
   return static_cast<std::uint64_t>((Uint128{kLn2} * (zeros + 1) - ln_mantissa) >> 6U);
 }
 
-// The greatest integer whose square is at most n.
+// Returns the greatest integer whose square is at most `n`.
 std::uint64_t square_root(Uint128 n) {
   Uint128 root = 0;
   for (Uint128 bit = Uint128{1} << 126U; bit != 0; bit >>= 2U) {
@@ -69,7 +73,7 @@ std::uint64_t square_root(Uint128 n) {
   return static_cast<std::uint64_t>(root);
 }
 
-// A decimal number as Q44.
+// Converts a decimal number to a Q44 fixed-point number.
 consteval std::uint64_t fixed(const char* decimal) {
   Uint128 digits = 0;
   Uint128 scale = 1;
@@ -85,7 +89,7 @@ consteval std::uint64_t fixed(const char* decimal) {
   return static_cast<std::uint64_t>((digits << 44U) / scale);
 }
 
-// The coefficients, highest power first.
+// The coefficients of a polynomial, starting with the highest power.
 using Polynomial = std::array<std::uint64_t, 8>;
 
 struct Quotient {
@@ -93,8 +97,9 @@ struct Quotient {
   Polynomial below;
 };
 
-// Algorithm AS 241 of Wichura (1988), "The percentage points of the normal distribution": quotients
-// of polynomials for the middle, the tail and the far tail.
+// The coefficients of algorithm AS 241 in Wichura (1988), "The percentage points of the normal
+// distribution". The algorithm approximates the normal quantile by a quotient of two polynomials,
+// with different coefficients for the middle, the tail and the far tail.
 constexpr Quotient kMiddle = {
     {fixed("2509.0809287301226727"), fixed("33430.575583588128105"), fixed("67265.770927008700853"),
      fixed("45921.953931549871457"), fixed("13731.693765509461125"), fixed("1971.5909503065514427"),
@@ -120,7 +125,8 @@ constexpr Quotient kFarTail = {
      fixed("0.000786869131145613259100"), fixed("0.0148753612908506148525"),
      fixed("0.136929880922735805310"), fixed("0.599832206555887937690"), fixed("1.0")}};
 
-// Evaluates it for an argument in Qn. The coefficients are Q44.
+// Evaluates the polynomial at `x`, which is a fixed-point number with `n` fractional bits. The
+// coefficients and the result have 44 fractional bits.
 std::uint64_t evaluate(const Polynomial& polynomial, std::uint64_t x, unsigned n) {
   std::uint64_t value = polynomial[0];
   for (std::size_t i = 1; i < polynomial.size(); ++i) {
@@ -129,11 +135,12 @@ std::uint64_t evaluate(const Polynomial& polynomial, std::uint64_t x, unsigned n
   return value;
 }
 
-// The standard normal quantile of word / 2^64, Q44, for an odd word.
+// Returns the standard normal quantile of word / 2^64 as a Q44 fixed-point number. `word` must be
+// odd.
 std::int64_t normal_quantile(std::uint64_t word) {
   constexpr std::uint64_t kHalf = std::uint64_t{1} << 63U;
   constexpr std::uint64_t kMiddleMax = 0x6ccccccccccccccdU;         // 0.425, Q64
-  constexpr std::uint64_t kMiddleMaxSquared = 0x2e3d70a3d70a3d71U;  // Its square, rounded up.
+  constexpr std::uint64_t kMiddleMaxSquared = 0x2e3d70a3d70a3d71U;  // 0.425^2, rounded up, Q64
   constexpr std::uint64_t kTailMax = std::uint64_t{5} << 58U;
   constexpr std::uint64_t kTailMin = (std::uint64_t{16} << 58U) / 10;
 
@@ -155,7 +162,8 @@ std::int64_t normal_quantile(std::uint64_t word) {
   return negative ? -static_cast<std::int64_t>(z) : static_cast<std::int64_t>(z);
 }
 
-// 2^f, Q62, for f in [0, 1), Q64: e^(f ln 2) by its series.
+// Returns 2^f as a Q62 fixed-point number, where `f` is a Q64 number in [0, 1). It sums the Taylor
+// series of e^(f ln 2).
 std::uint64_t exp2_fraction(std::uint64_t f) {
   constexpr std::uint64_t kOne = std::uint64_t{1} << 62U;
   const std::uint64_t x = high_product(f, kLn2);
@@ -188,7 +196,8 @@ Duration Choices::lognormal(Duration median, std::int64_t sigma_milli, Site site
   CHECK(sigma_milli >= 0);
   CHECK(sigma_milli <= kSigmaMilliMax);
   const std::int64_t z = normal_quantile(choose(site, entity, ordinal) | 1U);
-  // As a power of two: z is Q44 and the logarithm Q72, so the product is Q116.
+  // Compute e^(z * sigma) as a power of two. `z` is Q44 and kLog2EByThousand is Q72, so `exponent`
+  // is Q116.
   const Int128 exponent = Int128{z * sigma_milli} * static_cast<std::int64_t>(kLog2EByThousand);
   const auto whole = static_cast<int>(exponent >> 116U);
   const auto fraction = static_cast<std::uint64_t>(exponent >> 52U);

@@ -9,7 +9,8 @@ namespace {
 
 constexpr std::size_t kWordMax = 255;
 
-// Optimal string alignment: Levenshtein's distance, and a swap of neighbours counts as one.
+// Returns the optimal string alignment distance. This is the Levenshtein distance, except that
+// swapping two adjacent letters counts as one edit.
 std::size_t distance(std::string_view a, std::string_view b) {
   std::vector<std::size_t> before(b.size() + 1);
   std::vector<std::size_t> last(b.size() + 1);
@@ -35,6 +36,8 @@ std::size_t distance(std::string_view a, std::string_view b) {
 std::string_view closest(std::string_view word, std::span<const std::string> candidates) {
   if (word.empty() || word.size() > kWordMax) return {};
   std::string_view best;
+  // A candidate counts as similar if it needs at most one edit for every two letters of `word`. One
+  // edit is always allowed.
   std::size_t best_distance = std::max<std::size_t>(word.size() / 2, 1) + 1;
   for (const std::string& candidate : candidates) {
     if (candidate.size() > kWordMax) continue;

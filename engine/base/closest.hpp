@@ -1,4 +1,4 @@
-// closest() is the known word that a misspelled word was probably meant to be.
+// closest() finds the known word that a misspelled word was probably meant to be.
 #pragma once
 
 #include <span>
@@ -7,8 +7,9 @@
 
 namespace meseta {
 
-// The candidate with the fewest letters to add, drop, change or swap, the first of equals. Empty if
-// no candidate is similar.
+// Returns the candidate that differs from `word` by the fewest inserted, deleted, changed or
+// swapped letters. A tie goes to the earlier candidate. Returns an empty string if no candidate is
+// similar enough.
 [[nodiscard]] std::string_view closest(std::string_view word,
                                        std::span<const std::string> candidates);
 

@@ -1,4 +1,5 @@
-// crc32c is the checksum of records on disk: CRC-32C with the Castagnoli polynomial (RFC 3720).
+// crc32c() computes the checksum of records on disk: CRC-32C, which uses the Castagnoli polynomial
+// (RFC 3720).
 #pragma once
 
 #include <array>

@@ -1,10 +1,12 @@
-// Digest is the 128-bit running hash of a history.
+// Digest is a 128-bit running hash. It summarizes the events and actions of a run.
 //
-// Two runs with equal digests handled the same events in the same order and requested the same
-// actions. It has two independent multiply-rotate lanes. For a fixed word each step is a bijection
-// of the lane, so no single step loses a difference. It is not cryptographic.
+// If two runs have equal digests, they handled the same events in the same order and requested the
+// same actions. The hash consists of two independent 64-bit lanes, which are updated by multiplying
+// and rotating. For a given input word, each update is a bijection of the lane, so no single update
+// can erase an earlier difference. The hash is not cryptographic.
 //
-// Values are added as 64-bit words, so padding, addresses and slot numbers can never get in.
+// Values are added as 64-bit words instead of as raw memory, so padding, addresses and slot numbers
+// do not affect the digest.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +26,8 @@ class Digest {
     low_ ^= low_ >> 32U;
   }
 
-  // Folds the length, then the bytes in little-endian groups of eight. The last is padded with 0.
+  // Adds a byte string to the hash: first its length, then its bytes as little-endian 64-bit words.
+  // The last word is padded with zeros.
   constexpr void fold_bytes(const char* data, std::size_t size) {
     fold(size);
     while (size > 0) {
@@ -47,7 +50,7 @@ class Digest {
   [[nodiscard]] constexpr std::uint64_t high() const { return high_; }
   [[nodiscard]] constexpr std::uint64_t low() const { return low_; }
 
-  // 32 hexadecimal digits.
+  // Returns the digest as 32 hexadecimal digits.
   [[nodiscard]] std::string hex() const;
 
   friend constexpr auto operator<=>(const Digest&, const Digest&) = default;

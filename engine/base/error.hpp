@@ -1,11 +1,13 @@
-// Error is a refusal with a kind, for callers that treat some causes in their own way.
+// Error is a Refusal (an error message) with an ErrorKind, for callers that handle some causes
+// specially.
 //
-// The kind is set where the cause is known: from errno, a status, or a lookup that finds nothing.
-// So a message can be reworded, and no behaviour changes. Refusal itself has no kind, because
-// modules see its layout.
+// The kind is set where the cause is known, for example from errno, from a status code, or after a
+// lookup that finds nothing. Callers test the kind instead of the message, so rewording a message
+// changes no behavior. Refusal itself has no kind, because modules depend on its memory layout.
 //
-// ErrorOr<T> and Result<T> convert to each other, and a Result loses the kind. tl::expected does
-// that by writing over a default T, so there must be one, and it must own nothing.
+// ErrorOr<T> and Result<T> convert to each other, and the conversion to Result loses the kind.
+// tl::expected converts by overwriting a default-constructed T. So T must be default-constructible,
+// and a default-constructed T must own no memory or other resources.
 #pragma once
 
 #include <cstdint>
@@ -18,22 +20,22 @@ namespace meseta {
 
 enum class ErrorKind : std::uint8_t {
   Other,
-  NotFound,           // The task, framework, namespace or service does not exist.
-  Denied,             // The caller is not authorized.
-  Unavailable,        // A limit is reached, and the request had no effect. It can succeed later.
-  Invalid,            // The request cannot succeed as it is.
-  Replaced,           // Another client has taken the place of the caller.
-  Unsupported,        // The server does not have this feature.
-  NeedsTls,           // The server takes no plain connection.
-  ConnectionRefused,  // The host answers, and no process listens on the port.
-  TimedOut,           // The request may have had its effect.
-  Misdirected,        // The server has redirected the request to an address that gave no answer.
+  NotFound,     // The task, framework, namespace or service does not exist.
+  Denied,       // The caller is not authorized.
+  Unavailable,  // A limit was reached, and the request had no effect. A retry can succeed later.
+  Invalid,      // The request is invalid, so retrying it unchanged cannot succeed.
+  Replaced,     // Another client has taken the place of the caller.
+  Unsupported,  // The server does not have this feature.
+  NeedsTls,     // The server accepts only TLS connections.
+  ConnectionRefused,  // The host is reachable, but no process listens on the port.
+  TimedOut,           // No answer arrived in time. The request may still have taken effect.
+  Misdirected,        // The server redirected the request to an address that did not answer.
   Interrupted,        // The connection was lost after the server had begun to answer.
-  TooLarge,           // The answer has more bytes than the client takes.
+  TooLarge,           // The answer is larger than the client accepts.
 };
 
 struct Error : Refusal {
-  // Implicit, so that refuse() and TRY work in a function that returns ErrorOr.
+  // This constructor is implicit, so that refuse() and TRY work in a function that returns ErrorOr.
   Error(Refusal refusal, ErrorKind its_kind = ErrorKind::Other)
       : Refusal(std::move(refusal)), kind(its_kind) {}
 

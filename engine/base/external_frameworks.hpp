@@ -1,5 +1,6 @@
-// ExternalFrameworks is the frameworks that live in real time while their cluster is simulated.
-// The cluster's clock may be faster than theirs, so what waits for them must take longer on it.
+// ExternalFrameworks is the set of frameworks that run in real time while their cluster is
+// simulated. The simulated clock may run faster than real time, so timeouts that wait for these
+// frameworks must be made longer.
 #pragma once
 
 #include "engine/base/id.hpp"
@@ -15,7 +16,8 @@ class ExternalFrameworks {
   virtual ~ExternalFrameworks() = default;
 
   [[nodiscard]] virtual bool contains(FrameworkId framework) const = 0;
-  // A span of the cluster's clock in which at least `span` passes for them. 0 stays 0.
+  // Returns a duration on the simulated clock during which at least `span` of real time passes.
+  // Returns 0 if `span` is 0.
   [[nodiscard]] virtual Duration stretch(Duration span) const = 0;
 };
 
@@ -23,7 +25,8 @@ class ExternalFrameworks {
   return externals != nullptr && externals->contains(framework);
 }
 
-// How long the cluster waits if the framework is to have `span`.
+// Returns how long the cluster must wait, on its own clock, to give the framework the time `span`.
+// This is `span` itself unless the framework runs in real time outside the simulation.
 [[nodiscard]] inline Duration wait_for(const ExternalFrameworks* externals, FrameworkId framework,
                                        Duration span) {
   return is_among(externals, framework) ? externals->stretch(span) : span;

@@ -10,15 +10,18 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kSizeMax = 28;  // A cluster, an epoch, a mark of two bytes and a number.
+// The maximum length of an id as text: 8 bytes each for the cluster and the epoch, 2 for the
+// separator and 10 for the number.
+constexpr std::size_t kSizeMax = 28;
 
-// Writes eight hexadecimal digits.
+// Writes `number` as eight hexadecimal digits, and returns the position after them.
 char* write_hex(char* next, std::uint32_t number) {
   for (int shift = 28; shift >= 0; shift -= 4) *next++ = "0123456789abcdef"[number >> shift & 0xfU];
   return next;
 }
 
-// The number has at least `digits` digits.
+// Formats an id as its cluster, its epoch, `mark` and its number. The number is padded with zeros
+// to at least `digits` digits.
 template <class Tag>
 std::string written(EpochId<Tag> id, std::string_view mark, int digits = 1) {
   std::array<char, kSizeMax> text{};

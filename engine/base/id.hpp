@@ -1,14 +1,15 @@
 // EpochId is the type of the ids that masters assign to agents, frameworks and offers.
 //
-// It is a pair (epoch, number). The epoch is the registry's election counter and the number counts
-// within it, so two masters of a cluster never assign the same id. Epoch 0 is never elected: an id
-// with it is invalid. Ids of agents and frameworks also name their cluster, so that they differ
-// from those of other clusters. to_string() makes the wire forms, with two times 8 hex digits:
+// An id is a pair (epoch, number). The epoch is the registry's election counter, and the number
+// counts the ids within that epoch. So two masters of a cluster never assign the same id. No leader
+// has epoch 0, so an id with epoch 0 is invalid. The ids of agents and frameworks also include
+// their cluster's id, so that they differ from the ids in other clusters. to_string() returns the
+// form that clients see, which starts with 8 hex digits for the cluster and 8 for the epoch:
 //
 //     c0ffee01694b7a10-S12   c0ffee01694b7a10-0007   00000000694b7a10-O3
 //     cluster epoch
 //
-// The other ids of the engine are here too. Each has a type of its own.
+// This file also has the engine's other ids. Each kind of id has its own type.
 #pragma once
 
 #include <compare>
@@ -19,8 +20,8 @@
 
 namespace meseta {
 
-// A cluster, chosen at random when it is founded. 0 is unknown: ids without a cluster are from
-// before clusters had ids, or from a simulation.
+// The id of a cluster, chosen at random when the cluster is created. The value 0 means unknown. It
+// occurs in simulations, and in ids from releases that had no cluster ids.
 struct ClusterId {
   std::uint32_t value = 0;
 
@@ -28,8 +29,9 @@ struct ClusterId {
   friend constexpr auto operator<=>(ClusterId, ClusterId) = default;
 };
 
-// Equality and order ignore the cluster: what an earlier release has stored or sent lacks it.
-// Where ids of other clusters can arrive, use same_cluster().
+// The id of an agent, a framework or an offer. Comparisons ignore `cluster`, because ids that an
+// earlier release has stored or sent have no cluster. Where ids from other clusters can arrive,
+// also check same_cluster().
 template <class Tag>
 struct EpochId {
   std::uint32_t epoch = 0;
@@ -43,7 +45,7 @@ struct EpochId {
   static constexpr EpochId from_word(std::uint64_t word) {
     return {static_cast<std::uint32_t>(word >> 32U), static_cast<std::uint32_t>(word), {}};
   }
-  // False if both name a cluster and these differ.
+  // Returns true unless both ids name a cluster and the two clusters differ.
   [[nodiscard]] constexpr bool same_cluster(EpochId other) const {
     return cluster == other.cluster || !cluster.valid() || !other.cluster.valid();
   }
@@ -57,7 +59,8 @@ using AgentId = EpochId<struct AgentTag>;
 using FrameworkId = EpochId<struct FrameworkTag>;
 using OfferId = EpochId<struct OfferTag>;
 
-// A process that runs one component, as an endpoint of the transport.
+// Identifies a node, which is a process that runs one component (master, agent or driver) and is an
+// endpoint of the transport.
 struct NodeId {
   std::uint32_t value = UINT32_MAX;
 
@@ -65,8 +68,8 @@ struct NodeId {
   friend constexpr auto operator<=>(NodeId, NodeId) = default;
 };
 
-// One connection between two nodes. Ids grow with each connection and are never reused within a
-// run. 0 is invalid.
+// Identifies one connection between two nodes. Each new connection gets a higher id, and ids are
+// never reused within a run. The value 0 is invalid.
 struct SessionId {
   std::uint32_t value = 0;
 
@@ -74,17 +77,19 @@ struct SessionId {
   friend constexpr auto operator<=>(SessionId, SessionId) = default;
 };
 
-// The election counter. It grows with each leader. 0 is never elected.
+// The election counter, which increases with each new leader. No leader has the epoch 0.
 struct Epoch {
   std::uint32_t value = 0;
 
   friend constexpr auto operator<=>(Epoch, Epoch) = default;
 };
 
-// Later epochs are not elected either: FrameworkIds with them stand for ids that frameworks chose.
+// The highest epoch that a leader can have. Higher epochs are reserved for FrameworkIds that
+// represent ids which frameworks chose themselves.
 inline constexpr Epoch kEpochMax{0xefffffff};
 
-// The framework chooses the name of a task. Names are ordered by their bytes.
+// Identifies a task by its framework and by the name that the framework chose for it. Names are
+// compared byte by byte.
 struct TaskId {
   FrameworkId framework;
   Text name;
@@ -96,7 +101,8 @@ struct TaskId {
   }
 };
 
-// The uuid of a status update. Daemons make it at random, the simulator from Choices.
+// The UUID of a status update. Real daemons generate it randomly, and the simulator derives it from
+// its seed through Choices.
 struct Uuid {
   std::uint64_t high = 0;
   std::uint64_t low = 0;
@@ -105,9 +111,9 @@ struct Uuid {
   friend constexpr auto operator<=>(const Uuid&, const Uuid&) = default;
 };
 
-// 8 hex digits.
+// Returns the cluster id as 8 hex digits.
 std::string to_string(ClusterId id);
-// The wire forms described above.
+// These functions return an id in the form that clients see, such as `c0ffee01694b7a10-S12`.
 std::string to_string(AgentId id);
 std::string to_string(FrameworkId id);
 std::string to_string(OfferId id);

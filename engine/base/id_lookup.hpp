@@ -1,8 +1,10 @@
-// IdLookup is a Lookup for the ids of agents or frameworks, with small values that do not change.
+// IdLookup is a hash map whose keys are the ids of agents or frameworks. It is meant for small
+// values that do not change.
 //
-// A master numbers its ids in sequence. So most of them have a place of their own in an array, at
-// their number, where finding them takes one comparison, and neighbours share a cache line. An id
-// that has lost its place to another is found in a Lookup, which has all of them.
+// A master numbers its ids sequentially. So most ids get their own element in an array that is
+// indexed by the id's number. Finding an id there takes one comparison, and consecutive ids share a
+// cache line. If two ids collide in the array, the displaced id is found in a Lookup, which holds
+// all ids.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +20,8 @@ namespace meseta {
 template <class Id, class Value>
 class IdLookup {
  public:
-  // The value, or nullptr. The pointer is valid until the next insert.
+  // Returns the value for `id`, or null if there is none. The pointer is valid until the next
+  // insert.
   [[nodiscard]] const Value* find(Id id) const {
     if (!places_.empty()) {
       const Place& place = places_[index_of(id.word())];
@@ -30,7 +33,8 @@ class IdLookup {
   }
   [[nodiscard]] bool contains(Id id) const { return find(id) != nullptr; }
 
-  // Returns whether the id is new. An existing value is not replaced.
+  // Inserts the id with this value and returns true. If the id is already present, keeps its old
+  // value and returns false.
   bool insert(Id id, Value value) {
     if (!all_.insert(id, value).second) return false;
     if (all_.size() > places_.size()) grow();
@@ -51,7 +55,8 @@ class IdLookup {
     Value value{};
   };
 
-  // The ids of each epoch begin at another place.
+  // Returns the index in `places_` for an id. The ids of each epoch start at a different offset, so
+  // that ids from different epochs rarely collide.
   [[nodiscard]] std::size_t index_of(std::uint64_t word) const {
     return (word + (word >> 32U) * 0x9e3779b9U) & mask_;
   }
@@ -64,7 +69,8 @@ class IdLookup {
     }
   }
 
-  std::vector<Place> places_;  // The size is a power of two.
+  // The array for fast lookups, indexed by index_of(). Its size is a power of two.
+  std::vector<Place> places_;
   std::size_t mask_ = 0;
   Lookup<Id, Value> all_;
 };

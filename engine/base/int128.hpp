@@ -1,5 +1,5 @@
-// Int128 and Uint128 are integers for products of two 64-bit numbers: amounts times nanoseconds,
-// and ratios that are compared without rounding.
+// Int128 and Uint128 are 128-bit integers that hold the product of two 64-bit numbers. They are
+// used to multiply amounts by nanoseconds, and to compare ratios without rounding.
 #pragma once
 
 namespace meseta {

@@ -1,7 +1,8 @@
 // Lookup is a hash map that cannot be iterated.
 //
-// No decision may depend on the order of hashes. So this wrapper of boost::unordered_flat_map has
-// only operations whose result does not depend on it.
+// To keep the engine deterministic, no decision may depend on the iteration order of a hash table.
+// So this wrapper of boost::unordered_flat_map offers only operations whose results do not depend
+// on that order.
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
@@ -14,7 +15,7 @@
 
 namespace meseta {
 
-// Hashes of the engine's keys. All bits of the result are mixed.
+// The hash function for the engine's key types. All bits of the result are well mixed.
 struct LookupHash {
   using is_avalanching = void;
 
@@ -38,7 +39,8 @@ struct LookupHash {
 template <class Key, class Value, class Hash = LookupHash>
 class Lookup {
  public:
-  // The value, or nullptr. The pointer is valid until the next insert.
+  // Returns the value for `key`, or null if there is none. The pointer is valid until the next
+  // insert.
   [[nodiscard]] Value* find(const Key& key) {
     const auto found = map_.find(key);
     return found == map_.end() ? nullptr : &found->second;
@@ -49,12 +51,13 @@ class Lookup {
   }
   [[nodiscard]] bool contains(const Key& key) const { return map_.contains(key); }
 
-  // Returns the stored value and whether it is new. An existing value is not replaced.
+  // Inserts the value unless the key is already present. Returns a pointer to the stored value, and
+  // true if the key is new.
   std::pair<Value*, bool> insert(const Key& key, Value value) {
     const auto [place, fresh] = map_.try_emplace(key, std::move(value));
     return {&place->second, fresh};
   }
-  // Returns the stored value. An absent one is default-constructed.
+  // Returns the value for `key`. If the key is absent, inserts a default-constructed value first.
   Value& operator[](const Key& key) { return map_[key]; }
 
   bool erase(const Key& key) { return map_.erase(key) > 0; }

@@ -22,8 +22,8 @@ std::string_view take_while(std::string_view& rest, bool (*keep)(char)) {
   return taken;
 }
 
-// Takes `12` or `12.5` from the front and returns it times `unit`, if that is a whole number that
-// fits.
+// Removes a number such as `12` or `12.5` from the front of `rest`, and returns it multiplied by
+// `unit`. Returns no value unless the product is a whole number that fits into 64 bits.
 std::optional<std::int64_t> take_decimal(std::string_view& rest, std::int64_t unit) {
   const std::string_view whole = take_while(rest, digit);
   std::string_view decimals;
@@ -70,7 +70,8 @@ constexpr std::array<Unit, 13> kUnits = {{{"ns", 1},
                                           {"w", 604'800 * kSecond},
                                           {"weeks", 604'800 * kSecond}}};
 
-// The number stands before its unit, so it is read once the unit is known.
+// Removes one part of a duration, such as `1.5h`, from the front of `rest`, and returns it in
+// nanoseconds. The unit is read first, because take_decimal() needs it to convert the number.
 std::optional<std::int64_t> take_duration_part(std::string_view& rest) {
   std::string_view after = rest;
   take_while(after, [](char c) { return digit(c) || c == '.'; });
@@ -105,7 +106,7 @@ std::string print_duration(std::int64_t ns) {
                                           [&](const Unit& known) { return known.name == name; });
     if (ns % unit->ns == 0) return std::to_string(ns / unit->ns) + std::string(name);
   }
-  return {};  // Each is a whole number of nanoseconds.
+  return {};  // Not reached, because the unit `ns` always matches.
 }
 
 std::optional<std::int64_t> parse_odds(std::string_view text) {

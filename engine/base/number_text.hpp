@@ -1,7 +1,8 @@
-// number_text is how people write numbers in files and flags: durations, probabilities and numbers
-// with a few decimals.
+// These functions parse and print numbers as people write them in files and flags: durations,
+// probabilities and numbers with a few decimals.
 //
-// All of them are exact and not negative. A text with anything else in it has no value.
+// The numbers are stored as integers and cannot be negative. A parser returns no value if the text
+// contains anything besides the number.
 #pragma once
 
 #include <cstdint>
@@ -11,18 +12,20 @@
 
 namespace meseta {
 
-// `15s`, `1.5h`, `1h30m`, `500us` or `10mins`, in nanoseconds.
+// Parses a duration such as `15s`, `1.5h`, `1h30m`, `500us` or `10mins`, and returns it in
+// nanoseconds.
 [[nodiscard]] std::optional<std::int64_t> parse_duration(std::string_view text);
-// In the largest unit up to hours of which it is a whole number: `90m`.
+// Formats a duration in the largest unit, up to hours, that gives a whole number. For example, 1.5
+// hours is printed as `90m`.
 [[nodiscard]] std::string print_duration(std::int64_t ns);
 
-// `0.5%` or `1 in 200`, in millionths, at most all of them. A probability above 0 that is less than
-// a millionth has no value.
+// Parses a probability such as `0.5%` or `1 in 200`, and returns it in millionths. Returns no value
+// for a probability above 1, or for one that is above 0 but less than a millionth.
 [[nodiscard]] std::optional<std::int64_t> parse_odds(std::string_view text);
-// As a percentage: `0.5%`.
+// Formats a probability as a percentage, such as `0.5%`.
 [[nodiscard]] std::string print_odds(std::int64_t millionths);
 
-// `2` or `0.125`, in thousandths.
+// Parses a number such as `2` or `0.125`, and returns it in thousandths.
 [[nodiscard]] std::optional<std::int64_t> parse_thousandths(std::string_view text);
 
 }  // namespace meseta

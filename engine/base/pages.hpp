@@ -1,8 +1,8 @@
 // Pages is a growing array whose records never move.
 //
-// Each page holds 1024 records. So growing to millions copies nothing, needs no second copy in
-// memory, and references stay valid. Only the used part of a page is touched, so a few records are
-// cheap.
+// The records are stored in pages of 1024. So growing to millions of records copies nothing, never
+// needs twice the memory, and keeps references valid. Only the used part of a page is written to,
+// so an array with few records takes little physical memory.
 #pragma once
 
 #include <cstddef>
@@ -29,7 +29,8 @@ class Pages {
     for (Record* const page : pages_) std::allocator<Record>().deallocate(page, kPage);
   }
 
-  // Adds a record constructed from `from`. Returns its number, which is the previous size.
+  // Appends a record that is constructed from `from`. Returns the record's index, which is the
+  // previous size.
   template <class... From>
   std::uint32_t add(From&&... from) {
     if (size_ == pages_.size() * kPage) {

@@ -2,8 +2,8 @@
 
 namespace meseta {
 
-// The linker defines these names for the begin and the end of the section. Both are null in a
-// program without probes.
+// The linker defines these symbols at the start and the end of the section `meseta_probes`. Both
+// addresses are null in a program without probes.
 [[gnu::weak]] extern Probe first_probe[] __asm__("__start_meseta_probes");
 [[gnu::weak]] extern Probe probes_end[] __asm__("__stop_meseta_probes");
 

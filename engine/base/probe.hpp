@@ -5,13 +5,14 @@
 //       return;
 //     }
 //
-// The probes that were hit show what a search through many seeds has covered. The linker lists all
-// probes of a program, so those that were never hit are known too. A probe costs a single store.
-// Only probes() reads it, so no decision and no digest depends on it.
+// The probes that were hit show which branches a simulation with many seeds has covered. The linker
+// collects all probes of a program, so the probes that were never hit are known too. A probe costs
+// a single store to memory. Its flag is read only through probes(), so no decision and no digest
+// depends on it.
 //
-// Use it in plain functions of source files, not in templates, lambdas or headers. Each name must
-// be unique, which tools/tidy checks. The part before the colon names the component that takes the
-// branch.
+// Use PROBE in plain functions in source files, not in templates, lambdas or headers. Each name
+// must be unique, which tools/tidy checks. The part of the name before the colon names the
+// component that takes the branch.
 #pragma once
 
 #include <span>
@@ -23,7 +24,7 @@ struct alignas(16) Probe {
   bool hit;
 };
 
-// All probes of this program, in no particular order.
+// Returns all probes of this program, in no particular order.
 std::span<Probe> probes();
 
 void reset_probes();

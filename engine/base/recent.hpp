@@ -1,6 +1,6 @@
 // Recent is a ring buffer that keeps the latest values.
 //
-// When it holds `max` values, a new one replaces the oldest.
+// When the buffer holds `max` values, each new value replaces the oldest value.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,8 @@ namespace meseta {
 template <class T>
 class Recent {
  public:
-  // `max` must be the same in each call. It may be 0.
+  // Adds a value. `max` is the capacity of the buffer and must be the same in each call. If `max`
+  // is 0, nothing is stored.
   void add(T value, std::size_t max) {
     if (max == 0) return;
     if (values_.size() < max) {
@@ -24,7 +25,8 @@ class Recent {
     ++added_;
   }
 
-  // The value that add() replaces after `later` others. Null if there is still room.
+  // Returns the value that add() will overwrite after `later` other calls of add(). Returns null if
+  // the buffer is not full yet.
   [[nodiscard]] const T* replaced(std::size_t max, std::size_t later = 0) const {
     return values_.size() < max || max == 0 ? nullptr : &values_[(added_ + later) % max];
   }
@@ -39,8 +41,9 @@ class Recent {
     return all;
   }
 
-  // For readers that continue while values are added: the count of all values ever added, and the
-  // nth of them, counted from 0. Null if it was replaced.
+  // added() returns the number of values ever added. nth() returns the value with the sequence
+  // number `n`, counted from 0, or null if the buffer does not hold that value. With these, a
+  // reader can keep its position while more values are added.
   [[nodiscard]] std::uint64_t added() const { return added_; }
   [[nodiscard]] const T* nth(std::uint64_t n) const {
     return n < added_ && n + size() >= added_ ? &values_[n % size()] : nullptr;

@@ -1,7 +1,8 @@
 // Ref<T> is a shared, immutable value with a reference count.
 //
-// Messages are built once and then only read, by sender, receiver and every duplicate, so copying
-// one copies a reference. The count is not atomic: a value belongs to one engine thread.
+// A message is built once and afterwards only read, by its sender, its receiver and every
+// duplicate. So a copy of a message only needs to copy a reference. The reference count is not
+// atomic, so a value must be used by only one engine thread.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +25,8 @@ class Ref {
   Ref(Ref&& other) noexcept : node_(std::exchange(other.node_, nullptr)) {}
   // NOLINTNEXTLINE(bugprone-unhandled-self-assignment): comparing the nodes covers it.
   Ref& operator=(const Ref& other) {
-    if (node_ != other.node_) *this = Ref(other);  // Often both are null.
+    // The test saves work in the common case that both are null.
+    if (node_ != other.node_) *this = Ref(other);
     return *this;
   }
   Ref& operator=(Ref&& other) noexcept {
@@ -47,7 +49,8 @@ class Ref {
   const T* operator->() const { return &node_->value; }
   explicit operator bool() const { return node_ != nullptr; }
 
-  // The value's digest, which `compute(value)` computes once. The reference must not be null.
+  // Returns the value's digest. The first call computes it with `compute(value)`, and later calls
+  // return the cached result. The reference must not be null.
   template <class F>
   const Digest& digest(F compute) const {
     if (!node_->has_digest) {
@@ -57,13 +60,13 @@ class Ref {
     return node_->digest;
   }
 
-  // Loads the memory that reading the value touches first.
+  // Prefetches the first two cache lines of the referenced object.
   void prefetch() const { prefetch_lines(node_, 2 * kCacheLine); }
 
-  // Whether both refer to the same object. Different objects can still have equal values.
+  // Returns true if both references point to the same object. Use operator== to compare the values.
   [[nodiscard]] bool same(const Ref& other) const { return node_ == other.node_; }
 
-  // Compares values. Two null references are equal.
+  // Compares the referenced values. Two null references are equal.
   friend bool operator==(const Ref& a, const Ref& b) {
     if (a.node_ == b.node_) return true;
     return a.node_ != nullptr && b.node_ != nullptr && equal(*a.node_, *b.node_);
@@ -77,8 +80,8 @@ class Ref {
     T value;
   };
 
-  // These are rare and long. As calls they keep the functions of a Ref's owners short enough to be
-  // inlined.
+  // These functions are rarely called and expand to much code. Keeping them out of line leaves the
+  // functions of classes that contain a Ref small enough to be inlined.
   [[gnu::noinline]] static void destroy(Node* node) { delete node; }
   [[gnu::noinline]] static bool equal(const Node& a, const Node& b) { return a.value == b.value; }
 

@@ -1,7 +1,8 @@
-// Result<T> is a value or the reason why there is none.
+// Result<T> holds either a value or an error message, which is called a refusal.
 //
-// It is for expected refusals, such as invalid input, an exceeded quota or an unknown id, which are
-// returned to the caller. A failure of the system is an event, and a bug is a failed CHECK.
+// Result is for expected errors that are returned to the caller, such as invalid input, an exceeded
+// quota or an unknown id. In contrast, a failure of the system is reported as an event, and a bug
+// fails a CHECK.
 #pragma once
 
 #include <string>
@@ -10,7 +11,8 @@
 
 namespace meseta {
 
-// The reason of a refusal, as text for the caller: the field, what is wrong, and what is expected.
+// An error message for the caller. It names the field, says what is wrong, and says what is
+// expected.
 struct Refusal {
   std::string message;
 

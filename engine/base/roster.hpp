@@ -1,10 +1,12 @@
-// Roster is the list of a table's records that belong to one owner, in the order of adding.
+// Roster lists the records of a table that belong to one owner, in the order in which they were
+// added.
 //
-// Records are added and removed by the million, so removing one must not touch another. Its entry
-// stays as a dead entry. Dead entries are dropped when one is added and most are dead, or when no
-// member is left. The table decides with `alive(entry)`: a reused slot has another generation.
-// Adding and removing take constant amortized time. A member takes eight bytes, and so does a dead
-// entry.
+// Millions of records are added and removed, so removing one record must not touch any other. The
+// entry of a removed record therefore stays in the list as a dead entry. Dead entries are dropped
+// when a member is added while most entries are dead, or when no member is left. The table supplies
+// `alive(entry)`, which recognizes a dead entry even after its slot is reused, because the slot's
+// generation has changed. Adding and removing take amortized constant time. Each entry, dead or
+// alive, takes eight bytes.
 #pragma once
 
 #include <cstddef>
@@ -34,13 +36,15 @@ class Roster {
     ++size_;
   }
 
-  // Call this when a member was removed, or will be before the next call.
+  // Records that one member has been removed. The member's entry must count as dead before the next
+  // call to this roster.
   void drop() {
     CHECK(size_ > 0);
     if (--size_ == 0) entries_.clear();
   }
 
-  // Calls `visit(slot)` for each member, in order. `visit` may remove the member it is called with.
+  // Calls `visit(slot)` for each member, in the order in which they were added. `visit` may remove
+  // the member that it is called with.
   template <class Alive, class Visit>
   void for_each(Alive alive, Visit visit) const {
     for (std::size_t i = 0; i < entries_.size(); ++i) {
@@ -48,15 +52,19 @@ class Roster {
     }
   }
 
-  // All entries in the order of adding, including dead ones.
+  // Returns all entries in the order in which they were added, including the entries of removed
+  // members.
   [[nodiscard]] const std::vector<Entry>& entries() const { return entries_; }
 
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] bool empty() const { return size_ == 0; }
 
  private:
-  static constexpr std::size_t kDeadMin = 8;       // Fewer dead entries are not worth a cleanup.
-  static constexpr std::size_t kDoubledMax = 128;  // Smaller rosters waste little by doubling.
+  // Up to this many dead entries are never worth a cleanup.
+  static constexpr std::size_t kDeadMin = 8;
+  // Below this size the vector grows by doubling, which wastes little memory. Larger rosters grow
+  // by an eighth.
+  static constexpr std::size_t kDoubledMax = 128;
 
   std::vector<Entry> entries_;
   std::uint32_t size_ = 0;

@@ -14,8 +14,9 @@ void SlotIndex::insert(Tag tag, Slot slot) {
   ++size_;
 }
 
-// Moves entries after the gap that prefer a place at or before it, so that no search ends too early
-// (Knuth, The Art of Computer Programming 3, 6.4, algorithm R).
+// Removing an entry leaves a gap, at which a later search would stop too early. So each following
+// entry whose preferred position is at or before the gap is moved back into the gap (Knuth, The Art
+// of Computer Programming, vol. 3, section 6.4, algorithm R).
 void SlotIndex::erase(Tag tag, Slot slot) {
   CHECK(size_ > 0);
   std::size_t gap = tag & mask();

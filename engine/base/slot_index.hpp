@@ -1,8 +1,10 @@
-// SlotIndex is a hash table that finds the slot of a record by its key, which the record holds.
+// SlotIndex is a hash table that finds the slot of a record by its key. The key is stored only in
+// the record itself.
 //
-// It is open-addressed with eight-byte entries: the slot and half of the key's hash. So a search
-// touches one entry and the record, and almost never a record with another key. Like Lookup it
-// cannot be iterated, as no decision may depend on the order of hashes.
+// The table uses open addressing with eight-byte entries, which hold the slot and a tag: 32 bits of
+// the key's hash. So a search usually reads one entry and the wanted record, and almost never a
+// record with another key. Like Lookup, the table cannot be iterated, because no decision may
+// depend on the order of hashes.
 #pragma once
 
 #include <cstddef>
@@ -19,10 +21,11 @@ class SlotIndex {
   using Tag = std::uint32_t;
   static constexpr Slot kNone = UINT32_MAX;
 
-  // All bits of the hash must be mixed.
+  // Returns the tag for a key with this hash. All bits of `hash` must be well mixed.
   static Tag tag(std::uint64_t hash) { return static_cast<Tag>(hash >> 32U); }
 
-  // The slot with this tag for which `is_it(slot)` holds, or kNone.
+  // Returns the slot that has this tag and for which `is_it(slot)` is true, or kNone if there is
+  // none.
   template <class IsIt>
   [[nodiscard]] Slot find(Tag tag, IsIt is_it) const {
     if (entries_.empty()) return kNone;
@@ -31,18 +34,19 @@ class SlotIndex {
       if (entry.slot == kNone || (entry.tag == tag && is_it(entry.slot))) return entry.slot;
     }
   }
-  // The slot that find() will probably return. Reads no record.
+  // Returns the first slot with this tag, which is probably the slot that find() will return. This
+  // reads no record.
   [[nodiscard]] Slot guess(Tag tag) const {
     return find(tag, [](Slot) { return true; });
   }
-  // Loads the memory that find() and guess() read first.
+  // Prefetches the table entry that find() and guess() read first.
   void prefetch(Tag tag) const {
     if (!entries_.empty()) __builtin_prefetch(&entries_[tag & mask()]);
   }
 
-  // The key must not be in the index.
+  // Adds a slot under the tag of its record's key. The key must not be in the index yet.
   void insert(Tag tag, Slot slot);
-  // The slot must be in the index.
+  // Removes a slot, which must be in the index under this tag.
   void erase(Tag tag, Slot slot);
 
   [[nodiscard]] std::size_t size() const { return size_; }
@@ -50,14 +54,15 @@ class SlotIndex {
  private:
   struct Entry {
     Slot slot = kNone;
-    Tag tag = 0;  // The low bits are the entry's preferred position.
+    Tag tag = 0;  // The low bits of the tag give the entry's preferred position in the table.
   };
 
   [[nodiscard]] std::size_t mask() const { return entries_.size() - 1; }
   void put(Entry entry);
   void grow();
 
-  std::vector<Entry> entries_;  // The size is a power of two. At most 2/3 are in use.
+  // The hash table. Its size is a power of two, and at most 2/3 of its entries are in use.
+  std::vector<Entry> entries_;
   std::size_t size_ = 0;
 };
 

@@ -1,8 +1,9 @@
-// Slots is a table of records that never move. A slot is the small number of a record.
+// Slots is a table of records that never move in memory. A slot is the index of a record in the
+// table.
 //
-// Slots are reused, last released first. So a slot names a record only until the record is
-// released, and must not be known outside its component. References to a record are valid until
-// then, too.
+// Slots are reused, starting with the most recently released slot. So a slot identifies a record
+// only until the record is released, and must not be passed outside the component that owns the
+// table. A reference to a record is also valid until the record is released.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,6 @@
-// The functions of strings, once for all units that are not optimised (tools/cmake/common.hpp).
-// Most of the time of such a unit would go into its own copies.
+// Instantiates std::string and std::vector<std::string> once, for all translation units that are
+// compiled without optimization (see tools/cmake/common.hpp). Otherwise such a unit would spend
+// most of its compile time on its own copies of these functions.
 #include <string>
 #include <vector>
 

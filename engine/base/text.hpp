@@ -3,9 +3,11 @@
 //     up to 7 bytes    | size * 2 + 1 | the bytes, padded by 0 |    no memory, no reference count
 //     more             | address of count, size, digest, bytes |    shared, hashed once
 //
-// Names and payloads are created where messages arrive and then passed as one word. A copy changes
-// one count at most. Comparing different texts compares hashes, comparing shared ones is free. The
-// order is that of the bytes, so no result depends on a hash. The empty text is the word 0.
+// Names and payloads are converted to Text where messages arrive, and are then passed around as one
+// 64-bit word. A copy changes at most one reference count. An equality test is fast: two copies of
+// one text have the same word, and different long texts are told apart by their hashes. Texts are
+// ordered by their bytes, so no result depends on a hash. The empty text is represented by the word
+// 0.
 #pragma once
 
 #include <bit>
@@ -38,14 +40,15 @@ class Text {
 
   [[nodiscard]] bool empty() const { return word_ == 0; }
   [[nodiscard]] std::size_t size() const { return shared() ? node()->size : small_size(); }
-  // Valid while this very object exists and is neither moved nor assigned.
+  // Returns the bytes of the text. The view is valid only until this object is destroyed, moved or
+  // assigned, because a short text is stored inside the object.
   [[nodiscard]] std::string_view view() const {
     if (shared()) return {reinterpret_cast<const char*>(node() + 1), node()->size};
     return {reinterpret_cast<const char*>(&word_) + 1, small_size()};
   }
   [[nodiscard]] std::string str() const { return std::string(view()); }
 
-  // The digest of the content. For the empty text it is Digest{}.
+  // Returns the digest of the content. The digest of the empty text is Digest{}.
   [[nodiscard]] Digest digest() const {
     if (shared()) return node()->digest;
     Digest digest;
@@ -56,7 +59,7 @@ class Text {
   }
   [[nodiscard]] std::uint64_t hash() const { return digest().low(); }
 
-  // Loads the memory that reading the text touches.
+  // Prefetches the start of the text's heap storage, if it has any.
   void prefetch() const {
     if (shared()) __builtin_prefetch(node());
   }
@@ -87,7 +90,8 @@ class Text {
     return reinterpret_cast<Node*>(static_cast<std::uintptr_t>(word_));
   }
   [[nodiscard]] std::size_t small_size() const { return (word_ & 0xffU) >> 1U; }
-  // The bytes, then the size, as a number whose order is the order of the texts.
+  // For a short text, returns a number that sorts like the text. The number has the text's bytes in
+  // its high bytes, followed by the text's size.
   [[nodiscard]] std::uint64_t small_order() const { return std::rotl(__builtin_bswap64(word_), 8); }
   static void release(Node* node);
 

@@ -1,9 +1,10 @@
 // Time is an instant and Duration a span of time, both in integer nanoseconds.
 //
-// An instant counts from the Unix epoch. The simulator starts at 0, which is an ordinary instant.
-// The difference of two instants is a duration. Neither mixes with plain integers, so there is no
-// rounding and no unit in a variable's name. 2^63 ns reach the year 2262. The caller must limit
-// every duration it accepts, so that no sum exceeds that (see the limit of each option).
+// An instant is counted from the Unix epoch. The simulator starts at 0, which is an ordinary
+// instant. The difference of two instants is a duration. Neither type converts to or from plain
+// integers, so nothing is rounded and variable names need no unit. 2^63 ns reach to the year 2262.
+// Code that accepts a duration as input must limit it, so that no sum overflows (see the limit of
+// each option).
 #pragma once
 
 #include <compare>
@@ -33,7 +34,7 @@ struct Time {
   friend constexpr Duration operator-(Time a, Time b) { return {a.ns - b.ns}; }
 };
 
-// Later than every instant of a run.
+// A time that is later than every instant of a run.
 inline constexpr Time kTimeMax{INT64_MAX};
 
 constexpr Duration nanoseconds(std::int64_t n) { return {n}; }

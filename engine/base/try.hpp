@@ -1,6 +1,8 @@
-// TRY(result) is an early return: if the Result is a refusal, the function returns that.
+// TRY(result) returns early: if the Result holds an error, the enclosing function returns that
+// error.
 //
-// It is not installed, as a program can have a TRY of its own. So installed headers do not use it.
+// This header is not installed, because a user's program may define its own TRY macro. So installed
+// headers must not use TRY.
 #pragma once
 
 #include "engine/base/result.hpp"

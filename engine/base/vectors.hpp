@@ -1,4 +1,5 @@
-// These functions fill a std::vector with less work or memory than its own.
+// These helper functions manage a std::vector with less work or less memory than its own member
+// functions.
 #pragma once
 
 #include <cstddef>
@@ -6,8 +7,9 @@
 
 namespace meseta {
 
-// Appends what `make()` returns. The record is built in its place, where push_back() would build,
-// move and destroy another. `make` must not read the vector.
+// Appends the record that `make()` returns. The record is constructed directly in the vector,
+// whereas push_back() would construct a temporary, move it and destroy it. `make` must not read the
+// vector.
 template <class Record, class Make>
 Record& append_made(std::vector<Record>& records, Make make) {
   struct Maker {
@@ -17,14 +19,14 @@ Record& append_made(std::vector<Record>& records, Make make) {
   return records.emplace_back(Maker{make});
 }
 
-// Reserves memory for `size` records and an eighth more, if there is less. Doubling would waste as
-// much memory as the records take.
+// If the vector's capacity is less than `size`, grows it to `size` plus an eighth. The usual
+// doubling could waste as much memory as the records themselves take.
 template <class Record>
 void make_room(std::vector<Record>& records, std::size_t size) {
   if (size > records.capacity()) records.reserve(size + size / 8);
 }
 
-// Removes all records and frees their memory. `records = {}` keeps it.
+// Removes all records and frees the vector's memory. `records = {}` would keep the memory.
 template <class Record>
 void discard(std::vector<Record>& records) {
   std::vector<Record>().swap(records);
