@@ -1,7 +1,7 @@
 // AgentFacts is the set of an agent's properties that offer constraints can test.
 //
-// Each agent has a hostname. An agent with a domain also has a region and a zone. Agents with equal
-// facts are equal for all constraints.
+// Each agent has a hostname. An agent with a domain also has a region, and usually a zone.
+// Constraints cannot distinguish agents that have equal facts.
 #pragma once
 
 #include <optional>
@@ -20,8 +20,8 @@ struct AgentFacts {
 
   friend bool operator==(const AgentFacts&, const AgentFacts&) = default;
 
-  // Takes region and zone from a domain such as `region/zone/rack`. They are absent if the domain
-  // lacks them.
+  // Builds the facts of an agent. The region and the zone are the first two parts of a domain such
+  // as `region/zone/rack`. Each is absent if the domain does not have that part.
   [[nodiscard]] static AgentFacts of(Text hostname, std::string_view domain, Attributes attributes);
 };
 

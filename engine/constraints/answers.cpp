@@ -6,7 +6,8 @@ namespace meseta {
 
 namespace {
 
-// The size of an entry with its part of the table, which is at least half full.
+// The estimated memory of one cache entry. The factor 2 accounts for the unused slots of the hash
+// table, which is assumed to be at least half full.
 template <class Key>
 constexpr std::size_t kEntryBytes = 2 * sizeof(std::pair<Key, bool>);
 

@@ -1,14 +1,16 @@
-// Answers is the cache of a constraint filter.
+// Answers is the cache of a ConstraintFilter. It stores two kinds of results:
 //
-//     whole text matches regex 3: 'rack-17'               -> yes      (a match)
-//     role 0 wants agents whose selectors find (ssd, -)   -> no       (a verdict)
+//     does the whole text 'rack-17' match regex 3?            -> yes      (a match)
+//     does role 0 exclude agents with the values (ssd, -)?    -> no       (a verdict)
 //
-// Agents for which the selectors of a role find the same values are one class: a thousand agents in
-// twenty racks need twenty verdicts. With constraints on hostnames each agent is a class of its
-// own, but each rack is still matched once.
+// Agents on which the selectors of a role find the same values form one class, and share a verdict.
+// For example, a thousand agents in twenty racks need twenty verdicts. With constraints on
+// hostnames, each agent is its own class, but each rack name is still matched only once against
+// each regex.
 //
-// The size is limited by an estimate in bytes. If an entry does not fit, the cache is cleared. An
-// entry that is too large for an empty cache is not stored. The results do not depend on this.
+// The cache has a limit on its estimated size in bytes. If a new entry does not fit, the whole
+// cache is cleared. An entry that is too large even for an empty cache is not stored. None of this
+// affects the results of the filter.
 #pragma once
 
 #include <cstddef>
@@ -35,7 +37,8 @@ class Answers {
  public:
   struct AgentClass {
     std::uint32_t role = 0;
-    std::vector<FoundAttribute> found;  // In the order of the role's selectors.
+    // The value that each selector of the role finds, in the order of the selectors.
+    std::vector<FoundAttribute> found;
 
     friend bool operator==(const AgentClass&, const AgentClass&) = default;
   };
@@ -63,7 +66,8 @@ class Answers {
     std::size_t operator()(const AgentClass& agents) const;
   };
 
-  // Makes room for an entry. Returns false if it does not fit into an empty cache.
+  // Accounts for a new entry of this size, and clears the cache first if the entry would not fit.
+  // Returns false if the entry is too large even for an empty cache.
   bool make_room(std::size_t bytes);
 
   std::size_t bytes_max_;

@@ -81,10 +81,12 @@ class ConstraintCompiler {
            kind == AttributePredicate::Kind::TextNotMatches;
   }
 
-  // The number of a selector in the role. A new selector is added.
+  // Returns the index of the selector in `role.selectors`. Adds the selector if the role does not
+  // have it yet.
   std::uint32_t number_of(const AttributeSelector& selector, ConstraintFilter::Role& role) {
     const auto next = static_cast<std::uint32_t>(role.selectors.size());
-    // The name of a pseudo-attribute has no meaning.
+    // Ignore `attribute_name` for the pseudo-attributes hostname, region and zone, where it has no
+    // meaning.
     auto& named = selectors_[static_cast<std::size_t>(selector.kind)];
     const Text name =
         selector.kind == AttributeSelector::Kind::AttributeName ? selector.attribute_name : Text();
@@ -109,7 +111,8 @@ class ConstraintCompiler {
   TextMatchers& matchers_;
   const ConstraintLimits& limits_;
   ConstraintFilter filter_;
-  // The selectors of the present role, by kind and name.
+  // Finds the selectors of the role that is being compiled. For each selector kind, it maps an
+  // attribute name to the selector's index.
   std::array<Lookup<Text, std::uint32_t>, 5> selectors_;
   Lookup<Text, std::uint32_t> regexes_;
 };

@@ -5,7 +5,7 @@
 //               or (C)
 //     constraint:  rack text_matches 'a[0-9]+'       a selector and a predicate
 //
-// The result of a predicate for the value that the selector finds:
+// The result of a predicate depends on the kind of value that the selector finds on the agent:
 //
 //                          absent    text              scalar, ranges, set
 //     exists               false     true              true
@@ -15,11 +15,12 @@
 //     text_matches         false     matches whole     true
 //     text_not_matches     true      does not match    true
 //
-// If several attributes have the same name, the first is used. Constraints on text hold for other
-// types of values, so that changing an attribute to a number does not stop offers.
+// If an agent has several attributes with the same name, the first is used. A constraint on text is
+// always true for a value of another type, so that changing an attribute to a number does not stop
+// offers.
 //
-// An entry without groups and a group without constraints are refused. The first would exclude all
-// agents and the second none, which is probably a mistake.
+// A role without groups and a group without constraints are both invalid. Such a role would exclude
+// all agents and such a group would exclude none, which is probably a mistake.
 #pragma once
 
 #include <cstddef>
@@ -34,10 +35,12 @@
 namespace meseta {
 
 struct AttributeSelector {
-  // The last three are pseudo-attributes, which are not in the agent's list and always text.
+  // What the selector reads. Hostname, Region and Zone are pseudo-attributes: they are not in the
+  // agent's list of attributes, and their values are always text.
   enum class Kind : std::uint8_t { Unset, AttributeName, Hostname, Region, Zone };
 
-  Kind kind = Kind::Unset;  // Unset also stands for unknown kinds. It is refused.
+  // Unset also represents kinds that Meseta does not know. Validation rejects it.
+  Kind kind = Kind::Unset;
   Text attribute_name;
 
   friend bool operator==(const AttributeSelector&, const AttributeSelector&) = default;
@@ -50,7 +53,7 @@ struct AttributeSelector {
 
 struct AttributePredicate {
   enum class Kind : std::uint8_t {
-    Unset,  // Also stands for unknown kinds. It is refused.
+    Unset,  // Also represents kinds that Meseta does not know. Validation rejects it.
     Exists,
     NotExists,
     TextEquals,
@@ -60,7 +63,7 @@ struct AttributePredicate {
   };
 
   Kind kind = Kind::Unset;
-  Text text;  // The value or the regex.
+  Text text;  // The text to compare the attribute with, or the regex to match it against.
 
   friend bool operator==(const AttributePredicate&, const AttributePredicate&) = default;
   template <class Self, class V>
@@ -105,7 +108,9 @@ struct RoleConstraints {
 };
 
 struct OfferConstraints {
-  std::vector<RoleConstraints> roles;  // One for each role, in any order. Codecs should sort them.
+  // One entry for each role that has constraints. Any order is valid, but codecs should sort the
+  // entries.
+  std::vector<RoleConstraints> roles;
 
   [[nodiscard]] bool empty() const { return roles.empty(); }
 
@@ -116,7 +121,8 @@ struct OfferConstraints {
   }
 };
 
-// The position of a constraint in a role, in the order of the input.
+// The position of a constraint within a role's constraints: the index of its group, and its index
+// in that group.
 struct ConstraintPlace {
   std::size_t group = 0;
   std::size_t constraint = 0;
@@ -124,15 +130,16 @@ struct ConstraintPlace {
   friend bool operator==(const ConstraintPlace&, const ConstraintPlace&) = default;
 };
 
-// The name of a field in refusals: `offer_constraints.role_constraints["eng"]`, or with a place
-// `.groups[0].constraints[2]` after it.
+// Returns the path of a field for use in error messages, such as
+// `offer_constraints.role_constraints["eng"]`. The overload with `place` appends a suffix such as
+// `.groups[0].constraints[2]`.
 [[nodiscard]] std::string field_name(const Text& role);
 [[nodiscard]] std::string field_name(const Text& role, ConstraintPlace place);
 
-// The field name of a predicate, such as `text_matches`.
+// Returns the name of the API field for this kind of predicate, such as `text_matches`.
 [[nodiscard]] std::string_view field_name(AttributePredicate::Kind kind);
 
-// Text such as `rack text_matches 'a[0-9]+'` or `HOSTNAME exists`.
+// Formats a constraint as text, such as `rack text_matches 'a[0-9]+'` or `HOSTNAME exists`.
 [[nodiscard]] std::string to_string(const AttributeConstraint& constraint);
 
 }  // namespace meseta

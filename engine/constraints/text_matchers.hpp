@@ -1,13 +1,14 @@
 // TextMatchers is the interface of a regex engine for offer constraints.
 //
-// The engine does not depend on a regex syntax. An implementation must obey these rules:
+// Meseta's engine does not depend on a particular regex syntax. An implementation must obey these
+// rules:
 //
-//  1. matches() tells whether the whole text matches, not a part of it.
-//  2. The result depends only on regex and text, not on earlier calls. Otherwise a replay could
-//     differ from the run.
-//  3. compile() refuses regexes that cannot be matched in bounded memory and linear time, with a
+//  1. matches() returns true only if the whole text matches, not just a part of it.
+//  2. The result depends only on the regex and the text, not on earlier calls. Otherwise a replay
+//     could differ from the original run.
+//  3. compile() rejects regexes that cannot be matched in bounded memory and linear time, with a
 //     message for the author of the regex. It throws no exceptions.
-//  4. A matcher must remain valid after the end of its factory.
+//  4. A TextMatcher must remain valid after the TextMatchers object that compiled it is destroyed.
 //
 // Meseta uses the implementation in `text/re2_matchers.hpp`.
 #pragma once

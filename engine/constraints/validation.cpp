@@ -22,7 +22,7 @@ std::string too_many(std::size_t count, std::string_view what, std::size_t count
 }
 
 Result<void> validate(const AttributeSelector& selector, const ConstraintLimits& limits) {
-  // A decoder can set kinds beyond the last.
+  // A decoder can produce values beyond the last enumerator, so check the range too.
   const bool unset = selector.kind == AttributeSelector::Kind::Unset;
   if (unset || selector.kind > AttributeSelector::Kind::Zone) {
     return refuse(".selector: " + std::string(unset ? "missing" : "unknown kind") +

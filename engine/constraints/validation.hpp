@@ -1,7 +1,8 @@
-// validate_constraints() is the check of offer constraints before they are compiled.
+// validate_constraints() checks offer constraints before they are compiled.
 //
-// It checks everything but the syntax of the regexes. Refusals begin with the
-// field: `offer_constraints.role_constraints["eng"].groups[0].constraints[2].text_equals.value: …`.
+// It checks everything except the syntax of the regexes. An error message begins with the path of
+// the invalid field, as in
+// `offer_constraints.role_constraints["eng"].groups[0].constraints[2].text_equals.value: …`.
 #pragma once
 
 #include <vector>
@@ -15,7 +16,8 @@ namespace meseta {
 [[nodiscard]] Result<void> validate_constraints(const OfferConstraints& constraints,
                                                 const ConstraintLimits& limits = {});
 
-// Refuses constraints for a role that is not in `roles`, the roles of the framework.
+// Returns an error if there are constraints for a role that is not among `roles`, the roles of the
+// framework.
 [[nodiscard]] Result<void> validate_constrained_roles(const OfferConstraints& constraints,
                                                       const std::vector<Text>& roles);
 
