@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Whether the entry has no property but a reservation, so that any task can use it.
+// Returns true if the entry has no special property except perhaps a reservation, so that any task
+// of a suitable role can use it.
 bool is_common(const Resource& entry) {
   return !entry.revocable && !entry.shared && !entry.disk && entry.provider.empty();
 }
@@ -35,7 +36,8 @@ std::optional<Cards> cards_for(const Cards& free, Quantity gpus, std::uint32_t c
   return all;
 }
 
-// `count` of the numbers, from a start that moves up with `turn`, and then from the first.
+// Returns `count` numbers from `free`. The selection starts at a position that advances with
+// `turn`, and wraps around to the lowest free number.
 Ranges some_of(const Ranges& free, std::uint64_t count, std::uint64_t turn) {
   const std::uint64_t first = free.list().front().begin;
   const std::uint64_t span = free.list().back().end - first;
@@ -54,7 +56,8 @@ Ranges some_of(const Ranges& free, std::uint64_t count, std::uint64_t turn) {
   return Ranges(std::move(taken));
 }
 
-// Takes the parts of one copy, one after another.
+// Assembles one copy of a shape by taking its resources, one after another, from an agent's free
+// resources.
 class Cutter {
  public:
   explicit Cutter(const Resources& free) : left_(free) {}
@@ -79,7 +82,8 @@ class Cutter {
   }
 
   bool take_ports(std::uint64_t count, std::uint64_t turn) {
-    // Ports such as 443 come last, as a task that names them may follow.
+    // Use privileged ports such as 443 only as a last resort, because a later task may ask for
+    // exactly these ports.
     for (const bool system : {false, true}) {
       if (count == 0) return true;
       for (Resource part : sources(Resource::of(KnownName::Ports, Ranges()))) {
@@ -97,7 +101,8 @@ class Cutter {
   [[nodiscard]] const Resources& taken() const { return taken_; }
 
  private:
-  // The free entries that can serve for this one, the reserved ones first.
+  // Returns the remaining free entries from which `wanted` can be taken, with the reserved entries
+  // first.
   [[nodiscard]] std::vector<Resource> sources(const Resource& wanted) const {
     const bool exact = wanted.reserved() || !is_common(wanted);
     std::vector<Resource> found;
@@ -109,7 +114,7 @@ class Cutter {
     return found;
   }
 
-  // A task takes all its cards from one entry.
+  // Takes the GPUs for one task. All cards of a task must come from a single resource entry.
   bool take_gpus(const Resource& wanted, std::uint32_t cards) {
     for (Resource part : sources(wanted)) {
       if (part.scalar < wanted.scalar) continue;
@@ -135,7 +140,8 @@ class Cutter {
   Resources taken_;
 };
 
-// Without reservations each amount has one place to come from.
+// A fast form of copy_of() for agents without reserved or revocable resources, where each amount
+// has only one possible source.
 std::optional<Resources> simple_copy(const DemandShape& shape, const Resources& free) {
   const Resources& wanted = shape.resources;
   const Quantity gpus = wanted.gpus();
@@ -161,7 +167,8 @@ std::optional<Resources> copy_of(const DemandShape& shape, const Resources& free
   if (!free.contains(quantities_of(shape))) return std::nullopt;
   Cutter cutter(free);
   bool fits = true;
-  // What must be free exactly comes first, so that nothing else takes it.
+  // Take the shape's reserved entries first. They must match exactly, and an unreserved entry of
+  // the shape could otherwise use up the reservation.
   for (const bool exact : {true, false}) {
     shape.resources.for_each([&](const Resource& entry) {
       if (exact == entry.reserved()) fits = fits && cutter.take(entry, shape.cards);

@@ -1,4 +1,4 @@
-// copy_of() is the choice of the free resources of an agent that make one copy of a shape.
+// copy_of() chooses the free resources of an agent that make up one copy of a shape.
 #pragma once
 
 #include <cstdint>
@@ -9,14 +9,16 @@
 
 namespace meseta {
 
-inline constexpr std::uint64_t kSystemPortMax = 1023;  // Only root may listen up to this port.
+// The highest privileged port. Only root may listen on ports up to this number.
+inline constexpr std::uint64_t kSystemPortMax = 1023;
 
-// No value if `free` has no room. The role must be allowed to use all of `free`. `turn` chooses
-// among free ports, so that a port is rarely used again right after its task has ended.
+// Returns the resources for one copy of the shape, chosen from `free`, or no value if the shape
+// does not fit. The role must be allowed to use all of `free`. `turn` rotates the choice among free
+// ports, so that a port is rarely reused right after its task has ended.
 [[nodiscard]] std::optional<Resources> copy_of(const DemandShape& shape, const Resources& free,
                                                std::uint64_t turn);
 
-// The amounts of each copy, with its ports.
+// Returns the amount of each resource in one copy of the shape, including the number of ports.
 [[nodiscard]] Quantities quantities_of(const DemandShape& shape);
 
 }  // namespace meseta

@@ -1,13 +1,13 @@
 // RoleDemand is what a framework wants to launch in one role: shapes of tasks, each with a count.
 //
-// A role with a demand is offered copies of its shapes instead of whole agents. An offer has copies
-// of one shape on one agent, and names the shape.
+// In a role with a demand, the framework is offered copies of its shapes instead of whole agents.
+// Each offer has copies of one shape on one agent, and names that shape.
 //
 //     count 5  --3 are offered-->  2 are wanted  --1 of the 3 is launched-->  count 4, 4 are wanted
 //
-// The count is the number of tasks that wait when the framework makes the call. Copies in offers
-// that it has not answered by then count towards it, so a new demand never doubles them. Ordinary
-// offers do not count.
+// The count is the number of tasks that are waiting when the framework sends the demand. Copies in
+// offers that the framework has not answered yet are included in the count, so sending the demand
+// again does not make them be offered twice. Ordinary offers are not included.
 #pragma once
 
 #include <cstdint>
@@ -23,16 +23,23 @@
 
 namespace meseta {
 
-// What one task needs of one agent.
+// The resources and constraints that one task needs on one agent.
 struct DemandShape {
-  Text name;  // Unique in its demand.
-  // Reserved and revocable resources and disks must be free exactly so. For the others the role's
-  // reservations are used first.
+  Text name;  // The name of the shape, which must be unique within the demand.
+  // The resources of one task. Reserved resources, revocable resources and special disks must be
+  // free in exactly this form. All other resources are taken from the role's reservations first,
+  // and then from unreserved resources.
   Resources resources;
-  std::uint32_t ports = 0;  // So many more ports, with any numbers.
-  std::uint32_t cards = 0;  // `gpus` are equal parts of so many cards. 0: whole ones and one part.
-  std::vector<ConstraintGroup> constraints;  // One of them must hold. None: any agent.
-  std::optional<Priority> priority = {};     // Absent: that of the framework.
+  // The number of additional ports that the task needs. The allocator chooses their numbers.
+  std::uint32_t ports = 0;
+  // The number of GPU cards over which the shape's `gpus` are divided equally. If 0, the task gets
+  // whole cards, and any remaining fraction on one more card.
+  std::uint32_t cards = 0;
+  // An agent is suitable if it meets at least one of these groups. If the list is empty, any agent
+  // is suitable.
+  std::vector<ConstraintGroup> constraints;
+  // The priority of the shape's tasks. If absent, the framework's priority applies.
+  std::optional<Priority> priority = {};
 
   friend bool operator==(const DemandShape&, const DemandShape&) = default;
   template <class Self, class V>
@@ -59,16 +66,17 @@ struct CountedShape {
 };
 
 enum class PreferredPlacement : std::uint8_t {
-  Pack,    // As many copies as fit on the agent with the least that is free.
-  Spread,  // Equal numbers of copies on the agents with the most that is free.
+  Pack,    // Offers as many copies as fit on the suitable agent with the least free resources.
+  Spread,  // Offers equal numbers of copies on the agents with the most free resources.
 };
 
 struct RoleDemand {
   Text role;
-  // Served by priority, then in this order. None: the role gets ordinary offers.
+  // The shapes and their counts. Shapes are served by priority, and then in this order. If the list
+  // is empty, the framework gets ordinary offers in the role.
   std::vector<CountedShape> shapes;
   PreferredPlacement placement = PreferredPlacement::Pack;
-  std::uint32_t offer_copies_max = 1000;  // The most copies in one offer.
+  std::uint32_t offer_copies_max = 1000;  // The maximum number of copies in one offer.
 
   friend bool operator==(const RoleDemand&, const RoleDemand&) = default;
   template <class Self, class V>
