@@ -9,7 +9,8 @@
 
 namespace meseta {
 
-// The agent is not offered until it is reactivated. Its tasks continue.
+// An operator call that stops offers of the agent until the agent is reactivated. The agent's tasks
+// keep running.
 struct DeactivateAgent {
   static constexpr const char* kName = "deactivate_agent";
   std::uint64_t call = 0;
@@ -23,7 +24,7 @@ struct DeactivateAgent {
   }
 };
 
-// The agent is offered again. This also ends draining.
+// An operator call that resumes offers of the agent. It also ends a drain of the agent.
 struct ReactivateAgent {
   static constexpr const char* kName = "reactivate_agent";
   std::uint64_t call = 0;
@@ -37,7 +38,7 @@ struct ReactivateAgent {
   }
 };
 
-// The agent is deactivated and its tasks are killed.
+// An operator call that deactivates the agent and kills its tasks.
 struct DrainAgent {
   static constexpr const char* kName = "drain_agent";
   std::uint64_t call = 0;
@@ -53,7 +54,7 @@ struct DrainAgent {
   }
 };
 
-// The agent is removed and may never register again. This cannot be undone.
+// An operator call that removes the agent and forbids it to register again. This cannot be undone.
 struct MarkAgentGone {
   static constexpr const char* kName = "mark_agent_gone";
   std::uint64_t call = 0;

@@ -19,7 +19,8 @@ struct AgentAdmitted {
 struct AgentUnreachable {
   AgentId agent;
   Time since;
-  bool shut_down = false;  // The master told it to shut down, so its tasks count as gone.
+  // True if the master told the agent to shut down, so that the agent's tasks count as gone.
+  bool shut_down = false;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agent", self.agent);
@@ -36,7 +37,7 @@ struct AgentReachable {
   }
 };
 
-// The agent is not offered until it is reactivated.
+// Records that the agent is not offered until it is reactivated.
 struct AgentDeactivated {
   AgentId agent;
   template <class Self, class V>
@@ -45,7 +46,7 @@ struct AgentDeactivated {
   }
 };
 
-// The agent is offered again, and no longer drained.
+// Records that the agent is offered again, and that any drain of the agent has ended.
 struct AgentReactivated {
   AgentId agent;
   template <class Self, class V>
@@ -54,11 +55,13 @@ struct AgentReactivated {
   }
 };
 
-// The tasks of the agent are killed. Then it stays deactivated or is marked gone.
+// Records that the agent is being drained, which kills its tasks. Afterwards the agent stays
+// deactivated, or is marked gone if `terms` asks for that.
 struct AgentDraining {
   AgentId agent;
   DrainTerms terms;
-  Time since = {};  // Of the call. 0 if no framework had a delay for drains.
+  // The time of the operator's DrainAgent call. 0 if no framework had a `drain_delay` at that time.
+  Time since = {};
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agent", self.agent);
@@ -67,7 +70,7 @@ struct AgentDraining {
   }
 };
 
-// The draining agent has no tasks left.
+// Records that the drain has finished, because the agent has no tasks left.
 struct AgentDrained {
   AgentId agent;
   template <class Self, class V>
@@ -76,7 +79,7 @@ struct AgentDrained {
   }
 };
 
-// An operator marked the agent gone. It may not register again.
+// Records that an operator has marked the agent gone. The agent may not register again.
 struct AgentGone {
   AgentId agent;
   template <class Self, class V>
@@ -85,7 +88,8 @@ struct AgentGone {
   }
 };
 
-// The agent unregistered, or it is the oldest of too many unreachable agents.
+// Removes the agent from the registry, because it has unregistered or because it is the oldest of
+// too many unreachable agents.
 struct AgentForgotten {
   AgentId agent;
   template <class Self, class V>

@@ -1,10 +1,12 @@
-// Allot is a call that takes room on many agents, for tasks that no agent hears of.
+// Allot is a call by which a simulated framework takes resources on many agents at once. The master
+// accounts for the tasks, but never sends them to the agents.
 //
 //     framework --allot--> master --allotted--> framework  ...  --end_allotment--> master
 //                          master --allotment_preempted--> framework --end_allotment--> master
 //
-// So a simulated job needs a few messages, however wide it is. No protocol has them, and only a
-// master with MasterOptions::allotments grants any room.
+// In this way a simulated job needs only a few messages, however many agents it uses. No network
+// protocol has these messages, and a master grants such resources only if MasterOptions::allotments
+// is set.
 #pragma once
 
 #include <cstdint>
@@ -18,15 +20,16 @@
 
 namespace meseta {
 
-// So many `tasks` of a job on each of these agents. They have the indices from `first` on.
+// A part of a job that has `tasks` tasks on each of the listed agents. The tasks have consecutive
+// indexes in the job, starting at `first`.
 struct AllotmentPart {
   std::vector<AgentId> agents;
   std::uint32_t tasks = 1;
   std::uint32_t job = 0;
   std::uint32_t first = 0;
-  // These two are only for Allot.
-  Ref<TaskInfo> task = {};        // What each task is like.
-  Ref<Resources> resources = {};  // Of the tasks on one agent.
+  // The next two fields are set only in an Allot call.
+  Ref<TaskInfo> task = {};        // The description that all the tasks share.
+  Ref<Resources> resources = {};  // The resources of all the part's tasks on one agent.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agents", self.agents);
@@ -38,10 +41,11 @@ struct AllotmentPart {
   }
 };
 
-// Takes the parts from the offers, in their order. The rest is declined with `refuse`.
+// Framework to master: takes the resources for `parts` from the offers, part by part. The remaining
+// resources are declined with the filter duration `refuse`.
 struct Allot {
   static constexpr const char* kName = "allot";
-  std::vector<OfferId> offers;  // For one role.
+  std::vector<OfferId> offers;  // The offers to use, which must all be for the same role.
   std::vector<AllotmentPart> parts;
   std::optional<Duration> refuse;
   template <class Self, class V>
@@ -52,14 +56,16 @@ struct Allot {
   }
 };
 
-// The answer to each Allot, in their order. If the master later takes the room on an agent back,
-// because that is lost or has registered again, it sends an AgentFailure.
+// Master to framework: the answer to an Allot call. Answers arrive in the order of the calls. If
+// the master later takes the resources on an agent back, because the agent is lost or has
+// reregistered, it sends an AgentFailure.
 struct Allotted {
   static constexpr const char* kName = "allotted";
   struct Refusal {
-    std::uint32_t part = 0;              // Index in Allot::parts.
-    std::uint32_t agent = 0;             // Index in the part.
-    TaskState state = TaskState::Error;  // Dropped if an offer was no longer valid.
+    std::uint32_t part = 0;   // The index of the refused part in Allot::parts.
+    std::uint32_t agent = 0;  // The index of the refused agent in AllotmentPart::agents.
+    // Dropped if one of the call's offers had become invalid, and otherwise Error.
+    TaskState state = TaskState::Error;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       v("part", self.part);
@@ -67,19 +73,23 @@ struct Allotted {
       v("state", self.state);
     }
   };
-  std::vector<Refusal> refusals;  // In the order of the call.
+  // The agents on which a part was not granted, in the order of the call.
+  std::vector<Refusal> refusals;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("refusals", self.refusals);
   }
 };
 
-// Releases the room of allotted tasks, which have ended in `state`.
+// Framework to master: releases the resources of tasks that were started with Allot and have ended
+// in `state`.
 struct EndAllotment {
   static constexpr const char* kName = "end_allotment";
   std::vector<AllotmentPart> parts;
   TaskState state = TaskState::Finished;
-  bool later = false;  // Only another call releases it, but preemption counts on it from now on.
+  // If true, the call only announces the release, and a later call performs it. Preemption already
+  // counts on the resources becoming free.
+  bool later = false;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("parts", self.parts);
@@ -88,12 +98,13 @@ struct EndAllotment {
   }
 };
 
-// The framework must end these tasks after the grace period of their cause.
+// Master to framework: these tasks are preempted. The framework must end each task after the grace
+// period in its `cause`.
 struct AllotmentPreempted {
   static constexpr const char* kName = "allotment_preempted";
   struct Victim {
     std::uint32_t job = 0;
-    std::uint32_t task = 0;  // Index in the job.
+    std::uint32_t task = 0;  // The task's index in its job.
     Ref<PreemptionCause> cause;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {

@@ -1,4 +1,4 @@
-// Bodies is the allocator of event bodies, with one slab for each type.
+// Bodies allocates the memory for event bodies, with one slab allocator for each event type.
 //
 // A slab allocates chunks of 64 nodes and reuses nodes through a free list. Chunks are freed only
 // with the Bodies object, which must outlive every Body made from it.
@@ -50,7 +50,8 @@ class Slab {
     std::byte bytes[sizeof(BodyNode<T>)];
   };
 
-  // Nodes of a chunk that were never used are not touched.
+  // Returns memory for one node, preferably from the free list. The slots of a new chunk are not
+  // written to until they are needed.
   void* take_slot() {
     if (free_ != nullptr) return std::exchange(free_, free_->next);
     if (unused_ == 0) grow();
@@ -87,13 +88,15 @@ class Bodies {
   Body make(T content) {
     return take(content);
   }
-  // The same without a move into the argument. `content` is left moved from.
+  // Creates a body like make(), but moves directly from `content`, which saves one move. `content`
+  // is left in a moved-from state.
   template <EventType T>
   Body take(T& content) {
     return Body::adopt(static_cast<Slab<T>&>(slabs_).make(std::move(content), digests_));
   }
 
-  // From now on all bodies have the same digest. That is for a backend that folds what it needs.
+  // Stops computing the digests of new bodies, so that they all have the default digest. This is
+  // for a backend that adds the relevant content to the run's digest by itself.
   void skip_digests() { digests_ = false; }
 
  private:

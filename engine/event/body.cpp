@@ -28,7 +28,8 @@ constexpr std::array<const char*, kKinds> names(TypeList<T...>) {
 
 }  // namespace
 
-// Defined here, as these functions are compiled for each event type.
+// These are defined here instead of in the header, because each expands to code for every event
+// type.
 Bodies::Bodies() = default;
 Bodies::~Bodies() = default;
 

@@ -1,8 +1,9 @@
-// Body is the content of one event, immutable and shared.
+// Body is a handle to the content of one event. The content is immutable and shared.
 //
-// A body is created once, with its digest. Queue entries, duplicates, outboxes and histories refer
-// to it. The handle is one pointer to a node with a reference count. The memory comes from a slab
-// of its type (see Bodies), so creating and destroying bodies rarely calls malloc.
+// A body is created once, together with its digest. Queue entries, duplicated messages, outboxes
+// and histories all refer to that one copy. The handle is a single pointer to a node with a
+// reference count. The memory comes from a slab for the event's type (see Bodies), so creating and
+// destroying bodies rarely calls malloc.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@
 
 namespace meseta {
 
-// The first fields of every node in every slab.
+// The fields at the start of every body node, whatever its event type.
 struct BodyHeader {
   std::uint32_t count = 0;
   Kind kind = 0;
@@ -33,7 +34,8 @@ struct BodyNode : BodyHeader {
 class Body {
  public:
   constexpr Body() = default;
-  // Takes over one reference of the caller.
+  // Creates a Body that takes over a reference which the caller owns. The reference count is not
+  // incremented.
   static Body adopt(BodyHeader* node) {
     Body body;
     body.node_ = node;
@@ -65,7 +67,8 @@ class Body {
     return static_cast<const BodyNode<T>*>(node_)->value;
   }
 
-  // Passes its reference to the caller, which must adopt() the pointer later.
+  // Gives up this handle without decrementing the reference count, and returns the node. The caller
+  // must later pass the pointer to adopt().
   [[nodiscard]] BodyHeader* release() { return std::exchange(node_, nullptr); }
 
  private:

@@ -1,4 +1,4 @@
-// Subscribe is the first of the calls that frameworks make to the master: the v1 scheduler calls.
+// Subscribe is one of the v1 scheduler calls, which frameworks make to the master.
 #pragma once
 
 #include <optional>
@@ -11,8 +11,8 @@
 
 namespace meseta {
 
-// The first call of a session. Without a framework id it registers a new framework. With an id the
-// framework fails over to this session.
+// The first call that a framework makes on a session. Without a framework id, the call registers a
+// new framework. With an id, the existing framework fails over to this session.
 struct Subscribe {
   static constexpr const char* kName = "subscribe";
   FrameworkId framework;
@@ -26,13 +26,16 @@ struct Subscribe {
   }
 };
 
-// Applies the operations in their order to the union of `offers`, which must be from one agent and
-// for one role. The rest is declined with `refuse`. Without operations the call is a decline.
+// Accepts offers and applies the operations, in order, to their combined resources. The offers must
+// be from one agent and for one role. The remaining resources are declined with the filter duration
+// `refuse`. Without operations, the call is the same as a Decline.
 struct Accept {
   static constexpr const char* kName = "accept";
   std::vector<OfferId> offers;
   std::vector<Operation> operations;
-  std::optional<Duration> refuse;  // Filter duration. Default 5 s, 0: none, at most 365 days.
+  // How long the unused resources are not offered to the framework again. The default is 5 s, and
+  // the maximum 365 days. 0 means only until the next allocation interval.
+  std::optional<Duration> refuse;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("offers", self.offers);
@@ -52,7 +55,8 @@ inline Accept launch_on(std::vector<OfferId> offers, std::vector<Ref<TaskInfo>> 
 struct Decline {
   static constexpr const char* kName = "decline";
   std::vector<OfferId> offers;
-  std::optional<Duration> refuse;  // The filter's duration, as in Accept.
+  // How long the resources are not offered to the framework again. See Accept::refuse.
+  std::optional<Duration> refuse;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("offers", self.offers);
@@ -70,7 +74,8 @@ struct Suppress {
   }
 };
 
-// Removes the filters and the suppression of these roles, or of all if empty, and starts a run.
+// Resumes offers for these roles, or for all roles if the list is empty. It removes the roles'
+// filters and suppression, and triggers an allocation run.
 struct Revive {
   static constexpr const char* kName = "revive";
   std::vector<Text> roles;
@@ -80,7 +85,7 @@ struct Revive {
   }
 };
 
-// Replaces the demand of a role. It lasts until the framework's session ends.
+// Replaces the framework's demand in one role. The demand lasts until the framework's session ends.
 struct RequestOffers {
   static constexpr const char* kName = "request";
   RoleDemand demand;
@@ -93,8 +98,8 @@ struct RequestOffers {
 struct Kill {
   static constexpr const char* kName = "kill";
   Text task;
-  AgentId agent;                  // Optional. Invalid if the framework does not name it.
-  std::optional<Duration> grace;  // Replaces the task's own grace period.
+  AgentId agent;  // The task's agent, or an invalid id if the framework does not name the agent.
+  std::optional<Duration> grace;  // If set, replaces the task's own grace period.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("task", self.task);
@@ -122,15 +127,15 @@ struct Reconcile {
   }
 };
 
-// Rescinds the framework's offers. It gets no others until it subscribes again, but keeps its
-// session and its tasks. Only the v0 protocol has this call.
+// Rescinds the framework's offers, and stops new offers until the framework subscribes again. The
+// framework keeps its session and its tasks. Only the v0 protocol has this call.
 struct DeactivateFramework {
   static constexpr const char* kName = "deactivate_framework";
   template <class Self, class V>
   static void visit_fields(Self&, V&&) {}
 };
 
-// Ends the framework. Its tasks are killed and its id cannot be used again.
+// Removes the framework. Its tasks are killed, and its id cannot be used again.
 struct Teardown {
   static constexpr const char* kName = "teardown";
   template <class Self, class V>

@@ -1,7 +1,8 @@
 // AgentIdentity is one of the checkpoints: records that an agent stores to recover after a restart.
 //
-// Tasks are checkpointed only if their framework asks for it (FrameworkInfo::checkpoint). Applied
-// in order, the records give the tasks that have not ended and the updates not yet acknowledged.
+// Tasks are checkpointed only if their framework asks for it (FrameworkInfo::checkpoint). Applying
+// the records in order yields the tasks that have not ended, and the status updates that are not
+// yet acknowledged.
 #pragma once
 
 #include <vector>
@@ -10,7 +11,8 @@
 
 namespace meseta {
 
-// The agent's id, with which it reregisters. Invalid: the agent gave its id up.
+// Records the id under which the agent reregisters after a restart. An invalid id means that the
+// agent has discarded its id.
 struct AgentIdentity {
   AgentId agent;
   ClusterId cluster;  // The cluster that the agent belongs to.
@@ -21,10 +23,11 @@ struct AgentIdentity {
   }
 };
 
-// The agent's resources after operations.
+// Records the agent's total resources after operations have changed its reservations and volumes.
 struct AgentResources {
   Resources total;
-  std::vector<OperationStatus> outcomes;  // The outcomes that are not acknowledged.
+  // The results of operations that have not been acknowledged yet.
+  std::vector<OperationStatus> outcomes;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("total", self.total);
@@ -32,13 +35,18 @@ struct AgentResources {
   }
 };
 
-// The agent accepted this task for launch.
+// Records that the agent has accepted this task for launch.
 struct TaskAccepted {
   FrameworkId framework;
   Ref<TaskInfo> task;
-  Time started;  // The start time from updates that are no longer kept. 0 if there was none.
-  Ref<FrameworkInfo> owner;  // The framework, so that a master without it can readmit it.
-  Ref<PreemptionCause> preemption = nullptr;  // Null unless the task is being preempted.
+  // The time at which the task started to run, taken from a status update that compaction may have
+  // removed. 0 if no start time is recorded.
+  Time started;
+  // The task's framework. It is stored so that a master that does not know the framework can admit
+  // it again.
+  Ref<FrameworkInfo> owner;
+  // Why the task is being preempted. Null if it is not being preempted.
+  Ref<PreemptionCause> preemption = nullptr;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);
@@ -49,7 +57,7 @@ struct TaskAccepted {
   }
 };
 
-// A status update that is sent until it is acknowledged.
+// Records a status update, which the agent resends until it is acknowledged.
 struct TaskUpdated {
   StatusUpdate status;
   template <class Self, class V>
@@ -58,7 +66,7 @@ struct TaskUpdated {
   }
 };
 
-// The task's oldest unacknowledged update was acknowledged.
+// Records that the task's oldest unacknowledged status update has been acknowledged.
 struct TaskAcknowledged {
   FrameworkId framework;
   Text task;
@@ -69,7 +77,7 @@ struct TaskAcknowledged {
   }
 };
 
-// The task has ended and all its updates are acknowledged.
+// Records that the task has ended and that all its status updates are acknowledged.
 struct TaskForgotten {
   FrameworkId framework;
   Text task;
@@ -80,7 +88,7 @@ struct TaskForgotten {
   }
 };
 
-// The agent accepted this executor for checkpointed tasks.
+// Records that the agent has accepted this executor for checkpointed tasks.
 struct ExecutorAccepted {
   FrameworkId framework;
   Ref<ExecutorInfo> executor;
@@ -93,7 +101,7 @@ struct ExecutorAccepted {
   }
 };
 
-// The executor has ended.
+// Records that the executor has ended.
 struct ExecutorForgotten {
   FrameworkId framework;
   Text executor;

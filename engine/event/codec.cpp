@@ -31,7 +31,8 @@ Body decode_body(Decoder& decoder, std::uint64_t kind, Bodies& bodies) {
   return kind < kKinds ? kDecoders[kind](decoder, bodies) : Body();
 }
 
-// Each field of each message calls these. Inlining them all makes this file slow to compile.
+// The functions below are called for each field of each message. They are marked noinline, because
+// inlining all these calls makes this file slow to compile.
 [[gnu::noinline]] void Encoder::put_word(std::uint64_t word) {
   while (word >= 0x80) {
     bytes_ += static_cast<char>((word & 0x7fU) | 0x80U);

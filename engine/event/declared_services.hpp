@@ -1,7 +1,8 @@
-// DeclareServices is the call with which a namespace tells the master what its services need.
+// DeclareServices is the call by which the framework of a namespace tells the master what its
+// services need.
 //
-// It replaces the earlier declaration, and holds until another master leads. Only a framework with
-// a `drain_delay` may make it.
+// Each call replaces the previous declaration, and stays in effect until another master becomes the
+// leader. Only a framework with a `drain_delay` may make this call.
 #pragma once
 
 #include <cstdint>
@@ -12,15 +13,19 @@
 
 namespace meseta {
 
-// An offer of kept room has the name of its service as its shape, after this mark.
+// The prefix of Offer::shape in an offer of resources that the master has kept for a service (see
+// DeclaredService::keeps_room). The service's name follows the prefix.
 inline constexpr std::string_view kKeptRoomMark = "=";
 
-// Its instances are the tasks `NAME.NUMBER`. Tasks with a further `.PART` belong to those.
+// One service of a namespace. Its instances are the tasks named `NAME.NUMBER`. A task named
+// `NAME.NUMBER.PART` belongs to the instance `NAME.NUMBER`.
 struct DeclaredService {
   Text name;
-  std::uint32_t instances = 0;  // That it wants.
-  std::uint32_t at_least = 0;   // Healthy instances that preemption and drains leave.
-  bool keeps_room = false;      // What its tasks release is offered to their framework first.
+  std::uint32_t instances = 0;  // The number of instances that the service wants.
+  // The minimum number of healthy instances that preemption and drains must leave running.
+  std::uint32_t at_least = 0;
+  // If true, the resources that the service's tasks release are offered to its own framework first.
+  bool keeps_room = false;
 
   friend bool operator==(const DeclaredService&, const DeclaredService&) = default;
 
@@ -36,7 +41,7 @@ struct DeclaredService {
 struct DeclareServices {
   static constexpr const char* kName = "declare_services";
 
-  std::vector<DeclaredService> services;  // Ordered by name.
+  std::vector<DeclaredService> services;  // The services, sorted by name.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

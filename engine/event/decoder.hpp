@@ -1,7 +1,8 @@
 // Decoder is the inverse of Encoder (encoder.hpp): it reads values from bytes.
 //
-// The input may be damaged. The decoder checks each length against the remaining bytes. After the
-// first error all values are empty. Call ok() at the end.
+// The input may be damaged, so the decoder checks each length against the remaining bytes. After
+// the first error, all further values are decoded as empty. Call ok() at the end to learn whether
+// there was an error.
 #pragma once
 
 #include <string_view>
@@ -14,13 +15,14 @@ namespace meseta {
 
 class Decoder {
  public:
-  // `encoding` is the version of the input.
+  // `encoding` is the version of the encoding in which the input was written.
   explicit Decoder(std::uint32_t encoding = kEncoding) : encoding_(encoding) {}
 
-  // Sets the input of the next calls.
+  // Sets the bytes from which the next calls read.
   void feed(std::string_view bytes) { left_ = bytes; }
 
-  // ok(): no error so far. done(): no error, and the input is fully read.
+  // ok() returns true if there has been no error so far. done() also requires that the whole input
+  // has been read.
   [[nodiscard]] bool ok() const { return ok_; }
   [[nodiscard]] bool done() const { return ok_ && left_.empty(); }
 
@@ -55,7 +57,8 @@ class Decoder {
   template <class T>
   using Held = std::vector<Ref<T>>;
 
-  // Reads the count of a sequence whose elements take at least one byte each.
+  // Reads the length of a sequence. Each element takes at least one byte, so a length above the
+  // number of remaining bytes is an error.
   std::size_t get_size();
   void fail();
 
@@ -125,7 +128,8 @@ class Decoder {
 
 class Bodies;
 
-// Reads all that is left as the content of a body of this kind. Null if it is none.
+// Decodes the decoder's remaining input as an event body of this kind. Returns a null Body if the
+// kind is unknown or the input is not such a body.
 [[nodiscard]] Body decode_body(Decoder& decoder, std::uint64_t kind, Bodies& bodies);
 
 }  // namespace meseta

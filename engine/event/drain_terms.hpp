@@ -1,4 +1,4 @@
-// DrainTerms is how an operator wants the tasks of an agent to be ended.
+// DrainTerms holds the options with which an operator drains an agent.
 #pragma once
 
 #include <optional>
@@ -8,8 +8,9 @@
 namespace meseta {
 
 struct DrainTerms {
-  std::optional<Duration> grace_max;  // The longest grace period of a task. Longer ones are cut.
-  bool mark_gone = false;             // Marks the agent gone when its last task has ended.
+  // If set, the maximum grace period for killing a task. Longer grace periods are shortened to it.
+  std::optional<Duration> grace_max;
+  bool mark_gone = false;  // If true, the agent is marked gone when its last task has ended.
 
   friend bool operator==(const DrainTerms&, const DrainTerms&) = default;
   template <class Self, class V>

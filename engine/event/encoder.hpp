@@ -1,9 +1,11 @@
-// Encoder is the writer of values as bytes, for histories, stores and the wire.
+// Encoder writes values as bytes, for histories, stores and network messages.
 //
-// Words are unsigned LEB128. Texts are a length and bytes, sequences a count and elements, optional
-// values a presence word and the value. Shared objects are written once: the first use of an
-// AgentInfo is `1` and its content, a later use is `2 + i` for the i-th of its type. So an encoder
-// must write a history from its beginning, and a decoder must read it from there.
+// An integer is written as unsigned LEB128. A text is written as its length and its bytes, a
+// sequence as its length and its elements, and an optional value as a presence flag and the value.
+// A shared object, such as an AgentInfo, is written only once. Its first use is written as `1` and
+// its content. A later use is written as `2 + i`, where the object was the i-th of its type. So one
+// encoder must write a history from its beginning, and a decoder must read the history from its
+// beginning.
 #pragma once
 
 #include <string>
@@ -28,7 +30,8 @@ using PerNoun = std::tuple<Table<AgentInfo>, Table<FrameworkInfo>, Table<TaskInf
 
 class Encoder {
  public:
-  // `encoding` is the version to write. Fields that it does not have are left out.
+  // `encoding` is the version of the encoding to write. Fields that this version does not have are
+  // left out.
   explicit Encoder(std::string& bytes, std::uint32_t encoding = kEncoding)
       : bytes_(bytes), encoding_(encoding) {}
 
@@ -62,7 +65,9 @@ class Encoder {
  private:
   template <class T>
   struct Seen {
-    Lookup<std::uint64_t, std::uint64_t> index;  // By address. `held` keeps the addresses valid.
+    // Maps the address of each written object to its number. `held` keeps the objects alive, so
+    // that no address is reused.
+    Lookup<std::uint64_t, std::uint64_t> index;
     std::vector<Ref<T>> held;
   };
 
@@ -108,7 +113,7 @@ class Encoder {
 
 class Body;
 
-// Writes the content of a body of any kind, but not the kind.
+// Writes the content of an event body of any kind. The kind itself is not written.
 void encode_body(Encoder& encoder, const Body& body);
 
 }  // namespace meseta

@@ -1,7 +1,9 @@
 // Event is one message or report for the component of one node.
 //
-// A message has the session it arrived on and the node that sent it. A report has neither.
-// Component is the interface that the loop calls. It changes its own state and fills the outbox.
+// A message comes from another node, and its Event has the session and the sender. A report comes
+// from the backend, and has neither. Component is the interface through which the loop passes
+// events to a master, an agent or a driver. A component only changes its own state and fills the
+// outbox.
 #pragma once
 
 #include "engine/base/id.hpp"
@@ -31,12 +33,14 @@ class Component {
   Component& operator=(const Component&) = delete;
   virtual ~Component() = default;
 
-  // Handles one event completely. `now` is this node's clock, which never decreases between calls.
+  // Handles one event completely. `now` is the time on this node's clock, which never decreases
+  // from one call to the next.
   virtual void handle(const Event& event, Time now, Outbox& out) = 0;
 
-  // Loads memory that handling this event will read. The loop calls this some events earlier, for
-  // each step below kPrefetchSteps. Each step can follow the pointers that the step before loaded.
-  // A wrong guess is harmless, as the call changes no state.
+  // The number of steps in which prefetch() loads the memory that handling an event will read. The
+  // loop calls prefetch() once for each step, a few events before it calls handle(). Each step can
+  // follow the pointers that the previous step has loaded. A wrong guess is harmless, because
+  // prefetch() changes no state.
   static constexpr int kPrefetchSteps = 3;
   virtual void prefetch(const Event& /*event*/, int /*step*/) const {}
 };

@@ -8,11 +8,14 @@
 namespace meseta {
 
 struct ExecutorInfo {
-  Text name;            // Unique among the framework's executors on one agent.
-  Resources resources;  // Held from the launch of its first task until it ends.
-  Text user;            // The user it runs as. Empty: the framework's user.
+  Text name;  // The executor's id, which is unique among the framework's executors on one agent.
+  // The executor's own resources. They are in use from the launch of its first task until the
+  // executor ends.
+  Resources resources;
+  Text user;  // The user that the executor runs as. If empty, the framework's user is used.
   Text payload;
-  // True for a program of the framework that registers with the agent. Otherwise it is built in.
+  // True if the executor is the framework's own program, which registers with the agent. False for
+  // a built-in executor.
   bool custom = false;
   friend bool operator==(const ExecutorInfo&, const ExecutorInfo&) = default;
   template <class Self, class V>

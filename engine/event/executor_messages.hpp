@@ -14,15 +14,15 @@
 
 namespace meseta {
 
-// A status update of one of the executor's tasks.
+// Executor to agent: a status update for one of the executor's tasks.
 struct ExecutorUpdate {
   static constexpr const char* kName = "executor_update";
   Text task;
   Time timestamp;
-  TaskState state = TaskState::Running;  // Not Staging.
+  TaskState state = TaskState::Running;  // The task's new state, which must not be Staging.
   StatusReason reason = StatusReason::None;
   Text message;
-  Ref<StatusDetails> details;  // Not null. The uuid `said` is valid.
+  Ref<StatusDetails> details;  // Never null, and `details->said` is a valid uuid.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("task", self.task);
@@ -38,8 +38,10 @@ struct SubscribeExecutor {
   static constexpr const char* kName = "subscribe_executor";
   FrameworkId framework;
   Text executor;
-  std::vector<Text> tasks;              // The tasks without any acknowledged update.
-  std::vector<ExecutorUpdate> updates;  // The updates that are not acknowledged.
+  // The executor's tasks for which no status update has been acknowledged yet.
+  std::vector<Text> tasks;
+  // The executor's status updates that have not been acknowledged yet.
+  std::vector<ExecutorUpdate> updates;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);
@@ -66,7 +68,8 @@ struct ExecutorSubscribed {
   }
 };
 
-// The agent received the update. If the task is checkpointed, the update is durable.
+// Agent to executor: the agent has received the status update whose uuid is `said`. If the task is
+// checkpointed, the update is also stored durably.
 struct ExecutorAcknowledged {
   static constexpr const char* kName = "executor_acknowledged";
   Text task;
@@ -78,7 +81,7 @@ struct ExecutorAcknowledged {
   }
 };
 
-// Launches one task, or all tasks of a group.
+// Agent to executor: launch one task, or all tasks of a task group.
 struct LaunchTasks {
   static constexpr const char* kName = "launch_tasks";
   std::vector<Ref<TaskInfo>> tasks;
@@ -88,10 +91,12 @@ struct LaunchTasks {
   }
 };
 
-// Framework to master to agent to executor: kill all tasks, then exit.
+// Tells an executor to kill all its tasks and then exit. A framework sends this through the master
+// and the agent.
 struct ShutdownExecutor {
   static constexpr const char* kName = "shutdown_executor";
-  FrameworkId framework;  // A framework need not set it, as the master knows the sender.
+  // The executor's framework. A framework need not set this, because the master knows the sender.
+  FrameworkId framework;
   AgentId agent;
   Text executor;
   template <class Self, class V>
@@ -102,7 +107,8 @@ struct ShutdownExecutor {
   }
 };
 
-// Framework to master to agent to executor. Lost if one of them is disconnected.
+// Data that a framework sends to its executor, through the master and the agent. The message is
+// lost if any of these is disconnected.
 struct MessageToExecutor {
   static constexpr const char* kName = "message_to_executor";
   FrameworkId framework;
@@ -118,7 +124,8 @@ struct MessageToExecutor {
   }
 };
 
-// Executor to agent to master to framework. Lost if one of them is disconnected.
+// Data that an executor sends to its framework, through the agent and the master. The message is
+// lost if any of these is disconnected.
 struct MessageToFramework {
   static constexpr const char* kName = "message_to_framework";
   FrameworkId framework;

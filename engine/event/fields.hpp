@@ -1,8 +1,9 @@
-// visit_fields is the one list of a message type's fields, from which all its forms are derived.
+// visit_fields() is the function with which each message type lists its fields. All representations
+// of the message are derived from that one list.
 //
-// The forms are the digest (here), the encoding of histories, stores and the wire (encoder.hpp) and
-// the text of transcripts (print.hpp). As there is a single list, they can never disagree about the
-// content of an event.
+// The representations are the digest (this file), the binary encoding for histories, stores and the
+// network (encoder.hpp), and the text in transcripts (print.hpp). Because they share one list of
+// fields, they always agree on the content of an event.
 #pragma once
 
 #include <cstdint>
@@ -22,11 +23,14 @@
 
 namespace meseta {
 
-// Version of histories, stores and messages. All from kOldestEncoding on can be read and written.
+// The current version of the encoding of histories, stores and messages. All versions from
+// kOldestEncoding to kEncoding can be read and written.
 inline constexpr std::uint32_t kEncoding = 12;
 inline constexpr std::uint32_t kOldestEncoding = 4;
-inline constexpr std::uint32_t kClusterIdsEncoding = 8;   // From then on ids name their cluster.
-inline constexpr std::uint32_t kPrioritiesEncoding = 11;  // With priorities and preemption.
+// The first version of the encoding in which ids include their cluster.
+inline constexpr std::uint32_t kClusterIdsEncoding = 8;
+// The first version of the encoding that has priorities and preemption.
+inline constexpr std::uint32_t kPrioritiesEncoding = 11;
 
 struct AnyVisitor {
   template <class T>

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::string_view kMagic = "MESETAH\n";
 
-// The type of a record, which is its first word.
+// The type of a record, which is the first value encoded in the record.
 enum class RecordType : std::uint8_t { Head, Event, End };
 
 void put_u32(std::string& bytes, std::uint32_t value) {
@@ -101,7 +101,8 @@ Result<HistoryHead> HistoryReader::head() {
   HistoryHead head{.encoding = version};
   decoder_.decode(type);
   decoder_.decode(head);
-  // Unlike the first copy of the version, this one has a checksum.
+  // The record ends with a second copy of the version. Unlike the copy at the start of the file,
+  // this copy is covered by a checksum.
   std::uint32_t repeated = version;
   visit_since(9, decoder_, "version", repeated);
   if (!decoder_.done() || repeated != version || type != RecordType::Head)

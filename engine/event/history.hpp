@@ -1,12 +1,14 @@
-// HistoryWriter is the writer of histories: files with every event of a run, which can be replayed.
+// HistoryWriter writes a history: a file with every event of a run, from which the run can be
+// replayed. The format is:
 //
 //     "MESETAH\n"  version (u32)                     once
 //     length (u32)  CRC-32C of the bytes (u32)  bytes      per record, all little endian
 //
-// The first record is the configuration. From version 9 on it ends with the version, to give that a
-// checksum. One record for each event follows. The last record, if the run was completed, is the
-// closing with the digest. Actions of components are not stored, as they follow from the events. A
-// file that ends within a record (a torn tail) is valid up to there.
+// The first record holds the run's configuration. From version 9 on, this record ends with a second
+// copy of the version, so that the version is covered by a checksum. One record for each event
+// follows. If the run was completed, a closing record with the digest comes last. The actions of
+// components are not stored, because they follow from the events. If a file ends in the middle of a
+// record (a torn tail), the records before that one are still valid.
 #pragma once
 
 #include <cstdint>
@@ -21,9 +23,11 @@
 
 namespace meseta {
 
-inline constexpr std::uint32_t kHistoryRecordMax = 1U << 28U;  // Bytes.
+// The maximum size of one record, in bytes.
+inline constexpr std::uint32_t kHistoryRecordMax = 1U << 28U;
 
-// The output of a history. A sink that fails does not report it until it is asked.
+// The destination to which a history is written. write() reports no errors, so the owner of a sink
+// must check the sink for failures separately.
 class Sink {
  public:
   Sink() = default;
@@ -34,12 +38,16 @@ class Sink {
   virtual void write(std::string_view bytes) = 0;
 };
 
-// The input of a run, from which its components can be created again.
+// The first record of a history. It has the inputs from which the run's components can be created
+// again.
 struct HistoryHead {
   std::uint64_t seed = 0;
-  std::uint64_t features = 0;          // Flags that change behaviour. None are defined.
-  std::string configuration;           // The encoded scenario.
-  std::uint32_t encoding = kEncoding;  // Of `configuration`. It is that of the history.
+  // Bit flags that say how the run was simulated: kAssembledFeature and kDirectFeature in
+  // backends/sim/world_options.hpp.
+  std::uint64_t features = 0;
+  std::string configuration;  // The encoded scenario.
+  // The version of the encoding of `configuration`, which is the version of the history file.
+  std::uint32_t encoding = kEncoding;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("seed", self.seed);
@@ -79,16 +87,20 @@ class HistoryReader {
   // The bytes must outlive the reader.
   explicit HistoryReader(std::string_view bytes) : left_(bytes) {}
 
-  // Call this first. Refused if it is not a history, has another version or a damaged head.
+  // Reads the first record, and must be called before next(). Returns an error if the input is not
+  // a history, has an unsupported version, or has a damaged first record.
   Result<HistoryHead> head();
 
-  // Returns the next event, or nothing at the end. `bodies` must outlive the event.
+  // Returns the next event, or no value at the end of the history or at a damaged record (see
+  // damage()). `bodies` must outlive the event.
   std::optional<HistoryEvent> next(Bodies& bodies);
 
-  // The closing, available after the last event unless the tail is torn.
+  // Returns the closing record. It has a value only after next() has reached the end of a complete
+  // history.
   [[nodiscard]] const std::optional<HistoryEnd>& end() const { return end_; }
 
-  // The reason why reading stopped before the closing. Empty if it did not.
+  // Returns why reading stopped before the closing record, or an empty string if no damage has been
+  // found.
   [[nodiscard]] const std::string& damage() const { return damage_; }
 
  private:

@@ -1,7 +1,8 @@
 // AgentInfo is the description of an agent. FrameworkInfo, Offer and StatusUpdate are here, too.
 //
-// Everything that decisions depend on is a typed field. The rest (command, container, labels, data)
-// is `payload`: bytes that the engine passes on and compares by hash, but never reads.
+// Everything that the engine's decisions depend on is a typed field. The rest (command, container,
+// labels, data) is in `payload`: bytes that the engine passes on and compares by their hash, but
+// never interprets.
 #pragma once
 
 #include <cstdint>
@@ -27,11 +28,11 @@ namespace meseta {
 
 struct AgentInfo {
   Text hostname;
-  Resources resources;  // The total.
+  Resources resources;  // The agent's total resources.
   Attributes attributes;
-  Text domain;  // `region/zone/rack`, empty if unknown.
-  Text ip;      // Empty if unknown.
-  Text port;    // The port of its HTTP server. Empty if unknown.
+  Text domain;  // The agent's location, as `region/zone/rack`. Empty if unknown.
+  Text ip;      // The agent's IP address. Empty if unknown.
+  Text port;    // The port of the agent's HTTP server. Empty if unknown.
 
   friend bool operator==(const AgentInfo&, const AgentInfo&) = default;
   template <class Self, class V>
@@ -49,17 +50,30 @@ struct FrameworkInfo {
   Text name;
   Text user;
   Text principal;
-  std::vector<Text> roles;    // Distinct. Empty: no offers.
-  Duration failover_timeout;  // How long its tasks run on after a disconnect. 0: they end at once.
+  // The framework's roles, without duplicates. A framework without roles gets no offers.
+  std::vector<Text> roles;
+  // How long the framework's tasks keep running after it has disconnected. With 0, they are killed
+  // immediately.
+  Duration failover_timeout;
   bool checkpoint = false;
-  bool partition_aware = true;  // Gets UNREACHABLE, DROPPED and GONE where others get LOST.
+  // If true, the framework gets the task states UNREACHABLE, DROPPED and GONE in the cases where
+  // other frameworks get LOST.
+  bool partition_aware = true;
   Capabilities capabilities;
-  OfferConstraints constraints;                // Limits offers to certain agents.
-  std::vector<SmallestOffer> smallest_offers;  // Replace the operator's. At most one for each role.
+  OfferConstraints constraints;  // Restricts the agents that the framework is offered.
+  // The framework's minimum offer sizes, at most one entry for each role. They replace the
+  // operator's setting.
+  std::vector<SmallestOffer> smallest_offers;
   Text payload;
-  Text id;  // The framework's own id, if no master assigned it. FrameworkId is made of it.
-  std::optional<Priority> priority = {};  // Absent: that of each role.
-  Duration drain_delay = {};  // A drain leaves its tasks so long to move. Only a master sets it.
+  // The id that the framework chose for itself, from which its FrameworkId is derived. Empty if a
+  // master assigned the id.
+  Text id;
+  // The default priority of the framework's tasks. If absent, the default priority of each role
+  // applies.
+  std::optional<Priority> priority = {};
+  // How long a drain waits before it kills the framework's tasks, so that the framework can move
+  // them. Only a master sets this field.
+  Duration drain_delay = {};
 
   friend bool operator==(const FrameworkInfo&, const FrameworkInfo&) = default;
   template <class Self, class V>
@@ -81,7 +95,8 @@ struct FrameworkInfo {
   }
 };
 
-// The text by which clients know the framework. `info` can be null.
+// Returns the framework's id as clients see it: the id that the framework chose itself, or else the
+// id that a master assigned. `info` may be null.
 [[nodiscard]] inline std::string known_as(FrameworkId id, const Ref<FrameworkInfo>& info) {
   return !info || info->id.empty() ? to_string(id) : info->id.str();
 }
@@ -93,7 +108,9 @@ struct Offer {
   Text role;
   Resources resources;
   Unavailability unavailability;  // The agent's maintenance window, if one is scheduled.
-  Text shape;  // The name of the shape of which it has copies. Empty: not made on demand.
+  // For an offer on demand, the name of the shape whose copies the offer contains. Empty for an
+  // ordinary offer.
+  Text shape;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -109,16 +126,21 @@ struct Offer {
 
 struct StatusUpdate {
   FrameworkId framework;
-  AgentId agent;  // Invalid if the agent is unknown.
+  AgentId agent;  // The task's agent, or an invalid id if the agent is unknown.
   Text task;
-  Uuid uuid;  // If invalid, no acknowledgement is needed.
+  // Identifies the update in its acknowledgement. If the uuid is invalid, the update needs no
+  // acknowledgement.
+  Uuid uuid;
   Time timestamp;
   TaskState state = TaskState::Staging;
-  TaskState latest_state = TaskState::Staging;  // The newest on the agent. `state` may be older.
+  // The task's newest state on the agent. `state` can be older, because updates are delivered in
+  // order.
+  TaskState latest_state = TaskState::Staging;
   StatusSource source = StatusSource::Master;
   StatusReason reason = StatusReason::None;
   Text message;
-  Ref<StatusDetails> details;  // Null if the update has none.
+  // Further details, such as the results of checks. Null if the update has none.
+  Ref<StatusDetails> details;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -74,7 +74,7 @@ template <class T>
 concept EventType = kind_of<T>
 != UINT16_MAX;
 
-// The kName of a kind, or "?" for an unknown number.
+// Returns the kName of the event type with this number, or "?" for an unknown number.
 const char* kind_name(Kind kind);
 
 }  // namespace meseta

@@ -27,7 +27,8 @@ bool LeaderLink::leader_is(const LeaderIs& report, Outbox& out) {
 bool LeaderLink::opened(const SessionOpened& report, Time now, Outbox& out) {
   const bool awaited = report.peer == opening_;
   if (awaited) opening_ = NodeId{};
-  // The leader may have changed and changed back while sessions were being opened.
+  // Close the new session if it is not needed. For example, the leader may have changed, or changed
+  // and changed back, while the session was being opened.
   if (!awaited || report.peer != leader_ || session_.valid() || suspended_) {
     out.close(report.session);
     return false;

@@ -1,17 +1,18 @@
-// LeaderLink is the session of an agent or a framework with the leading master.
+// LeaderLink maintains the session between an agent or a framework and the leading master.
 //
 //     LeaderIs --open--> SessionOpened --greet--> answered           the session is in use
 //                 ^            |          ^          |
 //                 |   failed   |          |  silence | SessionClosed, or another leader
 //                 +-- backoff -+          +- backoff-+----> open again
 //
-// The owner greets (registers or subscribes) when the link says so, and reports the answer. The
-// greeting is repeated after the backoff, as a master does not answer before it leads. The backoff
-// doubles with each attempt up to its limit. Each answer and each new leader reset it. The link has
-// one alarm, which is disarmed while the session is in use and while there is no leader.
+// When the link asks for it, the link's owner greets the master, which means that it registers or
+// subscribes. The owner calls answered() when the master replies. The greeting is repeated after a
+// backoff, because a master does not answer before it has become the leader. The backoff doubles
+// with each attempt, up to a limit. It is reset by each answer and by each new leader. The link
+// uses one alarm, which is disarmed while the session is in use and while there is no leader.
 //
-// A LeaderIs with an older epoch than the newest one is ignored. The owner must ignore messages
-// from any session but the present one, which it checks with is().
+// A LeaderIs event is ignored if its epoch is older than the newest epoch seen. The owner must
+// ignore messages from any session except the current one, which it can recognize with is().
 #pragma once
 
 #include <cstdint>
@@ -24,30 +25,37 @@ namespace meseta {
 class LeaderLink {
  public:
   struct Options {
-    Duration backoff = seconds(1);      // The wait before the second attempt. More than 0.
-    Duration backoff_max = minutes(1);  // The longest wait. At least `backoff`.
-    std::uint32_t alarm = 0;            // The kind of the link's alarm, which the owner passes on.
+    Duration backoff = seconds(1);  // The wait before the second attempt. Must be more than 0.
+    // The longest wait between two attempts. Must be at least `backoff`.
+    Duration backoff_max = minutes(1);
+    // The alarm kind that the link uses. When an Alarm of this kind fires, the owner must call
+    // alarm().
+    std::uint32_t alarm = 0;
   };
 
   explicit LeaderLink(Options options);
 
-  // Returns true if the previous session was closed.
+  // Handles a report of the current leader, and opens a session if the leader has changed. Returns
+  // true if this closed the session with the previous leader.
   [[nodiscard]] bool leader_is(const LeaderIs& report, Outbox& out);
 
-  // Each returns true if the owner must greet now.
+  // These functions handle a SessionOpened event and the link's alarm. Each returns true if the
+  // owner must now register or subscribe with the master.
   [[nodiscard]] bool opened(const SessionOpened& report, Time now, Outbox& out);
   [[nodiscard]] bool alarm(Time now, Outbox& out);
 
-  // Returns true if the present session was lost.
+  // Handles a SessionClosed event, and schedules a new attempt if needed. Returns true if the event
+  // ended the current session.
   [[nodiscard]] bool closed(const SessionClosed& report, Time now, Outbox& out);
 
-  // Call this when the master has answered the greeting.
+  // Stops the retries and resets the backoff. Call this when the master has answered the owner's
+  // registration or subscription.
   void answered(Outbox& out);
 
-  // Closes the session, if there is one, and opens another after the backoff.
+  // If a session is open, closes it and opens a new session after the backoff.
   void restart(Time now, Outbox& out);
 
-  // Closes the session, if there is one, and opens none until resume().
+  // Closes the session, if there is one. No new session is opened until resume() is called.
   void suspend(Outbox& out);
   void resume(Outbox& out);
 
@@ -63,10 +71,10 @@ class LeaderLink {
 
   Options options_;
   Epoch epoch_;
-  NodeId leader_;  // Invalid while there is no leader.
+  NodeId leader_;  // The leading master. Invalid while there is no leader.
   SessionId session_;
   NodeId opening_;    // The master to which a session is being opened.
-  Duration backoff_;  // The next wait.
+  Duration backoff_;  // The time to wait before the next attempt.
   bool armed_ = false;
   bool suspended_ = false;
 };

@@ -7,13 +7,15 @@
 
 namespace meseta {
 
-// This master is now the leader. `records` is the content of the registry.
+// Tells a master that it has become the leader. `records` is the content of the registry.
 struct Elected {
   static constexpr const char* kName = "elected";
   Epoch epoch;
   std::vector<Record> records;
-  ClusterId cluster;       // Unknown in simulations.
-  bool plain_ids = false;  // New ids do not name the cluster, as the registry could not store it.
+  ClusterId cluster;  // The cluster's id. It is not set in simulations.
+  // If true, new agent and framework ids must not include the cluster's id, because the registry
+  // uses an older encoding that cannot store it.
+  bool plain_ids = false;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("epoch", self.epoch);
@@ -29,7 +31,7 @@ struct Deposed {
   static void visit_fields(Self&, V&&) {}
 };
 
-// The present leader. `address` is invalid while there is none.
+// Reports which master is the leader. `address` is invalid while there is no leader.
 struct LeaderIs {
   static constexpr const char* kName = "leader_is";
   NodeId address;
@@ -41,7 +43,8 @@ struct LeaderIs {
   }
 };
 
-// The wall clock was set. This changes displayed timestamps and absolute windows, nothing else.
+// Reports that the wall clock has jumped by `by`. This affects only displayed timestamps and time
+// windows that are given in absolute time.
 struct WallStepped {
   static constexpr const char* kName = "wall_stepped";
   Duration by;

@@ -1,4 +1,4 @@
-// MaintenanceWindow is a time in which operators take machines down for maintenance.
+// MaintenanceWindow is a period during which operators take machines down for maintenance.
 #pragma once
 
 #include <compare>
@@ -11,7 +11,8 @@
 
 namespace meseta {
 
-// An agent runs on the machine if it has the same hostname and ip. One of them may be empty.
+// Identifies a machine. An agent runs on the machine if the agent has the same hostname and IP
+// address. Either field may be empty, but not both.
 struct Machine {
   Text hostname;
   Text ip;
@@ -26,9 +27,10 @@ struct Machine {
 // The planned downtime of a machine or an agent.
 struct Unavailability {
   Time start = kTimeMax;
-  Duration duration;  // 0 if unknown.
+  Duration duration;  // The length of the downtime, or 0 if it is unknown.
 
-  [[nodiscard]] bool empty() const { return start == kTimeMax; }  // No downtime is planned.
+  // Returns true if no downtime is planned.
+  [[nodiscard]] bool empty() const { return start == kTimeMax; }
 
   friend bool operator==(const Unavailability&, const Unavailability&) = default;
   template <class Self, class V>
@@ -54,9 +56,12 @@ struct InverseOffer {
   OfferId id;
   AgentId agent;
   Unavailability unavailability;
-  bool drains = false;  // The agent is being drained. Its tasks are killed at the start.
+  // True if the reason is a drain of the agent. The framework's tasks there are then killed at
+  // `unavailability.start`.
+  bool drains = false;
 
-  // A drain has a duration only if its grace period has a bound. Then `at_least` does not delay it.
+  // Returns true for a drain for which the operator has limited the grace period. Only such a drain
+  // has a duration in `unavailability`. A service's `at_least` does not delay a forced drain.
   [[nodiscard]] bool forced() const { return drains && unavailability.duration > Duration{}; }
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -8,7 +8,8 @@
 
 namespace meseta {
 
-// Master to framework.
+// Master to framework: asks the framework to release its resources on agents before their planned
+// downtime.
 struct InverseOffers {
   static constexpr const char* kName = "inverse_offers";
   std::vector<InverseOffer> offers;
@@ -18,7 +19,7 @@ struct InverseOffers {
   }
 };
 
-// Master to framework.
+// Master to framework: withdraws these inverse offers.
 struct RescindInverse {
   static constexpr const char* kName = "rescind_inverse";
   std::vector<OfferId> offers;
@@ -28,11 +29,12 @@ struct RescindInverse {
   }
 };
 
-// Framework to master: it will release the resources in time.
+// Framework to master: the framework will release the resources before the downtime.
 struct AcceptInverse {
   static constexpr const char* kName = "accept_inverse";
   std::vector<OfferId> offers;
-  std::optional<Duration> refuse;  // The time until the next inverse offer, as in Decline.
+  // How long the master waits before the next inverse offer. See Decline::refuse.
+  std::optional<Duration> refuse;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("offers", self.offers);
@@ -40,11 +42,12 @@ struct AcceptInverse {
   }
 };
 
-// Framework to master: it may not release the resources in time.
+// Framework to master: the framework might not release the resources before the downtime.
 struct DeclineInverse {
   static constexpr const char* kName = "decline_inverse";
   std::vector<OfferId> offers;
-  std::optional<Duration> refuse;  // The time until the next inverse offer, as in Decline.
+  // How long the master waits before the next inverse offer. See Decline::refuse.
+  std::optional<Duration> refuse;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("offers", self.offers);

@@ -17,9 +17,13 @@ struct RunTask {
   static constexpr const char* kName = "run_task";
   FrameworkId framework;
   Ref<TaskInfo> task;
-  bool new_executor = false;  // Start the task's executor. If false, it must be running.
-  bool checkpoint = false;    // The task survives restarts of the agent, if its framework asks.
-  Ref<FrameworkInfo> owner;   // Null for tasks without custom executor if the cluster has no id.
+  // If true, the agent must start the task's executor. If false, that executor must already be
+  // running.
+  bool new_executor = false;
+  // True if the framework uses checkpointing, so that the task survives restarts of the agent.
+  bool checkpoint = false;
+  // The task's framework. Null only if the task has no custom executor and the cluster has no id.
+  Ref<FrameworkInfo> owner;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);
@@ -30,7 +34,8 @@ struct RunTask {
   }
 };
 
-// Master to agent, which belongs to another cluster: it keeps its id and its tasks, and retries.
+// Master to agent: the registration is refused because the agent belongs to another cluster. The
+// agent keeps its id and its tasks, and retries.
 struct AgentRefused {
   static constexpr const char* kName = "agent_refused";
   Text reason;
@@ -45,8 +50,9 @@ struct KillTask {
   static constexpr const char* kName = "kill_task";
   FrameworkId framework;
   Text task;
-  std::optional<Duration> grace;              // Replaces the task's own grace period.
-  Ref<PreemptionCause> preemption = nullptr;  // Null for other kills.
+  std::optional<Duration> grace;  // If set, replaces the task's own grace period.
+  // Why the task is preempted. Null if the kill is not a preemption.
+  Ref<PreemptionCause> preemption = nullptr;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);
@@ -56,7 +62,8 @@ struct KillTask {
   }
 };
 
-// Master to agent: kill all tasks of the framework and forward no more updates of them.
+// Master to agent: kill all tasks of the framework, and send no more status updates for these
+// tasks.
 struct ShutdownFramework {
   static constexpr const char* kName = "shutdown_framework";
   FrameworkId framework;
@@ -66,7 +73,7 @@ struct ShutdownFramework {
   }
 };
 
-// Agent to master. Repeated until AckForward arrives.
+// Agent to master: a status update of a task. The agent repeats it until the AckForward arrives.
 struct Update {
   static constexpr const char* kName = "update";
   StatusUpdate status;
@@ -76,7 +83,8 @@ struct Update {
   }
 };
 
-// Master to framework: an update from the agent, or one from the master, which has no uuid.
+// Master to framework: a status update of a task. It either comes from the agent, or the master has
+// created it, in which case it has no uuid.
 struct UpdateForward {
   static constexpr const char* kName = "update_forward";
   StatusUpdate status;
@@ -86,7 +94,7 @@ struct UpdateForward {
   }
 };
 
-// Framework to master: it has received the update with this uuid.
+// Framework to master: the framework has received the status update with this uuid.
 struct Ack {
   static constexpr const char* kName = "ack";
   AgentId agent;

@@ -1,7 +1,7 @@
 // Operation is an action on offered resources: a launch, a reservation or a change of volumes.
 //
-// The operations of a call are applied in their order, each to the result of the previous ones.
-// The numbers of OperationState are those of the Mesos v1 API.
+// The operations of a call are applied in order, each to the resources that result from the
+// previous operations. The values of OperationState have the same numbers as in the Mesos v1 API.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ struct Operation {
       v("tasks", self.tasks);
     }
   };
-  // Launches all of the tasks or none.
+  // Launches a task group: either all of the tasks or none.
   struct LaunchGroup {
     Ref<ExecutorInfo> executor;
     std::vector<Ref<TaskInfo>> tasks;
@@ -33,8 +33,10 @@ struct Operation {
     }
   };
   struct Reserve {
-    Resources source;     // Before. Empty: `resources` without their last reservations.
-    Resources resources;  // After.
+    // The resources before the operation. If empty, they are `resources` with the last reservation
+    // of each entry removed.
+    Resources source;
+    Resources resources;  // The resources after the operation, with their new reservations.
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       v("source", self.source);
@@ -42,7 +44,8 @@ struct Operation {
     }
   };
   struct Unreserve {
-    Resources resources;  // Before. Each loses its last reservation.
+    // The resources before the operation. The operation removes the last reservation of each entry.
+    Resources resources;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       v("resources", self.resources);
@@ -63,8 +66,9 @@ struct Operation {
     }
   };
   struct GrowVolume {
-    Resources volume;    // A single volume.
-    Resources addition;  // Disk space with the same source and reservations.
+    Resources volume;  // The volume to grow. This must be exactly one volume.
+    // The disk space to add. It must have the same source and reservations as the volume.
+    Resources addition;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       v("volume", self.volume);
@@ -72,7 +76,7 @@ struct Operation {
     }
   };
   struct ShrinkVolume {
-    Resources volume;  // A single volume.
+    Resources volume;  // The volume to shrink. This must be exactly one volume.
     Quantity subtract;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
@@ -84,7 +88,9 @@ struct Operation {
   using Content = std::variant<Launch, LaunchGroup, Reserve, Unreserve, Create, Destroy, GrowVolume,
                                ShrinkVolume>;
 
-  Text id;  // Chosen by the framework. If empty, it is not told of the outcome.
+  // The id that the framework chose for the operation. If it is empty, the framework gets no status
+  // updates for the operation.
+  Text id;
   Content content;
 
   template <class Self, class V>
@@ -119,14 +125,17 @@ enum class OperationState : std::uint8_t {
   Unknown = 9,
 };
 
-// The v1 name, such as `OPERATION_FINISHED`, or "?" for an unknown number.
+// Returns the state's name in the v1 API, such as `OPERATION_FINISHED`, or "?" for an unknown
+// number.
 std::string_view to_string(OperationState state);
 
 struct OperationStatus {
   FrameworkId framework;
-  AgentId agent;   // Invalid if the agent is unknown.
-  Text operation;  // The id that the framework chose.
-  Uuid uuid;       // If invalid, no acknowledgement is needed.
+  AgentId agent;   // The operation's agent, or an invalid id if the agent is unknown.
+  Text operation;  // The id that the framework chose for the operation.
+  // Identifies the update in its acknowledgement. If the uuid is invalid, the update needs no
+  // acknowledgement.
+  Uuid uuid;
   OperationState state = OperationState::Pending;
   Resources converted;  // The resulting resources, if the state is Finished.
   Text message;

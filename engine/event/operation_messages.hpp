@@ -7,13 +7,16 @@
 
 namespace meseta {
 
-// Master to agent: replace `from` by `to` in the agent's total. They differ only in reservations
-// and volumes.
+// Master to agent: replace `from` by `to` in the agent's total resources. `from` and `to` differ
+// only in reservations and volumes.
 struct ApplyOperation {
   static constexpr const char* kName = "apply_operation";
-  FrameworkId framework;  // Invalid for operations of operators.
-  Text operation;         // The id that the framework chose. May be empty.
-  Uuid uuid;              // Chosen by the master, and repeated in the outcome.
+  // The framework that requested the operation. Invalid if an operator requested it.
+  FrameworkId framework;
+  Text operation;  // The id that the framework chose for the operation. May be empty.
+  // An id that the master chooses. The agent repeats it in the OperationStatus that reports the
+  // result.
+  Uuid uuid;
   Resources from;
   Resources to;
   template <class Self, class V>
@@ -26,7 +29,8 @@ struct ApplyOperation {
   }
 };
 
-// Agent to master. Repeated until OperationAckForward arrives.
+// Agent to master: the result of an operation. The agent repeats it until the OperationAckForward
+// arrives.
 struct OperationUpdate {
   static constexpr const char* kName = "operation_update";
   OperationStatus status;
@@ -36,7 +40,8 @@ struct OperationUpdate {
   }
 };
 
-// Master to framework: an update from the agent, or one from the master, which has no uuid.
+// Master to framework: a status update of an operation. It either comes from the agent, or the
+// master has created it, in which case it has no uuid.
 struct OperationUpdateForward {
   static constexpr const char* kName = "operation_update_forward";
   OperationStatus status;
@@ -46,7 +51,7 @@ struct OperationUpdateForward {
   }
 };
 
-// Framework to master: it has received the update with this uuid.
+// Framework to master: the framework has received the operation update with this uuid.
 struct OperationAck {
   static constexpr const char* kName = "operation_ack";
   AgentId agent;
@@ -94,7 +99,8 @@ struct ReconcileOperations {
   }
 };
 
-// Agent to master: its total has changed, as it lends other revocable resources than before.
+// Agent to master: the agent's total resources have changed, because its revocable resources have
+// changed.
 struct AgentTotal {
   static constexpr const char* kName = "agent_total";
   Resources total;
@@ -109,9 +115,13 @@ struct RunTaskGroup {
   static constexpr const char* kName = "run_task_group";
   FrameworkId framework;
   std::vector<Ref<TaskInfo>> tasks;
-  bool new_executor = false;  // As in RunTask.
-  bool checkpoint = false;    // As in RunTask.
-  Ref<FrameworkInfo> owner;   // As in RunTask.
+  // If true, the agent must start the group's executor. If false, that executor must already be
+  // running.
+  bool new_executor = false;
+  // True if the framework uses checkpointing, so that the tasks survive restarts of the agent.
+  bool checkpoint = false;
+  // The tasks' framework. Null only if the executor is not a custom one and the cluster has no id.
+  Ref<FrameworkInfo> owner;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);

@@ -1,8 +1,10 @@
-// OperatorReply is the master's answer to a call of an operator. Most of these calls are here, too.
+// OperatorReply is the master's answer to an operator call. This file also has most of the operator
+// calls.
 //
-// Each call has a number and is answered on its session by one reply with that number: when the
-// call is refused, or when its effect is durable. `principal` is the authenticated caller. It is
-// empty if the caller was not authenticated.
+// Each call has a number in its field `call`. The master answers on the same session with exactly
+// one reply that has this number. It replies when it refuses the call, or when the call's effect is
+// stored durably. `principal` is the authenticated caller, and is empty if the caller was not
+// authenticated.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +19,8 @@ namespace meseta {
 struct OperatorReply {
   static constexpr const char* kName = "operator_reply";
   std::uint64_t call = 0;
-  Text error;           // Empty if the call succeeded.
-  bool denied = false;  // The call was refused because the principal is not authorized.
+  Text error;           // Why the call was refused. Empty if the call succeeded.
+  bool denied = false;  // True if the call was refused because the principal is not authorized.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("call", self.call);
@@ -41,7 +43,7 @@ struct UpdateMaintenance {
   }
 };
 
-// Takes these machines down. They must be in the schedule.
+// Takes these machines down for maintenance. They must be in the maintenance schedule.
 struct StartMaintenance {
   static constexpr const char* kName = "start_maintenance";
   std::uint64_t call = 0;
@@ -73,7 +75,9 @@ struct OperateOnAgent {
   static constexpr const char* kName = "operate_on_agent";
   std::uint64_t call = 0;
   AgentId agent;
-  Operation operation;  // Any but a launch. Applies to resources that no task uses.
+  // The operation, which can be of any type except a launch. It applies to resources that no task
+  // uses.
+  Operation operation;
   Text principal;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -84,7 +88,8 @@ struct OperateOnAgent {
   }
 };
 
-// Ends the framework, as the framework's own Teardown call does.
+// An operator call that removes a framework, with the same effect as the framework's own Teardown
+// call.
 struct TeardownFramework {
   static constexpr const char* kName = "teardown_framework";
   std::uint64_t call = 0;
@@ -98,7 +103,7 @@ struct TeardownFramework {
   }
 };
 
-// Kills one task, as the framework's own Kill call does.
+// An operator call that kills one task, with the same effect as the framework's own Kill call.
 struct KillFrameworkTask {
   static constexpr const char* kName = "kill_framework_task";
   std::uint64_t call = 0;

@@ -3,7 +3,7 @@
 namespace meseta {
 
 void fold(Digest& into, const Want& want) {
-  Digest digest = into;  // A copy stays in registers.
+  Digest digest = into;  // Work on a local copy, which the compiler can keep in registers.
   digest.fold((static_cast<std::uint64_t>(want.verb) << 32U) | want.kind);
   digest.fold((std::uint64_t{want.session.value} << 32U) | want.peer.value);
   switch (want.verb) {

@@ -1,8 +1,8 @@
 // Outbox is the list of actions that a component requests while it handles an event.
 //
-// After the handler has returned, the loop folds each action (a Want) into the digest and carries
-// it out at once, in the order of the requests. A component has no other way to act on anything
-// outside of its own state.
+// Each requested action is a Want. After the component's handler has returned, the loop adds the
+// actions to the digest and carries them out immediately, in the order in which they were
+// requested. A component has no other way to affect anything outside its own state.
 #pragma once
 
 #include <cstdint>
@@ -20,22 +20,22 @@ namespace meseta {
 
 struct Want {
   enum class Verb : std::uint8_t {
-    Send,      // body on session
-    Open,      // a session to peer
-    Close,     // session
-    Arm,       // alarm (kind, owner) at `at`; replaces an armed one of that key
-    Disarm,    // alarm (kind, owner)
-    Persist,   // record as ticket `owner`
-    Watch,     // peer: ping every `span`, silent after `kind` misses
-    Unwatch,   // peer
-    Launch,    // task of framework (a RunTask in body)
-    Kill,      // task of framework (a KillTask in body); `span` is the grace
-    StepDown,  // resign leadership
-    Recover,   // task of framework (a KillTask in body) that an earlier process launched
-    Reap,      // task of framework (a KillTask in body): its end is written down
-    Resize,    // task of framework (a RunTask in body) to its `resources`
-    Check,     // task of framework (a RunTask in body); `kind` is the CheckPurpose
-    Volumes    // remove `from` or make `to` (an ApplyOperation in body)
+    Send,      // Sends the message `body` on `session`.
+    Open,      // Opens a session to `peer`.
+    Close,     // Closes `session`.
+    Arm,       // Sets the alarm (`kind`, `owner`) for the time `at`, replacing any earlier setting.
+    Disarm,    // Cancels the alarm (`kind`, `owner`).
+    Persist,   // Stores `record` durably, with the ticket number `owner`.
+    Watch,     // Pings `peer` every `span`, and reports it as silent after `kind` missed pings.
+    Unwatch,   // Stops pinging `peer`.
+    Launch,    // Launches the task in `body`, which is a RunTask.
+    Kill,      // Kills the task in `body`, which is a KillTask. `span` is the grace period.
+    StepDown,  // Resigns as the leader.
+    Recover,   // Finds a task that an earlier agent process launched. `body` is a KillTask.
+    Reap,      // Lets the launcher forget the ended task in `body`, which is a KillTask.
+    Resize,    // Sets a running task's resources to those in `body`, which is a RunTask.
+    Check,     // Checks the task in `body`, which is a RunTask. `kind` is the CheckPurpose.
+    Volumes    // Removes or creates the volumes in `body`, which is an ApplyOperation.
   };
 
   Verb verb = Verb::Send;
@@ -49,7 +49,7 @@ struct Want {
   Ref<Record> record;
 };
 
-// Folds a want into a digest: the verb, then all other fields in the order of declaration.
+// Adds a requested action to a digest: its verb, and the fields that this verb uses.
 void fold(Digest& into, const Want& want);
 
 class Outbox {
@@ -67,21 +67,23 @@ class Outbox {
       return Want{.verb = Want::Verb::Send, .session = session, .body = bodies_.take(message)};
     });
   }
-  // Opens a session to `peer`. Answered by SessionOpened or SessionClosed.
+  // Opens a session to `peer`. The result arrives as a SessionOpened or SessionClosed event.
   void open(NodeId peer) { wants_.push_back({.verb = Want::Verb::Open, .peer = peer}); }
-  // Closes a session. The other side gets SessionClosed after all earlier messages. This side gets
-  // no more events of the session.
+  // Closes a session. The peer gets a SessionClosed event after all messages that were sent
+  // earlier. This node gets no more events from the session.
   void close(SessionId session) {
     wants_.push_back({.verb = Want::Verb::Close, .session = session});
   }
-  // Sets the alarm of (kind, owner), replacing a previous one. A past instant means immediately.
+  // Sets the alarm identified by (`kind`, `owner`) for the time `at`, replacing any earlier
+  // setting. If `at` is in the past, the alarm fires immediately.
   void arm(std::uint32_t kind, std::uint64_t owner, Time at) {
     wants_.push_back({.verb = Want::Verb::Arm, .kind = kind, .owner = owner, .at = at});
   }
   void disarm(std::uint32_t kind, std::uint64_t owner) {
     wants_.push_back({.verb = Want::Verb::Disarm, .kind = kind, .owner = owner});
   }
-  // Stores a record. The component numbers its records with tickets, which grow by one.
+  // Stores a record durably. `ticket` is the component's sequence number for the record, and must
+  // be one more than the previous ticket.
   void persist(std::uint64_t ticket, Record record) {
     wants_.push_back({.verb = Want::Verb::Persist,
                       .owner = ticket,
@@ -92,27 +94,31 @@ class Outbox {
         {.verb = Want::Verb::Watch, .kind = misses_max, .peer = peer, .span = interval});
   }
   void unwatch(NodeId peer) { wants_.push_back({.verb = Want::Verb::Unwatch, .peer = peer}); }
-  // Checks a task once. Answered by TaskChecked, unless the task ends first.
+  // Runs one check of a task. The result arrives as a TaskChecked event, unless the task ends
+  // first.
   void check(RunTask run, CheckPurpose purpose) {
     wants_.push_back({.verb = Want::Verb::Check,
                       .kind = static_cast<std::uint32_t>(purpose),
                       .body = bodies_.make(std::move(run))});
   }
-  // Launches a task. Answered by TaskStarted and TaskEnded, or by TaskEnded alone.
+  // Launches a task. The launcher reports TaskStarted and later TaskEnded, or only TaskEnded if the
+  // task does not start.
   void launch(RunTask run) {
     wants_.push_back({.verb = Want::Verb::Launch, .body = bodies_.make(std::move(run))});
   }
-  // Finds a checkpointed task that an earlier process of this agent launched. Answered likewise.
+  // Finds a checkpointed task that an earlier process of this agent launched. The launcher then
+  // reports TaskStarted and TaskEnded as it does for launch().
   void recover(FrameworkId framework, Text task) {
     wants_.push_back(
         {.verb = Want::Verb::Recover, .body = bodies_.make(KillTask{framework, std::move(task)})});
   }
-  // Lets the launcher forget how such a task ended.
+  // Lets the launcher delete its record of how a checkpointed task has ended.
   void reap(FrameworkId framework, Text task) {
     wants_.push_back(
         {.verb = Want::Verb::Reap, .body = bodies_.make(KillTask{framework, std::move(task)})});
   }
-  // Kills a task. Answered by a single TaskEnded. Unknown and ended tasks are ignored.
+  // Kills a task. The launcher reports exactly one TaskEnded for the task. The request is ignored
+  // if the task is unknown or has already ended.
   void kill(FrameworkId framework, Text task, Duration grace) {
     wants_.push_back({.verb = Want::Verb::Kill,
                       .span = grace,
@@ -127,7 +133,8 @@ class Outbox {
                      .task = make_ref(TaskInfo{.name = std::move(task),
                                                .resources = make_ref(std::move(resources))})})});
   }
-  // Removes the volumes in `from`, or makes those in `to`. Answered by OperationUpdate.
+  // Removes the volumes in `request.from`, or creates the volumes in `request.to`. The result
+  // arrives as an OperationUpdate event.
   void change_volumes(ApplyOperation request) {
     wants_.push_back({.verb = Want::Verb::Volumes, .body = bodies_.make(std::move(request))});
   }

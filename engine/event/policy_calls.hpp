@@ -13,7 +13,7 @@
 
 namespace meseta {
 
-// Sets the weights of these roles. Other roles keep theirs.
+// Sets the weights of these roles. The weights of other roles do not change.
 struct UpdateWeights {
   static constexpr const char* kName = "update_weights";
   std::uint64_t call = 0;
@@ -27,7 +27,8 @@ struct UpdateWeights {
   }
 };
 
-// Sets the quotas of these roles, all or none. Other roles keep theirs.
+// Sets the quotas of these roles. If one quota is invalid, none is set. The quotas of other roles
+// do not change.
 struct UpdateQuotas {
   static constexpr const char* kName = "update_quotas";
   std::uint64_t call = 0;
@@ -57,9 +58,9 @@ struct UpdateRateLimits {
   }
 };
 
-// Replaces all teams. Only the master's own process can send it, and there is no reply. A master
-// keeps the teams over elections, and also takes them while it does not lead. It does not store
-// them.
+// Replaces all teams. Only the master's own process can send this event, and there is no reply. A
+// master also accepts it while it is not the leader, and keeps the teams in memory across
+// elections. The teams are not stored in the registry.
 struct UpdateTeams {
   static constexpr const char* kName = "update_teams";
   std::vector<TeamTerms> teams;
@@ -69,11 +70,13 @@ struct UpdateTeams {
   }
 };
 
-// Replaces the whitelist. It is not stored, so the caller must set it again for each new leader.
+// Replaces the whitelist of agents that may be offered. The whitelist is not stored in the
+// registry, so the caller must send it again to each new leader.
 struct UpdateWhitelist {
   static constexpr const char* kName = "update_whitelist";
   std::uint64_t call = 0;
-  std::optional<std::vector<Text>> hostnames;  // Absent: all agents are offered.
+  // The hostnames of the agents to offer. If absent, all agents are offered.
+  std::optional<std::vector<Text>> hostnames;
   Text principal;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

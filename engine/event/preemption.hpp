@@ -1,4 +1,5 @@
-// PreemptionCause is why the master ends a task. AwayLimit is how a framework limits that.
+// PreemptionCause describes why the master preempts a task. AwayLimit lets a framework limit how
+// many of its tasks are preempted at a time.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +12,13 @@
 
 namespace meseta {
 
-// A task is away from its preemption until another task of its group runs in its place.
+// Limits how many tasks of a group may be "away" at the same time. A task is away from the time of
+// its preemption until another task of its group runs in its place.
 struct AwayLimit {
-  Text group;                  // A name within the framework. It has nothing to do with TaskGroup.
-  std::uint32_t away_max = 1;  // At least 1.
+  // The name of the group, which applies within one framework. It is unrelated to TaskGroup.
+  Text group;
+  // The maximum number of the group's tasks that may be away at the same time. At least 1.
+  std::uint32_t away_max = 1;
 
   friend bool operator==(const AwayLimit&, const AwayLimit&) = default;
   template <class Self, class V>
@@ -25,23 +29,27 @@ struct AwayLimit {
 };
 
 struct PreemptionCause {
-  // The demand that needs the room.
+  // The next four fields identify the demand that needs the preempted task's resources.
   FrameworkId framework;
   Text role;
   Text shape;
   Priority priority = 0;
-  bool loan = false;  // The victim uses what the role has lent.
-  Time at;            // By the master's clock.
-  // The victim.
+  // True if the task is preempted because it uses resources that `role` has lent from its quota
+  // guarantee.
+  bool loan = false;
+  Time at;  // The time of the preemption, on the master's clock.
+  // The remaining fields describe the preempted task.
   Priority victim_priority = 0;
-  Duration run_time;  // From its launch to `at`.
+  Duration run_time;  // How long the task had been running, from its launch until `at`.
   Duration grace;
-  // Its AwayLimit's group after the preemption, so that a later master can keep the limit.
+  // The group in the task's AwayLimit. This field and the next two record the group's state just
+  // after the preemption, so that a later leader can enforce the limit.
   Text group;
-  std::uint32_t group_size = 0;  // With the tasks that are away.
+  // The number of tasks in the group, including tasks that are preempted and not yet replaced.
+  std::uint32_t group_size = 0;
   std::uint32_t group_away = 0;
 
-  // For the victim's last update.
+  // Returns the message for the final status update of the preempted task.
   [[nodiscard]] Text message() const {
     return Text((loan ? "Preempted to return a loan to the role '"
                       : "Preempted for a higher priority of the role '") +
@@ -65,13 +73,14 @@ struct PreemptionCause {
   }
 };
 
-// What an agent tells a new master of a victim.
+// A preempted task, as an agent reports it when it reregisters with a master.
 struct PreemptedTask {
   FrameworkId framework;
   Text task;
   Ref<PreemptionCause> cause;
   bool ended = false;
-  bool room_unused = true;  // The demand may still wait for the room.
+  // True if the demand that caused the preemption may still be waiting for the task's resources.
+  bool room_unused = true;
 
   friend bool operator==(const PreemptedTask&, const PreemptedTask&) = default;
   template <class Self, class V>

@@ -1,4 +1,4 @@
-// Printer is the formatter of events and wants as one line of text, for transcripts and logs.
+// Printer formats an event or a requested action as one line of text, for transcripts and logs.
 //
 //     run_task{framework: 0000000000000001-0003, task: {name: "web-7", ...}}
 //     send #12 agent_registered{agent: 0000000000000001-S4}
@@ -131,13 +131,13 @@ class Printer {
   bool comma_ = false;
 };
 
-// Text such as `run_task{...}`.
+// Formats an event body as text, such as `run_task{...}`.
 std::string print(const Body& body);
 
-// Text such as `send #12 run_task{...}` or `arm 1/42 at 15s`.
+// Formats a requested action as text, such as `send #12 run_task{...}` or `arm 1/42 at 15s`.
 std::string print(const Want& want);
 
-// Seconds with up to nine decimals, such as `12.0005s`.
+// Formats nanoseconds as seconds with up to nine decimals, such as `12.0005s`.
 std::string print_seconds(std::int64_t ns);
 
 }  // namespace meseta

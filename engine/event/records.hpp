@@ -1,7 +1,8 @@
-// Record is a fact in a store that survives a restart.
+// Record is one entry in a durable store, which survives a restart.
 //
-// The registry of the masters and the checkpoint of an agent are sequences of records. Applied in
-// order they restore the state. A record counts as durable when its `Stored` event is handled.
+// The masters' registry and an agent's checkpoint are both sequences of records. Applying the
+// records in order restores the state. A component may treat a record as durable once it has
+// handled the `Stored` event for that record.
 #pragma once
 
 #include <variant>
@@ -35,7 +36,8 @@ struct FrameworkRemoved {
   }
 };
 
-// The id that a framework keeps in its own store, to fail over with it.
+// Records a framework's id in the framework's own store, so that a restarted scheduler can fail
+// over under the same id.
 struct FrameworkIdentity {
   FrameworkId framework;
   template <class Self, class V>
@@ -45,7 +47,7 @@ struct FrameworkIdentity {
 };
 
 struct WeightsUpdated {
-  std::vector<RoleWeight> weights;  // Replace the weights of these roles.
+  std::vector<RoleWeight> weights;  // The new weights of the listed roles.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("weights", self.weights);
@@ -53,7 +55,7 @@ struct WeightsUpdated {
 };
 
 struct QuotasUpdated {
-  std::vector<QuotaConfig> configs;  // Replace the quotas of these roles.
+  std::vector<QuotaConfig> configs;  // The new quotas of the listed roles.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("configs", self.configs);
@@ -61,7 +63,7 @@ struct QuotasUpdated {
 };
 
 struct RateLimitsUpdated {
-  RateLimits limits;  // Replace all previous limits.
+  RateLimits limits;  // The new rate limits, which replace all previous limits.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("limits", self.limits);
@@ -69,7 +71,8 @@ struct RateLimitsUpdated {
 };
 
 struct MaintenanceScheduled {
-  std::vector<MaintenanceWindow> windows;  // Replace the whole schedule.
+  // The new maintenance schedule, which replaces the whole previous schedule.
+  std::vector<MaintenanceWindow> windows;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("windows", self.windows);
@@ -84,7 +87,8 @@ struct MachinesDown {
   }
 };
 
-// The machines also leave the schedule.
+// Records that the maintenance of these machines has ended. This also removes the machines from the
+// maintenance schedule.
 struct MachinesUp {
   std::vector<Machine> machines;
   template <class Self, class V>

@@ -21,7 +21,8 @@ struct CompletedTask {
   }
 };
 
-// Agent to master. Without an agent id it is new. With one it reregisters, and lists its tasks.
+// Agent to master: asks to register. Without an agent id, the agent registers as a new agent. With
+// an id, the agent reregisters and lists its tasks.
 struct RegisterAgent {
   static constexpr const char* kName = "register_agent";
   AgentId agent;
@@ -29,12 +30,16 @@ struct RegisterAgent {
   struct Running {
     FrameworkId framework;
     Ref<TaskInfo> task;
-    TaskState state = TaskState::Staging;         // The newest state.
-    TaskState status_state = TaskState::Staging;  // The state in the unacknowledged update, if any,
-    Uuid status_uuid;                             // and the uuid of that update.
-    Ref<StatusDetails> details;                   // The lasting details of the latest update.
-    Time since;                                   // When it reached `state`. 0: unknown.
-    Ref<FrameworkInfo> owner;                     // Its framework, if the agent knows it.
+    TaskState state = TaskState::Staging;  // The task's newest state.
+    // The state in the task's unacknowledged status update, if there is such an update.
+    TaskState status_state = TaskState::Staging;
+    // The uuid of the task's unacknowledged status update, if there is such an update.
+    Uuid status_uuid;
+    // The details of the task's latest status update, without the parts that are sent only once
+    // (see lasting()).
+    Ref<StatusDetails> details;
+    Time since;  // The time at which the task reached `state`, or 0 if that is unknown.
+    Ref<FrameworkInfo> owner;  // The task's framework. Null if the agent does not know it.
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       v("framework", self.framework);
@@ -58,15 +63,26 @@ struct RegisterAgent {
       visit_since(8, v, "owner", self.owner);
     }
   };
-  std::vector<Running> tasks;  // All but ended tasks whose last update is acknowledged.
+  // The agent's tasks, except for tasks that have ended and whose final status update is
+  // acknowledged.
+  std::vector<Running> tasks;
   std::vector<Hosted> executors;
-  Resources total;  // After operations, with lent resources. Empty if equal to those in `info`.
-  std::vector<OperationStatus> outcomes;  // The unacknowledged outcomes of operations.
-  Text principal;                         // The authenticated principal. Empty if there is none.
-  std::vector<CompletedTask> completed;   // The latest ones, for display.
-  std::uint32_t incarnation = 0;          // How many ids this process has given up before.
-  ClusterId cluster;     // The cluster that it has registered with before, if that had an id.
-  bool earlier = false;  // Its release knows no cluster ids. Set by the master's transport.
+  // The agent's current total, including the effects of operations and any revocable resources.
+  // Empty if it equals `info->resources`.
+  Resources total;
+  // The results of operations that have not been acknowledged yet.
+  std::vector<OperationStatus> outcomes;
+  Text principal;  // The principal with which the agent has authenticated. Empty if there is none.
+  // The most recently completed tasks. The master only displays them.
+  std::vector<CompletedTask> completed;
+  // The number of agent ids that this agent process has had and discarded before.
+  std::uint32_t incarnation = 0;
+  // The cluster with which the agent has registered before. Invalid if there is none, or if that
+  // cluster had no id.
+  ClusterId cluster;
+  // True if the agent runs an earlier release that has no cluster ids. The master's transport sets
+  // this field.
+  bool earlier = false;
   std::vector<PreemptedTask> preempted = {};
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -85,14 +101,15 @@ struct RegisterAgent {
   }
 };
 
-// Agent to master: it leaves forever and kills its tasks.
+// Agent to master: the agent leaves the cluster permanently and kills its tasks.
 struct UnregisterAgent {
   static constexpr const char* kName = "unregister_agent";
   template <class Self, class V>
   static void visit_fields(Self&, V&&) {}
 };
 
-// Master to agent: its registration is durable. `agent` is its new id, or the one it had before.
+// Master to agent: the registration has succeeded and is stored durably. `agent` is the agent's new
+// id, or its previous id if it has reregistered.
 struct AgentRegistered {
   static constexpr const char* kName = "agent_registered";
   AgentId agent;
@@ -104,7 +121,8 @@ struct AgentRegistered {
   }
 };
 
-// Master to agent, which reregistered without these tasks: send their final status.
+// Master to agent: the master has records of these tasks, but the agent did not list them when it
+// reregistered. The agent must send a final status update for each.
 struct MissedTasks {
   static constexpr const char* kName = "missed_tasks";
   struct Missed {
@@ -123,14 +141,17 @@ struct MissedTasks {
   }
 };
 
-// Master to agent: kill all tasks and refuse new ones. This holds until the session ends, or until
-// a message with `over`.
+// Master to agent: kill all tasks and refuse new tasks. The drain lasts until the session ends, or
+// until the master sends a Drain with `over` set.
 struct Drain {
   static constexpr const char* kName = "drain";
-  static constexpr std::uint32_t kSparingEncoding = 12;  // Earlier agents would kill all tasks.
+  // The first version of the encoding that has `spared`. An agent with an earlier version would
+  // kill all tasks.
+  static constexpr std::uint32_t kSparingEncoding = 12;
   DrainTerms terms;
   bool over = false;
-  std::vector<FrameworkId> spared = {};  // Their tasks run on, until a message without them.
+  // The frameworks whose tasks keep running until a later Drain message omits these frameworks.
+  std::vector<FrameworkId> spared = {};
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("terms", self.terms);
@@ -143,7 +164,9 @@ struct Drain {
 struct ShutdownAgent {
   static constexpr const char* kName = "shutdown_agent";
   Text reason;
-  bool gone = false;  // An operator marked it gone: it keeps the id and must not register again.
+  // True if an operator has marked the agent gone. The agent then keeps its id, and must not
+  // register again.
+  bool gone = false;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("reason", self.reason);

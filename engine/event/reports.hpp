@@ -9,14 +9,16 @@
 
 namespace meseta {
 
-// The process has started. This is the first event of every node and has the content of its store.
-// `role` and `index` tell a replay which component of the scenario this node runs.
+// Reports that the process has started. This is the first event of every node, and `records` is the
+// content of the node's store. `role` and `index` tell a replay which component of the scenario
+// this node runs.
 struct Boot {
   static constexpr const char* kName = "boot";
   enum class Role : std::uint8_t { Master, Agent, Scheduler };
   Role role = Role::Master;
-  std::uint32_t index = 0;        // The position among nodes of its role, in the scenario's order.
-  std::uint32_t incarnation = 0;  // The number of restarts.
+  // The node's position among the nodes with the same role, in the order of the scenario.
+  std::uint32_t index = 0;
+  std::uint32_t incarnation = 0;  // The number of times that the node has restarted.
   std::vector<Record> records;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -27,7 +29,7 @@ struct Boot {
   }
 };
 
-// An alarm of this node is due.
+// Reports that an alarm which this node has set is due.
 struct Alarm {
   static constexpr const char* kName = "alarm";
   std::uint32_t kind = 0;
@@ -39,7 +41,7 @@ struct Alarm {
   }
 };
 
-// A session that this node requested is open.
+// Reports that a session which this node requested is open.
 struct SessionOpened {
   static constexpr const char* kName = "session_opened";
   NodeId peer;
@@ -51,8 +53,8 @@ struct SessionOpened {
   }
 };
 
-// A session has ended, or could not be opened. In the latter case `session` is invalid. No more
-// messages of the session are delivered.
+// Reports that a session has ended, or that it could not be opened. In the second case `session` is
+// invalid. No more messages of the session are delivered.
 struct SessionClosed {
   static constexpr const char* kName = "session_closed";
   NodeId peer;
@@ -64,7 +66,8 @@ struct SessionClosed {
   }
 };
 
-// A watched peer has missed too many pings. Its last answer came before `since`.
+// Reports that a watched peer has missed too many pings. The peer has not answered since the time
+// `since`.
 struct PeerSilent {
   static constexpr const char* kName = "peer_silent";
   NodeId peer;
@@ -76,7 +79,7 @@ struct PeerSilent {
   }
 };
 
-// A silent peer has answered again.
+// Reports that a peer which was reported as silent has answered a ping again.
 struct PeerBack {
   static constexpr const char* kName = "peer_back";
   NodeId peer;
@@ -86,7 +89,7 @@ struct PeerBack {
   }
 };
 
-// The record with this ticket and all earlier ones are durable.
+// Reports that the record with this ticket and all earlier records are stored durably.
 struct Stored {
   static constexpr const char* kName = "stored";
   std::uint64_t ticket = 0;
@@ -96,7 +99,8 @@ struct Stored {
   }
 };
 
-// The record with this ticket and all later ones may not be durable.
+// Reports a failure of the store. The record with this ticket and all later records may not be
+// stored durably.
 struct StoreFailed {
   static constexpr const char* kName = "store_failed";
   std::uint64_t ticket = 0;

@@ -18,7 +18,8 @@ struct Subscribed {
   }
 };
 
-// The subscription or a call was refused. The master closes the session.
+// Tells a framework that its subscription or one of its calls was refused. The master then closes
+// the session.
 struct FrameworkError {
   static constexpr const char* kName = "framework_error";
   Text message;
@@ -28,11 +29,13 @@ struct FrameworkError {
   }
 };
 
-// The framework calls faster than its rate limit allows, and its calls are queued. If the queue
-// reaches `capacity`, the next call is dropped and its framework disconnected.
+// Warns a framework that it makes calls faster than its rate limit allows, so that the master
+// queues them. If the queue reaches `capacity`, the master drops the next call and disconnects the
+// framework that made it.
 struct CallsQueued {
   static constexpr const char* kName = "calls_queued";
-  std::uint32_t waiting = 0;  // The queued calls of all frameworks that share the limit.
+  // The number of queued calls, from all frameworks that share the rate limit.
+  std::uint32_t waiting = 0;
   std::uint32_t capacity = 0;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -41,7 +44,7 @@ struct CallsQueued {
   }
 };
 
-// All offers of one allocation run to the framework.
+// All offers that one allocation run has made to the framework.
 struct Offers {
   static constexpr const char* kName = "offers";
   std::vector<Offer> offers;
@@ -60,7 +63,8 @@ struct Rescind {
   }
 };
 
-// The agent and its executors are lost. Each of its tasks got a status update before.
+// Tells a framework that the agent and its executors are lost. The master has already sent a status
+// update for each of the framework's tasks on the agent.
 struct AgentFailure {
   static constexpr const char* kName = "agent_failure";
   AgentId agent;
@@ -70,12 +74,14 @@ struct AgentFailure {
   }
 };
 
-// An executor of the framework has ended, for any reason. Each of its tasks gets a status update.
+// Tells a framework that one of its executors has ended, for any reason. The framework also gets a
+// status update for each of the executor's tasks.
 struct ExecutorFailure {
   static constexpr const char* kName = "executor_failure";
   AgentId agent;
   Text executor;
-  std::optional<std::int32_t> status;  // In the format of waitpid. Absent if unknown.
+  // The exit status in the format of waitpid. Absent if it is unknown.
+  std::optional<std::int32_t> status;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agent", self.agent);

@@ -1,4 +1,4 @@
-// StatusDetails is the part of a status update beside the task's state.
+// StatusDetails holds the information in a status update other than the task's state.
 #pragma once
 
 #include <optional>
@@ -12,13 +12,20 @@
 
 namespace meseta {
 
-// The details come from a custom executor or from the agent's own checks.
+// The details come from a custom executor, or from the checks that the agent runs itself.
 struct StatusDetails {
-  Text data;   // Data for the framework. Sent once.
-  Text known;  // Health, checks and container status. Repeated in later updates.
-  Uuid said;   // The uuid that the executor gave the update and expects in the acknowledgement.
-  std::optional<bool> healthy;  // The latest result of the agent's health check, and that of its
-  CheckResult check;            // other check (see Supervision). Both are repeated, too.
+  Text data;  // Data for the framework. It is not repeated in later updates.
+  // The task's health, check results and container status, as opaque bytes. They are repeated in
+  // later updates.
+  Text known;
+  // The uuid that the executor gave the update, and that it expects in the acknowledgement.
+  Uuid said;
+  // The latest result of the health check that the agent runs (see Supervision). It is repeated in
+  // later updates.
+  std::optional<bool> healthy;
+  // The latest result of the status check that the agent runs (see Supervision). It is repeated in
+  // later updates.
+  CheckResult check;
   friend bool operator==(const StatusDetails&, const StatusDetails&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -30,7 +37,8 @@ struct StatusDetails {
   }
 };
 
-// The details without the parts that are sent once. Null if nothing remains.
+// Returns the details that are repeated in later updates, which are all fields except `data` and
+// `said`. Returns null if these are all empty.
 [[nodiscard]] inline Ref<StatusDetails> lasting(const Ref<StatusDetails>& details) {
   if (!details) return nullptr;
   StatusDetails kept = *details;

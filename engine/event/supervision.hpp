@@ -2,8 +2,9 @@
 //
 //     started --delay-- check ... answer --interval-- check ... answer --interval-- ...
 //
-// What a check does (run a command, send an HTTP request, open a connection) is in the task's
-// payload, which the launcher reads. Here are its times and the meaning of its result.
+// What a check does (run a command, send an HTTP request or open a connection) is described in the
+// task's payload, which the launcher reads. This file describes only the timing of checks and the
+// meaning of their results.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +14,18 @@
 
 namespace meseta {
 
-enum class CheckKind : std::uint8_t { None, Command, Http, Tcp };  // Numbered as on the wire.
+// The values have the same numbers as in the Mesos API.
+enum class CheckKind : std::uint8_t { None, Command, Http, Tcp };
 
-// Status checks only report their result. Health checks also kill a task that is not healthy.
+// A status check only reports its result. A health check also causes an unhealthy task to be
+// killed.
 enum class CheckPurpose : std::uint8_t { Status, Health };
 
 struct CheckTerms {
   CheckKind kind = CheckKind::None;  // None if the task has no such check.
   Duration delay;
   Duration interval;
-  Duration timeout;  // 0 for no limit.
+  Duration timeout;  // The time limit for one check. 0 means no limit.
 
   friend bool operator==(const CheckTerms&, const CheckTerms&) = default;
   template <class Self, class V>
@@ -36,8 +39,8 @@ struct CheckTerms {
 
 struct CheckResult {
   CheckKind kind = CheckKind::None;
-  // The exit code of the command, the HTTP status code, or 1 for a connection and 0 for none.
-  // Absent before the first result and after a timeout.
+  // The result of the check: the exit code for a command, the status code for HTTP, and for TCP 1
+  // if the connection succeeded and 0 if not. Absent before the first result and after a timeout.
   std::optional<std::int32_t> value;
 
   [[nodiscard]] bool healthy() const {
@@ -53,11 +56,14 @@ struct CheckResult {
 };
 
 struct Supervision {
-  Duration completion_max;  // The longest run time. The task is killed then. 0 for no limit.
+  Duration completion_max;  // The task is killed when it has run for this long. 0 means no limit.
   CheckTerms status;
   CheckTerms health;
-  Duration health_grace;           // Failures before the first success are ignored for so long.
-  std::uint32_t failures_max = 0;  // The consecutive failures after which the task is killed.
+  // For this long after the task's start, failed health checks are ignored unless the task has
+  // already been healthy.
+  Duration health_grace;
+  // The number of consecutive failed health checks after which the task is killed.
+  std::uint32_t failures_max = 0;
 
   [[nodiscard]] const CheckTerms& check(CheckPurpose purpose) const {
     return purpose == CheckPurpose::Health ? health : status;

@@ -15,7 +15,7 @@
 
 namespace meseta {
 
-// Tasks that were launched together.
+// The ids of the tasks that were launched together as one task group.
 struct TaskGroup {
   std::vector<Text> tasks;
   friend bool operator==(const TaskGroup&, const TaskGroup&) = default;
@@ -26,19 +26,28 @@ struct TaskGroup {
 };
 
 struct TaskInfo {
-  Text name;  // Unique among the framework's tasks that have not ended.
+  Text name;  // The task's id, which is unique among the framework's tasks that have not ended.
   AgentId agent;
-  Ref<Resources> resources;    // Shared by tasks of one shape.
-  Text role;                   // The role of the offers. Empty if the framework has a single role.
-  Text user;                   // The user it runs as. Empty: the framework's user.
-  Duration kill_grace;         // The time between SIGTERM and SIGKILL.
+  Ref<Resources> resources;  // The task's resources. Tasks of the same shape share this object.
+  // The role of the offers from which the task is launched. Empty if the framework has a single
+  // role.
+  Text role;
+  Text user;            // The user that the task runs as. If empty, the framework's user is used.
+  Duration kill_grace;  // The time between SIGTERM and SIGKILL.
   Ref<ExecutorInfo> executor;  // The executor that runs the task. Null if `command` is set.
-  bool command = true;         // The payload has a command. A task has a command or an executor.
+  // True if the payload has a command. A task has either a command or an executor.
+  bool command = true;
   Text payload;
-  Ref<TaskGroup> group;          // Null if the task was launched alone.
-  Ref<Supervision> supervision;  // Null if there are no checks, or if a custom executor does them.
-  std::optional<Priority> priority = {};  // Absent: that of the framework.
-  Ref<AwayLimit> away = nullptr;          // Null if there is no limit.
+  // The task group that the task belongs to. Null if the task was launched alone.
+  Ref<TaskGroup> group;
+  // The checks and the time limit that the agent applies. Null if there are none, or if a custom
+  // executor runs the checks.
+  Ref<Supervision> supervision;
+  // The task's priority. If absent, the framework's priority applies.
+  std::optional<Priority> priority = {};
+  // Limits how many tasks of this task's group may be preempted at a time. Null if there is no
+  // limit.
+  Ref<AwayLimit> away = nullptr;
 
   friend bool operator==(const TaskInfo&, const TaskInfo&) = default;
   template <class Self, class V>

@@ -12,7 +12,7 @@
 
 namespace meseta {
 
-// The task is running.
+// The launcher's report that the task is running.
 struct TaskStarted {
   static constexpr const char* kName = "task_started";
   FrameworkId framework;
@@ -24,8 +24,8 @@ struct TaskStarted {
   }
 };
 
-// The task has ended or could not be started. The state Gone without a reason
-// means that a task to be recovered is unknown.
+// The launcher's report that the task has ended or could not be started. The state Gone without a
+// reason means that the launcher was asked to recover a task that it does not know.
 struct TaskEnded {
   static constexpr const char* kName = "task_ended";
   FrameworkId framework;
@@ -45,7 +45,8 @@ struct TaskEnded {
   }
 };
 
-// The result of a check. See CheckResult.
+// The launcher's report of the result of one check. `value` has the same meaning as
+// CheckResult::value.
 struct TaskChecked {
   static constexpr const char* kName = "task_checked";
   FrameworkId framework;

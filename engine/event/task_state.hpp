@@ -1,8 +1,10 @@
-// TaskState is the state of a task. StatusSource and StatusReason tell where it comes from and why.
+// TaskState is the state of a task. StatusSource says who reported the state, and StatusReason says
+// why the state changed.
 //
-// The numbers are those of the Mesos v1 API, so conversion is a cast. After LOST a framework may
-// launch the task again, though without partition awareness the old one may still be running.
-// ERROR means that the task info is invalid, so launching it again unchanged fails again.
+// The values have the same numbers as in the Mesos v1 API, so a cast converts them. After LOST, a
+// framework may launch the task again. But if the framework is not partition-aware, the old task
+// may still be running. ERROR means that the TaskInfo is invalid, so launching it again unchanged
+// fails again.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +31,7 @@ enum class TaskState : std::uint8_t {
 
 inline constexpr int kTaskStates = 14;
 
-// A terminal state never changes. Unreachable and Unknown are not terminal.
+// Returns true for the states that a task never leaves. Unreachable and Unknown are not terminal.
 constexpr bool is_terminal(TaskState state) {
   switch (state) {
     case TaskState::Finished:
@@ -79,10 +81,11 @@ enum class StatusReason : std::uint8_t {
   AgentReregistered = 32,
   MaxCompletionTimeReached = 33,
   AgentDraining = 34,
-  None = 255,  // No reason. Not part of the v1 API.
+  None = 255,  // The update has no reason. This value is not part of the v1 API.
 };
 
-// The v1 name, such as `TASK_RUNNING`, `SOURCE_AGENT` or `REASON_TASK_INVALID`. "?" if unknown.
+// These functions return the name in the v1 API, such as `TASK_RUNNING`, `SOURCE_AGENT` or
+// `REASON_TASK_INVALID`. They return "?" for an unknown number.
 std::string_view to_string(TaskState state);
 std::string_view to_string(StatusSource source);
 std::string_view to_string(StatusReason reason);

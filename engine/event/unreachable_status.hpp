@@ -1,7 +1,9 @@
-// An unreachable status is an update in which a master says that the agent of a task is
-// unreachable. Its timestamp is the time since which the agent has been silent.
+// These functions recognize the status updates that a master sends when the agent of a task is
+// unreachable or has reregistered. The timestamp of an update about an unreachable agent is the
+// time since which the agent has been silent.
 //
-// For a framework that is not partition-aware it has the state LOST, so only its message tells.
+// For a framework that is not partition-aware, such an update has the state LOST, so only its
+// message shows that the agent is unreachable.
 #pragma once
 
 #include "engine/event/info.hpp"
@@ -16,8 +18,9 @@ inline constexpr const char* kTaskIsUnreachable = "Reconciliation: Task is unrea
                                                    status.message.view() == kTaskIsUnreachable);
 }
 
-// Whether it tells of an end on an agent that has returned. The agent's own update follows, and
-// only that has the cause.
+// Returns true if the master sent this update to report that the task has ended on an agent that
+// has reregistered. The agent's own update follows, and only the agent's update says why the task
+// ended.
 [[nodiscard]] inline bool precedes_cause(const StatusUpdate& status) {
   return status.source == StatusSource::Master &&
          status.reason == StatusReason::AgentReregistered && is_terminal(status.state);

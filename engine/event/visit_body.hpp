@@ -1,4 +1,5 @@
-// visit_body() is a function that calls a visitor with the content of a body of any kind.
+// visit_body() calls a visitor with the content of an event body, as a value of the event's actual
+// type.
 #pragma once
 
 #include <array>

@@ -1,4 +1,5 @@
-// Values that are a 64-bit word in every form of a message: digest, encoding and text.
+// to_word() converts the values that digests and the binary encoding represent as a single 64-bit
+// word.
 #pragma once
 
 #include <concepts>
@@ -13,14 +14,15 @@ namespace meseta {
 template <class T>
 concept Word = std::integral<T> || std::is_enum_v<T>;
 
-// Types with a single field, which is a 64-bit word in every form.
+// These overloads convert the types that wrap a single integer.
 constexpr std::uint64_t to_word(Time t) { return static_cast<std::uint64_t>(t.ns); }
 constexpr std::uint64_t to_word(Duration d) { return static_cast<std::uint64_t>(d.ns); }
 constexpr std::uint64_t to_word(NodeId id) { return id.value; }
 constexpr std::uint64_t to_word(SessionId id) { return id.value; }
 constexpr std::uint64_t to_word(Epoch epoch) { return epoch.value; }
 constexpr std::uint64_t to_word(ClusterId id) { return id.value; }
-// Without the cluster of the id, so such an id is not WordLike.
+// Returns the id's epoch and number. The result omits the id's cluster, which is why an EpochId is
+// not WordLike.
 template <class Tag>
 constexpr std::uint64_t to_word(EpochId<Tag> id) {
   return id.word();
