@@ -27,7 +27,7 @@ void Dispatcher::remove(NodeId node) {
 std::span<const Want> Dispatcher::dispatch(NodeId target, Event event, Time now) {
   CHECK(alive(target));
   const std::uint64_t number = ++events_;
-  Digest digest = digest_;  // A copy stays in registers.
+  Digest digest = digest_;  // Work on a local copy, which the compiler can keep in registers.
   digest.fold(number);
   digest.fold(to_word(now));
   digest.fold((std::uint64_t{target.value} << 32U) | event.kind());
@@ -35,7 +35,8 @@ std::span<const Want> Dispatcher::dispatch(NodeId target, Event event, Time now)
   digest.fold(event.body.digest());
   digest_ = digest;
 
-  // Added to the ring before it is handled, so that a failed CHECK shows its event, too.
+  // Store the event in the ring buffer before handling it, so that a CHECK that fails in the
+  // handler prints this event too.
   Handled& handled = ring_[number % kRing];
   handled = {number, now, target, std::move(event)};
 
@@ -53,7 +54,8 @@ std::string Dispatcher::last_events() const {
   std::string text;
   const std::uint64_t count = std::min<std::uint64_t>(events_, kRing);
   for (std::uint64_t number = events_ - count + 1; number <= events_; ++number) {
-    if (ring_[number % kRing].number != number) continue;  // It was only counted.
+    // Events that went through count() instead of dispatch() are not in the ring buffer.
+    if (ring_[number % kRing].number != number) continue;
     text += print(ring_[number % kRing]);
     text += '\n';
   }

@@ -1,8 +1,9 @@
 // Dispatcher is the part of the loop that passes an event to its component and updates the digest.
 //
-// It numbers the event, folds it into the digest, calls the component and folds its outbox. It does
-// not carry out the wants: a Loop does, and a replay only compares digests. The last 50 events are
-// kept in a ring for the message of a failed CHECK.
+// The dispatcher numbers the event, adds it to the digest, calls the component, and adds the
+// component's requested actions to the digest. It does not carry out these actions: a Loop does
+// that, while a replay only compares digests. The last 50 events are kept in a ring buffer, so that
+// a failed CHECK can print them.
 #pragma once
 
 #include <array>
@@ -17,18 +18,19 @@
 
 namespace meseta {
 
-// An event that was handled.
+// An event that a component has handled, with its sequence number, time and target node.
 struct Handled {
-  std::uint64_t number = 0;  // Counted from 1.
-  Time now;                  // The time on the node's clock.
+  std::uint64_t number = 0;  // The event's sequence number in the run, starting at 1.
+  Time now;                  // The time on the target node's clock.
   NodeId target;
   Event event;
 };
 
-// Text such as `1234 12.0005s node 7 from node 2 #5 <- run_task{...}`.
+// Formats a handled event as text, such as `1234 12.0005s node 7 from node 2 #5 <- run_task{...}`.
 std::string print(const Handled& handled);
 
-// The interface of histories, checkers and statistics. An observer must not change the event.
+// An interface that is called after each handled event. History recorders, checkers and statistics
+// implement it. An observer must not change the event.
 class Observer {
  public:
   Observer() = default;
@@ -44,17 +46,20 @@ class Dispatcher {
   static constexpr std::size_t kRing = 50;
   static constexpr std::uint32_t kPlaceMax = 1U << 24U;
 
-  // Adds a component under the next free id. It must exist until remove() or the dispatcher's end.
+  // Adds a component and returns its new node id. The component must stay alive until it is removed
+  // or the dispatcher is destroyed.
   NodeId add(Component& component);
-  // Adds a component under this id, as needed for replays. The id must not be in use and must be
-  // below kPlaceMax.
+  // Adds a component under a given node id, which a replay needs. The id must not be in use, and
+  // must be below kPlaceMax.
   void place(NodeId node, Component& component);
-  // Removes a component. Later events for it are dropped, and its id is never used again.
+  // Removes a component. Later events for the node are dropped, and add() never returns its id
+  // again.
   void remove(NodeId node);
   [[nodiscard]] bool alive(NodeId node) const {
     return node.value < components_.size() && components_[node.value] != nullptr;
   }
-  // Loads the component, and in later steps the memory for an event (Component::prefetch).
+  // The first overload prefetches the node's component object. The second prefetches the memory
+  // that handling an event will read (see Component::prefetch).
   void prefetch(NodeId node) const {
     if (alive(node)) __builtin_prefetch(components_[node.value]);
   }
@@ -63,11 +68,13 @@ class Dispatcher {
   }
   [[nodiscard]] std::size_t nodes() const { return components_.size(); }
 
-  // The node must be alive. The result is valid until the next call.
+  // Passes the event to the target's component, and returns the actions that the component
+  // requests. The target must be alive. The result is valid until the next call.
   std::span<const Want> dispatch(NodeId target, Event event, Time now);
 
-  // For an event that a backend has passed to its component by itself. Returns its number.
-  // `content` stands for its body in the digest. The backend shows it to the observer.
+  // Counts an event that a backend has passed directly to its component, and returns the event's
+  // number. `content` is added to the digest in place of the event's body. The backend must notify
+  // the observer itself.
   std::uint64_t count(NodeId target, Time now, std::uint64_t content) {
     digest_.fold(static_cast<std::uint64_t>(now.ns));
     digest_.fold(content + target.value);
@@ -81,11 +88,12 @@ class Dispatcher {
   [[nodiscard]] const Digest& digest() const { return digest_; }
   [[nodiscard]] std::uint64_t events() const { return events_; }
 
-  // The events in the ring, oldest first, one on each line.
+  // Returns the most recent events as text, one on each line, starting with the oldest.
   [[nodiscard]] std::string last_events() const;
 
  private:
-  Bodies bodies_;  // Must be first, as it must outlive every Body below.
+  // This must be the first member, because it must outlive every Body in the other members.
+  Bodies bodies_;
   std::vector<Component*> components_;
   Outbox outbox_{bodies_};
   Digest digest_;

@@ -14,29 +14,34 @@ namespace meseta {
 
 namespace {
 
-// The bounds of run_max_, the size up to which a bucket is appended to the run. It is halved when a
-// run gets too long, and otherwise grows by a quarter with each bucket.
+// The bounds of `run_max_`, which is the size of the largest bucket that is appended to the run.
+// `run_max_` is halved by each spill(), and otherwise grows by a quarter with each appended bucket.
 constexpr std::size_t kRunMin = 32;
 constexpr std::size_t kRunMax = 2048;
 static_assert(std::has_single_bit(kRunMax));
 
-constexpr std::size_t kLateMin = 64;  // Fewer late entries never make a run too long.
-constexpr std::size_t kAhead = 32;    // The run is extended when fewer are left.
+// spill() is never called while `late_` has at most this many entries.
+constexpr std::size_t kLateMin = 64;
+// Buckets are appended to the run when it has fewer entries left than this.
+constexpr std::size_t kAhead = 32;
 static_assert(kAhead <= kRunMin);
-constexpr std::size_t kSlabChunks = 63;  // Almost 128 KiB, a size that allocators reuse.
+// The number of chunks in one allocation. They take just under 128 KiB, a size that memory
+// allocators reuse.
+constexpr std::size_t kSlabChunks = 63;
 
 constexpr std::uint64_t kSignBit = std::uint64_t{1} << 63U;
 
-// Converts instants to unsigned numbers with the same order.
+// Converts the entry's time to an unsigned key that sorts in the same order.
 std::uint64_t key_of(const QueueEntry& entry) {
   return static_cast<std::uint64_t>(entry.at.ns) ^ kSignBit;
 }
 
 Time time_of(std::uint64_t key) { return {static_cast<std::int64_t>(key ^ kSignBit)}; }
 
-// Copies `from` to `to` (of the same size, at most kRunMax) in the order of the highest bits in
-// which keys differ: about as many values of these bits as there are entries, so that hardly more
-// than neighbours are still to be swapped. Stable.
+// Sorts the entries approximately, with a stable counting sort from `from` into `to`. Both spans
+// have the same size, at most kRunMax. The sort uses only the highest bits in which the keys
+// differ, enough to give about one value for each entry. So afterwards mostly neighbors remain to
+// be swapped.
 void deal_to_places(std::span<const QueueEntry> from, std::span<QueueEntry> to,
                     std::uint64_t differ) {
   const int bits = static_cast<int>(std::bit_width(differ));
@@ -54,7 +59,8 @@ void deal_to_places(std::span<const QueueEntry> from, std::span<QueueEntry> to,
   for (const QueueEntry& entry : from) to[starts[place_of(entry)]++] = entry;
 }
 
-// An insertion sort for nearly sorted entries. Gives up on others.
+// Sorts the entries with an insertion sort, which is fast if they are nearly sorted. If that takes
+// too many moves, falls back to std::sort.
 void insertion_sort(std::span<QueueEntry> entries) {
   std::size_t effort_left = 16 * entries.size();
   for (std::size_t i = 1; i < entries.size(); ++i) {
@@ -78,7 +84,7 @@ void insertion_sort(std::span<QueueEntry> entries) {
 
 struct EventQueue::Chunk {
   Chunk* next;
-  std::uint64_t padding[3];  // So that no entry is on two cache lines.
+  std::uint64_t padding[3];  // Aligns `entries`, so that no entry spans two cache lines.
   QueueEntry entries[kChunkEntries];
 };
 
@@ -118,7 +124,8 @@ QueueEntry EventQueue::pop() {
   }
   --size_;
   if (run_head_ == run_.size() && late_.empty()) {
-    // Not feed(), which could move base past the entries that this event is about to add.
+    // Do not call feed() here. It could move `base_` past the times of entries that the handler of
+    // this event is about to push.
     next_ = size_ == 0 ? kTimeMax : time_of(bucket_at(first_place()).first);
   } else {
     if (run_.size() - run_head_ < kAhead && occupied_levels_ != 0) feed();
@@ -151,14 +158,16 @@ void EventQueue::push_to_bucket(const QueueEntry& entry, std::uint64_t key) {
   if (place == 0 && bucket.count > 0) bucket.tail = bucket.tail->next = take_chunk();
   bucket.tail->entries[place] = entry;
   bucket.differ |= key ^ bucket.first;
-  bucket.first = std::min(bucket.first, key);  // The first by time, not by arrival.
+  // `first` is the earliest key, not the key that arrived first.
+  bucket.first = std::min(bucket.first, key);
   ++bucket.count;
 }
 
 void EventQueue::push_near(const QueueEntry& entry) {
   const bool always_few = limit_ == UINT64_MAX;
   if (!always_few && (run_head_ == run_.size() || pops_before(run_.back(), entry))) {
-    // The run must not grow if it is extended as fast as it is popped.
+    // Drop the popped entries instead of growing the vector. Otherwise it would grow without limit
+    // when entries are appended as fast as they are popped.
     if (run_.size() == run_.capacity() && run_head_ * 2 >= run_.size()) drop_popped();
     run_.push_back(entry);
     return;
@@ -167,7 +176,8 @@ void EventQueue::push_near(const QueueEntry& entry) {
   if (late_.size() > std::max(kLateMin, run_.size() - run_head_)) spill();
 }
 
-// Puts all entries back into buckets. This costs as much as adding them did.
+// Moves all entries of `run_` and `late_` back into buckets. This costs about as much as pushing
+// them did.
 void EventQueue::spill() {
   for (; run_head_ < run_.size(); ++run_head_) {
     push_to_bucket(run_[run_head_], key_of(run_[run_head_]));
@@ -179,8 +189,9 @@ void EventQueue::spill() {
   spilled_ = true;
 }
 
-// Appends the first buckets to the run. A bucket that must be distributed waits until no entries
-// are before it, as base must not be later than now until then.
+// Appends the earliest buckets to the run. A bucket that is too large is distributed to lower
+// levels instead, but only once no entry is before it. The reason is that distributing advances
+// `base_`, which must not pass the time of the entry that is popped next.
 void EventQueue::feed() {
   if (run_head_ * 2 >= run_.size()) drop_popped();
   while (run_.size() - run_head_ < kAhead && occupied_levels_ != 0) {
@@ -252,7 +263,8 @@ void EventQueue::load(const Bucket& bucket) {
   limit_ = key_of(run_.back()) + 1;
 }
 
-// Distributes a bucket. All its keys are equal above the highest digit in which any two differ.
+// Distributes the entries of a bucket to lower levels. The new `base_` is the bucket's common
+// prefix: the digits above the highest digit in which any two of its keys differ.
 void EventQueue::deal(const Bucket& bucket) {
   const auto level = static_cast<unsigned>(std::bit_width(bucket.differ) - 1) / kDigitBits;
   const unsigned bits = (level + 1) * kDigitBits;

@@ -1,26 +1,36 @@
 // EventQueue is the priority queue of the loop's events.
 //
-// The order is exactly (at, number). The caller chooses unique numbers. The queue is monotone: no
-// entry may be earlier than the last popped one, so it can be faster than a heap. Entries cannot be
-// removed: the loop ignores a stale timer when it is popped.
+// Entries are popped exactly in the order of (at, number), where the caller chooses unique numbers.
+// The queue is monotone: no new entry may be earlier than the last popped entry. This lets the
+// queue be faster than a heap. Entries cannot be removed, so the loop ignores a stale timer when it
+// is popped.
 //
 //        now           limit                                                         time
 //     ----|-------------|---------------------------------------------------------->
 //          run and late   buckets of level 0 | of level 1      | of level 2       ...
 //          (in order)     (each one value of a digit of 8 bits, in order of arrival)
 //
-// Entries after `limit` are in buckets. The bucket follows from the entry's time and `base`: the
-// highest digit in which they differ is the level, and the value of this digit the place. So each
-// level comes before the next, and its buckets are in order. When the run gets short, the first
-// bucket is sorted and appended to it. A large bucket with several instants waits until nothing is
-// before it. Then `base` moves to its start, and its entries are distributed to lower levels. New
-// entries before `limit` go to the end of the run or to `late`, a small queue. If that outgrows the
-// run, both go back to buckets, and smaller buckets are distributed from then on. At first `limit`
-// is after all entries, so a queue that is never long uses only `late`.
+// Entries before `limit` are in a sorted array, called the run, or in a small queue called `late`.
+// A new entry before `limit` is appended to the run if it belongs at the end, and otherwise goes to
+// `late`.
 //
-// So an entry is copied a few times, usually to the end of an array, while a heap loads each level
-// from memory. Nanoseconds for a pop and a push, EventQueue / std::priority_queue, measured by
-// bench/event_queue.cpp (g++ 12 -O3, one of 2 vCPUs of an idle EPYC; compare the ratios only):
+// Entries from `limit` on are in buckets. To find an entry's bucket, its time is compared with
+// `base` in digits of 8 bits. The highest digit that differs gives the level, and the entry's value
+// in that digit gives the bucket within the level. So all entries of a level come before the
+// entries of the next level, and the buckets of a level are in time order.
+//
+// When the run gets short, the first bucket is sorted and appended to the run. A large bucket with
+// several different times is not appended. It waits until no entry is before it. Then `base` moves
+// to the start of that bucket, and the bucket's entries are distributed to lower levels.
+//
+// If `late` grows longer than the run, the entries of both go back to buckets, and from then on
+// even smaller buckets are distributed instead of appended. Initially `limit` is after all entries,
+// so a queue that never gets long uses only `late`.
+//
+// So an entry is copied only a few times, usually to the end of an array, whereas a heap loads each
+// of its levels from memory. The table shows the nanoseconds for one pop and one push, as
+// EventQueue / std::priority_queue. They were measured by bench/event_queue.cpp (g++ 12 -O3, one of
+// 2 vCPUs of an idle EPYC; compare the ratios only):
 //
 //     pending                     1,000    100,000  1,000,000  5,000,000
 //     exponential               32 / 41   15 / 116   22 / 903  24 / 1504
@@ -29,12 +39,14 @@
 //     equal instants             8 / 33     9 / 48   13 / 135   11 / 129
 //     as recorded from c2m      25 / 45    23 / 77   26 / 147          -
 //
-// Memory: 33 bytes for each pending entry at the peak, twice that if all have one instant, and at
-// most 2 MB more. It is kept for reuse until the end of the queue.
+// The queue takes 33 bytes for each entry that is pending at the peak, or twice as much if all
+// entries have the same time, plus at most 2 MB. The memory is kept for reuse until the queue is
+// destroyed.
 //
-// Invariants: times in run and late are before limit. Times in buckets are before neither limit nor
-// base. The run is sorted. No entry is earlier than the last popped one. The entries of a bucket
-// are before those of later buckets, and in order of arrival.
+// Invariants: The times in the run and in `late` are before `limit`. The times in buckets are at or
+// after both `limit` and `base`. The run is sorted. No entry is earlier than the last popped entry.
+// The entries of a bucket are earlier than the entries of later buckets, and are stored in the
+// order of their arrival.
 #pragma once
 
 #include <array>
@@ -57,16 +69,17 @@ class EventQueue {
   EventQueue& operator=(const EventQueue&) = delete;
   ~EventQueue();
 
-  // The entry must not be earlier than the last popped one.
+  // Adds an entry, which must not be earlier than the last popped entry.
   void push(const QueueEntry& entry);
 
-  // Entries that will probably be popped soon, roughly in order. For prefetching only.
+  // Returns entries that will probably be popped soon, roughly in order. Use this only for
+  // prefetching.
   [[nodiscard]] std::span<const QueueEntry> upcoming() const {
     if (late_.size() >= kLateMany || run_.empty()) return late_.entries();
     return std::span(run_).subspan(run_head_);
   }
 
-  // The time of the first entry, or kTimeMax if the queue is empty.
+  // Returns the time of the first entry, or kTimeMax if the queue is empty.
   [[nodiscard]] Time next() const { return next_; }
 
   // Removes and returns the first entry. The queue must not be empty.
@@ -75,9 +88,9 @@ class EventQueue {
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] bool empty() const { return size_ == 0; }
 
-  // Null removes the watch.
+  // Sets the observer that is told about each push and pop. Null removes the observer.
   void watch(QueueWatch* watch) { watch_ = watch; }
-  // The memory in use.
+  // Returns the number of bytes that the queue has allocated.
   [[nodiscard]] std::size_t bytes() const;
 
  private:
@@ -85,7 +98,9 @@ class EventQueue {
   static constexpr unsigned kLevels = 64 / kDigitBits;
   static constexpr unsigned kDigits = 1U << kDigitBits;
   static constexpr unsigned kChunkEntries = 64;
-  static constexpr std::size_t kLateMany = 24;  // From then on most near entries are in late_.
+  // If `late_` has at least this many entries, upcoming() assumes that most of the next entries are
+  // in `late_`.
+  static constexpr std::size_t kLateMany = 24;
 
   struct Chunk;
 
@@ -93,16 +108,17 @@ class EventQueue {
     unsigned level;
     unsigned digit;
   };
-  // A list of chunks, all full but the last.
+  // The entries of a bucket are stored in a linked list of chunks. All chunks except the last are
+  // full.
   struct Bucket {
     Chunk* head;
     Chunk* tail;
-    std::uint64_t first;   // The key of the first entry.
-    std::uint64_t differ;  // The bits in which any key differs from it.
+    std::uint64_t first;   // The smallest key in the bucket.
+    std::uint64_t differ;  // A mask of the bits in which the bucket's keys differ from each other.
     std::uint32_t count;
   };
 
-  // There must be an entry in run_ or late_.
+  // Returns the earliest entry. `run_` or `late_` must have an entry that is not popped yet.
   [[nodiscard]] const QueueEntry& first() const {
     return late_is_first() ? late_.front() : run_[run_head_];
   }
@@ -126,19 +142,26 @@ class EventQueue {
   void give_chunk(Chunk* chunk);
 
   Time next_ = kTimeMax;
-  std::uint64_t now_ = 0;  // The key of the last popped entry. See key_of().
+  // The time of the last popped entry, converted to an unsigned key by key_of().
+  std::uint64_t now_ = 0;
   std::uint64_t base_ = 0;
   std::uint64_t limit_ = UINT64_MAX;
   std::size_t size_ = 0;
   std::vector<QueueEntry> run_;
-  std::size_t run_head_ = 0;  // Entries before this index are popped.
+  std::size_t run_head_ = 0;  // The entries in `run_` before this index have been popped.
   SmallQueue late_;
-  std::size_t run_max_;   // Larger buckets are distributed.
-  bool spilled_ = false;  // True if entries went back to buckets since the run was last extended.
+  // The largest bucket that is appended to `run_`. Larger buckets are distributed to lower levels.
+  std::size_t run_max_;
+  // True if spill() has moved entries back to buckets since a bucket was last appended to `run_`.
+  bool spilled_ = false;
   std::vector<QueueEntry> scratch_;
-  std::unique_ptr<Bucket[]> buckets_;  // A bucket is initialized by its first entry. See occupied_.
-  std::array<std::array<std::uint64_t, kDigits / 64>, kLevels> occupied_{};  // A bit per bucket.
-  std::uint32_t occupied_levels_ = 0;                                        // A bit per level.
+  // All buckets of all levels. A bucket is uninitialized until it gets an entry, which `occupied_`
+  // records.
+  std::unique_ptr<Bucket[]> buckets_;
+  // One bit for each bucket, which is set if the bucket has entries.
+  std::array<std::array<std::uint64_t, kDigits / 64>, kLevels> occupied_{};
+  // One bit for each level, which is set if the level has entries.
+  std::uint32_t occupied_levels_ = 0;
   QueueWatch* watch_ = nullptr;
   Chunk* free_ = nullptr;
   std::vector<Chunk*> slabs_;

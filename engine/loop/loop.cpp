@@ -9,14 +9,16 @@ namespace meseta {
 
 namespace {
 
-// The handle of a queue entry is the slot of an alarm with this tag, or the address of a body.
+// If this bit is set in QueueEntry::handle, the other bits are the slot of an alarm. Otherwise the
+// handle is the address of an event body.
 constexpr std::uint64_t kTimerTag = std::uint64_t{1} << 63U;
 
-// The number of events between two prefetching steps for an event.
+// The number of events that are handled between two prefetch steps for the same upcoming event.
 constexpr std::size_t kPrefetchStride = 6;
-// With fewer waiting events prefetching does not help.
+// Prefetching is skipped if fewer events than this are queued, because it would not help.
 constexpr std::size_t kPrefetchMin = 64;
-// With fewer nodes it is no large simulation, and memory is not what takes the time.
+// Prefetching is skipped with fewer nodes than this. Only large simulations are limited by memory
+// latency.
 constexpr std::size_t kPrefetchNodesMin = 32;
 
 std::uint64_t to_handle(BodyHeader* node) {
@@ -175,7 +177,7 @@ void Loop::carry_out(NodeId from, std::span<const Want> wants) {
   for (const Want& want : wants) apply(from, want);
 }
 
-// Sets an alarm for an instant on the node's clock.
+// Sets an alarm. `at` is a time on the node's own clock.
 void Loop::arm(const TimerKey& key, Time at) {
   const auto queue = timers_.arm(key, clock_.global(key.node, at));
   if (queue) push_timer(key.node, *queue);

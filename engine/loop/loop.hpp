@@ -2,10 +2,11 @@
 //
 //     backend --post--> queue --> stamp, number, fold --> component --> outbox --> fold --> ports
 //
-// A process has one loop for all its components, each with a NodeId. Events are handled one after
-// another in the order (instant, number of posting). The wants of each event are carried out at
-// once, in order. Alarms are in the queue, too. The loop has the ports, but no policies, and makes
-// no decisions.
+// A process has one loop for all its components, and each component has a NodeId. Events are
+// handled one at a time, ordered by their time and then by the order in which they were posted. The
+// actions that a component requests are carried out in order, immediately after the event. Alarms
+// are in the same queue as events. The loop holds the ports, but it has no policies and makes no
+// decisions.
 #pragma once
 
 #include <algorithm>
@@ -27,10 +28,11 @@ namespace meseta {
 
 class VolumeStore;
 
-// Keeps some alarms in place of a loop.
+// An interface through which a backend can manage some alarms itself, instead of the loop.
 class AlarmTaker {
  public:
-  // Gets each Arm and Disarm. False: the loop keeps this alarm.
+  // Called for each Arm and Disarm action. Returns true if the backend has handled the action, and
+  // false if the loop must handle it.
   virtual bool take(NodeId from, const Want& want) = 0;
 
  protected:
@@ -46,17 +48,19 @@ class Loop {
 
   // Sets the ports. Must be called before the first step.
   void attach(Transport& transport, Store& store, Launcher& launcher);
-  // Only agents with AgentOptions::keeps_volumes need this port.
+  // Sets the port for persistent volumes. Only agents with AgentOptions::keeps_volumes need it.
   void attach_volumes(VolumeStore& volumes) { volumes_ = &volumes; }
 
   NodeId add(Component& component) { return dispatcher_.add(component); }
   // Removes a node whose process has ended. Its alarms and queued events are dropped.
   void remove(NodeId node);
   [[nodiscard]] bool alive(NodeId node) const { return dispatcher_.alive(node); }
-  // Pauses a node. Events that are due are handled in order after resume().
+  // Pauses a node. Events for the node that become due in the meantime are handled, in order, after
+  // resume().
   void pause(NodeId node);
   void resume(NodeId node);
-  // Call this to change a node's clock with `change`. Its alarms keep their instants on that clock.
+  // Calls `change()`, which adjusts the node's clock. The node's alarms are then rescheduled, so
+  // that they still fire at the same times on the node's own clock.
   template <class Change>
   void change_clock(NodeId node, Change change) {
     std::vector<Timers::Armed> alarms = timers_.armed(node);
@@ -66,18 +70,20 @@ class Loop {
     for (const Timers::Armed& alarm : alarms) arm(alarm.key, alarm.due);
   }
 
-  // Creates the id of a session between these two nodes.
+  // Registers a new session between these two nodes, and returns its id.
   SessionId new_session(NodeId opener, NodeId acceptor);
   [[nodiscard]] NodeId opener(SessionId session) const { return sessions_[session.value].opener; }
   [[nodiscard]] NodeId peer(SessionId session, NodeId self) const;
-  // Drops the queued messages of `session` for one of its ends. They get no event number.
+  // Stops delivering the messages of `session` to the node `side`, including messages that are
+  // already queued. Dropped messages get no event number.
   void mute(SessionId session, NodeId side);
   [[nodiscard]] bool hears(SessionId session, NodeId side) const {
     const Session& ends = sessions_[session.value];
     return ends.opener == side ? ends.opener_hears : ends.acceptor_hears;
   }
 
-  // Backends add all events with post() and deliver(). An instant in the past means now.
+  // post() queues a report for a node, and deliver() queues a message. Backends add all events in
+  // these two ways. If `at` is in the past, the event is due immediately.
   template <EventType T>
   void post(NodeId target, T report, Time at) {
     push(target, {}, dispatcher_.bodies().make(std::move(report)), at);
@@ -86,11 +92,12 @@ class Loop {
     push(target, session, std::move(message), at);
   }
 
-  // Handles the earliest event if it is due. Returns false if none is.
+  // Handles the earliest event if it is due. Returns false if no event is due.
   bool step();
 
-  // The instant of the earliest queue entry, or kTimeMax if there is none. It can be earlier than
-  // the next event, if an alarm was postponed.
+  // Returns the time of the earliest queue entry, or kTimeMax if the queue is empty. This can be
+  // earlier than the next real event, because a postponed or disarmed alarm leaves its old entry in
+  // the queue.
   [[nodiscard]] Time next() const { return queue_.next(); }
 
   void watch_queue(QueueWatch* watch) { queue_.watch(watch); }
@@ -98,10 +105,11 @@ class Loop {
   [[nodiscard]] Dispatcher& dispatcher() { return dispatcher_; }
   [[nodiscard]] const Dispatcher& dispatcher() const { return dispatcher_; }
 
-  // The number of sent messages of each kind.
+  // Returns the number of messages sent so far, indexed by event kind.
   [[nodiscard]] const std::array<std::uint64_t, kKinds>& sent() const { return sent_; }
 
-  // These are for a backend that calls some components by itself, see Dispatcher::count().
+  // These functions are for a backend that calls some components directly instead of through
+  // step(). See Dispatcher::count().
   void carry_out(NodeId from, std::span<const Want> wants);
   void leave_alarms_to(AlarmTaker& taker) { alarm_taker_ = &taker; }
   void count_sent(Kind kind, std::uint64_t messages) { sent_[kind] += messages; }
@@ -137,10 +145,13 @@ class Loop {
   Dispatcher dispatcher_;
   EventQueue queue_;
   Timers timers_;
-  std::vector<Session> sessions_{1};  // Session 0 is invalid.
+  // The sessions, indexed by id. Element 0 is unused, because the id 0 is invalid.
+  std::vector<Session> sessions_{1};
   std::vector<Paused> paused_;
   std::uint64_t posted_ = 0;
-  Time earliest_;  // The instant of the last popped entry. New entries must not be earlier.
+  // The earliest time that a new queue entry may have. It is at least the time of the last popped
+  // entry.
+  Time earliest_;
   std::array<std::uint64_t, kKinds> sent_{};
   VolumeStore* volumes_ = nullptr;
   AlarmTaker* alarm_taker_ = nullptr;

@@ -8,15 +8,17 @@
 namespace meseta {
 
 struct QueueEntry {
-  Time at;               // Before kTimeMax.
-  std::uint64_t number;  // Unique.
-  std::uint64_t handle;  // This and the next fields belong to the caller.
+  Time at;               // The time at which the entry is due. Must be before kTimeMax.
+  std::uint64_t number;  // A unique number that orders entries with the same time.
+  // This field and the next two hold the caller's data. The queue does not interpret them.
+  std::uint64_t handle;
   std::uint32_t target;
   std::uint32_t session;
 };
 static_assert(sizeof(QueueEntry) == 32);
 
-// The order of popping. These are objects, not functions, so that algorithms inline them.
+// These compare entries by the order in which they are popped. They are lambdas instead of
+// functions, so that standard algorithms inline them.
 inline constexpr auto pops_before = [](const QueueEntry& a, const QueueEntry& b) {
   return a.at != b.at ? a.at < b.at : a.number < b.number;
 };

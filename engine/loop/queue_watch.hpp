@@ -1,4 +1,5 @@
-// QueueWatch is an observer of queue operations, which can then be repeated on another queue.
+// QueueWatch observes the pushes and pops of an EventQueue, so that they can be recorded and
+// repeated on another queue.
 #pragma once
 
 #include "engine/base/time.hpp"

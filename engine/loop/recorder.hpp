@@ -14,7 +14,7 @@ class Recorder final : public Observer {
     writer_.event(what.now, what.target, what.event);
   }
 
-  // Writes the closing record with the result of the run.
+  // Writes the closing record, which has the number of events and the digest of the run.
   void end(const Dispatcher& dispatcher) {
     writer_.end({dispatcher.events(), dispatcher.digest()});
   }

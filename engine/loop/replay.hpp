@@ -1,8 +1,8 @@
-// Replay is a second run of the events in a history, which must end with the same digest.
+// Replay runs the events of a history again, and checks that they produce the same digest.
 //
-// It uses new components and no backend. The first event of each node is Boot, which tells the
-// factory which component to create. The requested actions are not carried out, but only folded
-// into the digest.
+// A replay uses new components and no backend. The first event of each node is Boot, which tells
+// the factory which component to create. The actions that components request are added to the
+// digest, but are not carried out.
 #pragma once
 
 #include <cstdint>
@@ -24,24 +24,28 @@ class ComponentFactory {
   ComponentFactory& operator=(const ComponentFactory&) = delete;
   virtual ~ComponentFactory() = default;
 
-  // Null if the component is unknown.
+  // Returns the component for the node that boots, or null if the configuration has no such
+  // component.
   virtual std::unique_ptr<Component> make(const Boot& boot) = 0;
 };
 
 class Replay {
  public:
-  // The head must have been read from `reader`.
+  // The caller must already have called `reader.head()`.
   Replay(HistoryReader& reader, ComponentFactory& factory) : reader_(reader), factory_(factory) {}
 
-  // Handles the next event. Returns nothing at the end and after an error (see problem()).
+  // Replays the next event and returns it. Returns no value at the end of the history and after an
+  // error (see problem()).
   std::optional<Handled> step();
 
   [[nodiscard]] const Dispatcher& dispatcher() const { return dispatcher_; }
 
-  // The error in the history, or empty. A torn tail is an error, too.
+  // Returns a description of the error in the history, or an empty string if there is none. A file
+  // that ends before its closing record also counts as an error.
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
-  // Whether the closing record was read and has the same digest.
+  // Returns true if the replay has reached the closing record without an error, and that record has
+  // the same number of events and the same digest as the replay.
   [[nodiscard]] bool agrees() const;
 
  private:

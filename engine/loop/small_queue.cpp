@@ -6,9 +6,11 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kInOrderMax = 128;  // With more entries it becomes a heap.
-constexpr std::size_t kHeapMin = 64;      // With fewer entries a heap is sorted again.
-constexpr std::size_t kPoppedMax = 128;   // Limits the memory, so that it stays in the cache.
+constexpr std::size_t kInOrderMax = 128;  // With more entries than this, the queue becomes a heap.
+constexpr std::size_t kHeapMin = 64;      // A heap that shrinks to this size is sorted again.
+// Popped entries are erased when there are this many, so that the vector stays small enough for the
+// CPU cache.
+constexpr std::size_t kPoppedMax = 128;
 
 }  // namespace
 
@@ -27,7 +29,8 @@ void SmallQueue::drop_popped() {
   head_ = 0;
 }
 
-// New entries usually belong near one of the ends, so the place is searched from both.
+// A new entry usually belongs near one of the two ends, so the search for its position starts at
+// the nearer end.
 void SmallQueue::insert_in_order(const QueueEntry& entry) {
   if (head_ >= kPoppedMax) drop_popped();
   if (head_ > 0 && pops_before(entry, entries_[(head_ + entries_.size()) / 2])) {

@@ -1,8 +1,9 @@
 // SmallQueue is a priority queue that is fastest with about a hundred entries.
 //
-// Few entries are kept sorted, so that the next ones can be prefetched. A new entry moves those
-// before or after it, whichever are fewer. With more entries the queue becomes a heap, which a
-// sorted array already is, until few are left.
+// While the queue is small, its entries are kept sorted, so that the caller can prefetch for the
+// next entries. A new entry shifts either the entries before it or the entries after it, whichever
+// are fewer. When the queue grows larger, it is used as a binary heap, which needs no conversion
+// because a sorted array is a valid heap. It is sorted again when few entries are left.
 #pragma once
 
 #include <cstddef>
@@ -17,11 +18,12 @@ class SmallQueue {
  public:
   void push(const QueueEntry& entry);
 
-  // The queue must not be empty.
+  // Returns the earliest entry. The queue must not be empty.
   [[nodiscard]] const QueueEntry& front() const { return entries_[head_]; }
   void pop();
 
-  // All entries. The first is in front. The rest is sorted if there are few.
+  // Returns all entries, with the earliest one first. The other entries are sorted only while the
+  // queue is small.
   [[nodiscard]] std::span<const QueueEntry> entries() const {
     return std::span(entries_).subspan(head_);
   }
@@ -35,8 +37,11 @@ class SmallQueue {
   void insert_in_order(const QueueEntry& entry);
   void drop_popped();
 
-  std::vector<QueueEntry> entries_;  // Cleared when all entries are popped.
-  std::size_t head_ = 0;             // Entries before this index are popped. 0 in a heap.
+  // The entries, including popped entries before `head_`. The vector is cleared when all entries
+  // have been popped.
+  std::vector<QueueEntry> entries_;
+  // The entries before this index have been popped. Always 0 while `is_heap_` is true.
+  std::size_t head_ = 0;
   bool is_heap_ = false;
 };
 

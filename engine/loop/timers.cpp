@@ -95,7 +95,8 @@ void Timers::drop(NodeId node) {
     const Slot slot = first_of_node_[node.value];
     if (timers_[slot].due != kTimeMax) --armed_;
     timers_[slot].due = kTimeMax;
-    timers_[slot].queued = kTimeMax;  // Its queue entry, if there is one, is stale now.
+    // This makes pop() ignore any entry that is still in the queue.
+    timers_[slot].queued = kTimeMax;
     retire(slot);
   }
 }

@@ -1,9 +1,9 @@
 // Timers is the table of the alarms of all nodes, one for each (node, kind, owner).
 //
-// Postponing an alarm writes one word. Its queue entry stays, and when that is popped too early,
-// the alarm is queued again for the true instant. Disarming writes one word, too. So an alarm that
-// is postponed a thousand times takes one or two queue entries, and a component never gets a stale
-// alarm.
+// Postponing an alarm only updates its due time. The alarm's old entry stays in the event queue.
+// When that entry is popped too early, the alarm is queued again for its real time. Disarming also
+// only updates the due time. So an alarm that is postponed a thousand times needs only one or two
+// queue entries, and a component never gets a stale alarm.
 //
 //     arm(10)  -> queued at 10            due = 10
 //     arm(15)  -> nothing                 due = 15
@@ -33,8 +33,8 @@ class Timers {
  public:
   using Slot = std::uint32_t;
 
-  // The entry to queue after arm(): slot, generation and instant. Absent if an entry that is early
-  // enough is in the queue.
+  // An entry that the caller must add to the event queue for an alarm. arm() returns no such entry
+  // if the queue already has one for the alarm that is early enough.
   struct Queue {
     Slot slot;
     std::uint32_t generation;
@@ -44,11 +44,13 @@ class Timers {
   std::optional<Queue> arm(const TimerKey& key, Time at);
   void disarm(const TimerKey& key);
 
-  // The result of a popped entry at its instant `at`.
+  // The result of pop(), which says what to do after an alarm's entry was popped from the event
+  // queue.
   struct Popped {
-    bool fires = false;          // The alarm `key` fires now.
-    TimerKey key;                //
-    std::optional<Queue> again;  // The entry was early. Queue this one.
+    bool fires = false;  // True if the alarm `key` is due and must fire.
+    TimerKey key;        // The alarm that fires. Set only if `fires` is true.
+    // If the entry was popped before the alarm is due, the new entry that the caller must queue.
+    std::optional<Queue> again;
   };
   Popped pop(Slot slot, std::uint32_t generation, Time at);
 
@@ -56,13 +58,13 @@ class Timers {
     TimerKey key;
     Time due;
   };
-  // The alarms of a node, unsorted.
+  // Returns the armed alarms of a node, in no particular order.
   [[nodiscard]] std::vector<Armed> armed(NodeId node) const;
 
-  // Removes the alarms of a removed node.
+  // Removes all alarms of a node that has been removed from the loop.
   void drop(NodeId node);
 
-  // The number of armed alarms.
+  // Returns the number of armed alarms.
   [[nodiscard]] std::size_t armed() const { return armed_; }
 
  private:
@@ -77,10 +79,14 @@ class Timers {
   };
   struct Timer {
     TimerKey key;
-    Time due = kTimeMax;           // kTimeMax if it is not armed.
-    Time queued = kTimeMax;        // The instant of its valid queue entry. kTimeMax if none.
-    std::uint32_t generation = 0;  // That of the valid entry. Grows with each use of the slot.
-    Slot next = kNone;             // The list of the node's timers.
+    // The time at which the alarm must fire, or kTimeMax if the alarm is not armed.
+    Time due = kTimeMax;
+    // The time of the alarm's current queue entry, or kTimeMax if it has none.
+    Time queued = kTimeMax;
+    // Increases each time an entry is queued for this slot. A queue entry with another generation
+    // is stale.
+    std::uint32_t generation = 0;
+    Slot next = kNone;  // The next timer in the doubly linked list of the node's timers.
     Slot previous = kNone;
   };
 
