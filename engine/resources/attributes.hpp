@@ -2,8 +2,8 @@
 //
 //     rack:abc;level:10;cpus:[1-4];disks:{a, b}
 //
-// Values have the types of resources, or are plain text. Attributes are not consumed by tasks. A
-// name may occur more than once. Offer constraints then use the first.
+// A value is a scalar, ranges or a set, as for resources, or else plain text. Tasks do not consume
+// attributes. A name may occur more than once, and offer constraints then use the first occurrence.
 #pragma once
 
 #include <compare>
@@ -26,7 +26,9 @@ enum class AttributeKind : std::uint8_t { Scalar = 0, Ranges = 1, Set = 2, Text 
 struct Attribute {
   meseta::Text name;
   AttributeKind kind = AttributeKind::Text;
-  Quantity scalar;  // `kind` tells which of the next four fields is set.
+  // The value is in one of these four fields: `scalar`, `ranges`, `set` or `text`. `kind` says in
+  // which.
+  Quantity scalar;
   Ranges ranges;
   StringSet set;
   meseta::Text text;
@@ -47,12 +49,13 @@ struct Attribute {
 
 struct Attributes {
   static constexpr std::size_t kCountMax = 1024;
-  static constexpr std::size_t kSizeMax = 65'536;  // Bytes of the text form.
+  static constexpr std::size_t kSizeMax = 65'536;  // The maximum length of the text form, in bytes.
 
-  std::vector<Attribute> list;  // In the order of the input, which clients see.
+  // The attributes in the order of the input. Clients see them in this order.
+  std::vector<Attribute> list;
 
   [[nodiscard]] bool empty() const { return list.empty(); }
-  // The first attribute with this name, or null.
+  // Returns the first attribute with this name, or null if there is none.
   [[nodiscard]] const Attribute* find(std::string_view name) const;
 
   friend bool operator==(const Attributes&, const Attributes&) = default;
@@ -64,7 +67,8 @@ struct Attributes {
   }
 };
 
-// Errors begin with `column N: `, counted from 1.
+// Parses attributes such as `rack:abc;level:10`. An error message begins with `column N: `, where
+// the first column is 1.
 [[nodiscard]] Result<Attributes> parse_attributes(std::string_view text);
 
 [[nodiscard]] std::string to_string(const Attribute& attribute);

@@ -6,7 +6,8 @@ namespace meseta {
 
 namespace {
 
-// Most resources are bare, and copying them is cheap.
+// Returns true if the resources have no reservations and no volumes. This is true of most
+// resources, and callers can then return a cheap copy.
 bool is_bare(const Resources& resources) {
   if (resources.simple()) return true;
   bool bare = true;
@@ -47,7 +48,7 @@ Resources as_given(const Resources& resources) {
   resources.for_each([&](const Resource& entry) {
     Resource given = without_volume(entry);
     if (given.reserved()) {
-      // Only the first of a stack can be static.
+      // Only the first reservation of a stack can be static.
       const Reservation& first = given.reservations->front();
       const bool is_static = first.type == ReservationType::Static;
       given.reservations = is_static ? make_ref(ReservationStack{first}) : Ref<ReservationStack>{};

@@ -1,17 +1,21 @@
 // Capabilities is the set of special resources that a framework can handle.
 //
-// Without a capability the framework is not offered such resources. The names in the v1 API are
-// REVOCABLE_RESOURCES, SHARED_RESOURCES, GPU_RESOURCES, RESERVATION_REFINEMENT, REGION_AWARE.
+// A framework that lacks a capability is not offered the corresponding resources. In the v1 API the
+// capabilities are named REVOCABLE_RESOURCES, SHARED_RESOURCES, GPU_RESOURCES,
+// RESERVATION_REFINEMENT and REGION_AWARE.
 #pragma once
 
 namespace meseta {
 
 struct Capabilities {
-  bool revocable_resources = false;     // Resources that can be taken back from running tasks.
-  bool shared_resources = false;        // Volumes that several tasks use at the same time.
-  bool gpu_resources = false;           // Agents with GPUs.
-  bool reservation_refinement = false;  // Refined reservations.
-  bool region_aware = false;            // Agents in another region than the master.
+  // The framework accepts resources that can be taken back from running tasks.
+  bool revocable_resources = false;
+  // The framework accepts volumes that several tasks use at the same time.
+  bool shared_resources = false;
+  bool gpu_resources = false;  // The framework accepts agents that have GPUs.
+  // The framework accepts reservations that refine another reservation.
+  bool reservation_refinement = false;
+  bool region_aware = false;  // The framework accepts agents outside the master's region.
 
   [[nodiscard]] bool empty() const { return *this == Capabilities{}; }
 

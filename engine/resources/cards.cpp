@@ -15,7 +15,8 @@ namespace {
 constexpr std::uint32_t kInPlace = 8;
 constexpr std::uint32_t kLaneMax = 0xffff;
 
-// The eight lanes in an order that is the same for all pairs of words.
+// The amounts of cards 0 to 7 as an array. Their order in the array depends on the CPU's byte
+// order, which does not matter for element-wise operations.
 using Lanes = std::array<std::uint16_t, kInPlace>;
 
 Lanes lanes(std::uint64_t low, std::uint64_t high) {
@@ -77,7 +78,8 @@ void Cards::set_more(More more) {
 }
 
 Quantity Cards::total() const {
-  // Adds neighbours into 32-bit lanes, and then these.
+  // Sums the four 16-bit amounts in a word: first each pair of neighbors into 32 bits, and then the
+  // two pairs.
   const auto fold = [](std::uint64_t word) {
     constexpr std::uint64_t kEven = 0x0000'ffff'0000'ffffU;
     const std::uint64_t pairs = (word & kEven) + ((word >> 16U) & kEven);

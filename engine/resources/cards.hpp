@@ -1,14 +1,16 @@
 // Cards is a set of GPU cards with the amount of each, in thousandths of a card.
 //
-// The scalar `gpus` is the sum, the cards tell which ones. Each card of an agent has 1000. A task
-// takes one or more cards, whole or in part. An offer has the free part of each card:
+// The scalar resource `gpus` gives only the total amount, and Cards says on which cards that amount
+// is. Each card of an agent has 1000 thousandths. A task takes one or more cards, whole or in part.
+// An offer has the free part of each card:
 //
 //     agent   0:1000 1:1000 2:1000          gpus:3
 //     task    0:1000 1:250                  gpus:1.25
 //     free           1:750  2:1000          gpus:1.75
 //
-// Each agent numbers its own cards, so never add up cards of different agents. Use Quantities for
-// that. Cards 0 to 7 are stored in the object, others in a list.
+// Each agent numbers its own cards, so never add up the Cards of different agents. Use Quantities
+// for sums over agents. Cards 0 to 7 are stored inside the object, and further cards in a separate
+// list.
 #pragma once
 
 #include <compare>
@@ -26,29 +28,32 @@ namespace meseta {
 
 class Cards {
  public:
-  static constexpr std::uint32_t kCountMax = 1024;  // The most cards of one agent.
-  static constexpr std::uint32_t kMilliMax = 1000;  // A whole card.
+  static constexpr std::uint32_t kCountMax = 1024;  // The maximum number of cards on one agent.
+  static constexpr std::uint32_t kMilliMax = 1000;  // The amount of one whole card.
 
   Cards() = default;
 
-  // Cards 0 to count - 1, each whole. CHECKs count <= kCountMax.
+  // Returns the whole cards with the numbers 0 to count - 1. CHECKs that count <= kCountMax.
   static Cards whole(std::uint32_t count);
 
-  // The thousandths of a card. 0 for unknown cards.
+  // Returns the amount of this card in thousandths, or 0 if the set does not have the card.
   [[nodiscard]] std::uint32_t get(std::uint32_t card) const;
-  // CHECKs card < kCountMax and milli <= kMilliMax.
+  // Sets the amount of a card. CHECKs that card < kCountMax and milli <= kMilliMax.
   void set(std::uint32_t card, std::uint32_t milli);
 
-  // The same for external input. Refuses a card out of range, a card that is already set, and
-  // amounts other than 1 to 1000.
+  // Sets the amount of a card from external input. Returns an error if the card's number is out of
+  // range, if the card is already set, or if the amount is not from 1 to 1000.
   [[nodiscard]] Result<void> take_named(std::uint64_t card, std::uint64_t milli);
 
   [[nodiscard]] bool empty() const { return low_ == 0 && high_ == 0 && !more_; }
   [[nodiscard]] Quantity total() const;
-  [[nodiscard]] std::uint32_t count() const;  // The number of cards with more than 0.
-  [[nodiscard]] std::uint32_t end() const;    // The last such card plus 1, or 0 if empty.
+  // Returns the number of cards whose amount is more than 0.
+  [[nodiscard]] std::uint32_t count() const;
+  // Returns the highest card number in the set plus 1, or 0 if the set is empty.
+  [[nodiscard]] std::uint32_t end() const;
 
-  // These work on each card. Sums saturate at 65535 thousandths, differences at 0.
+  // These functions add, subtract and compare card by card. A sum stops at 65535 thousandths, and a
+  // difference at 0.
   void add(const Cards& other) {
     if (other.empty()) return;
     if (empty()) {
@@ -64,19 +69,22 @@ class Cards {
     return other.empty() || *this == other || contains_some(other);
   }
 
-  // At most `amount` of these cards, from the lowest number up. The last can be a part of a card.
+  // Returns a subset with a total of at most `amount`, taken from the lowest card numbers first.
+  // The last card may be taken in part.
   [[nodiscard]] Cards first(Quantity amount) const;
 
-  // Chooses cards for a task that wants `amount` without naming cards: whole free cards, and for
-  // the rest the most used card with enough room, so that other cards stay whole. Ties go to the
-  // lowest number. Refused if there are not enough.
+  // Chooses from these free cards for a task that wants `amount` without naming cards. The task
+  // gets whole free cards for the whole part of `amount`. The remaining fraction comes from the
+  // fullest card that still has enough free, so that other cards stay whole. A tie goes to the
+  // lowest card number. Returns an error if not enough cards are free.
   [[nodiscard]] Result<Cards> pick(Quantity amount) const;
 
-  // `milli` thousandths of each of `count` cards: those with the least that is enough, then those
-  // with the lowest number. No value if there are not enough cards.
+  // Chooses `count` cards and returns `milli` thousandths of each. It prefers the cards with the
+  // smallest amount that is still enough, and then the lowest numbers. Returns no value if fewer
+  // than `count` cards have enough.
   [[nodiscard]] std::optional<Cards> tightest(std::uint32_t count, std::uint32_t milli) const;
 
-  // Refuses a card with more than 1000 thousandths.
+  // Returns an error if a card has more than 1000 thousandths.
   [[nodiscard]] Result<void> validate() const;
 
   friend bool operator==(const Cards& a, const Cards& b) {
@@ -100,19 +108,21 @@ class Cards {
   void put(std::uint32_t card, std::uint32_t milli);
   void set_more(More more);
 
-  // Four cards with 16 bits each. Card 0 (or 4) has the lowest bits.
+  // `low_` holds the amounts of cards 0 to 3, and `high_` those of cards 4 to 7. Each card takes 16
+  // bits, and the lowest card number is in the lowest bits.
   std::uint64_t low_ = 0;
   std::uint64_t high_ = 0;
 
-  // The cards from 8 on, without trailing zeros. Null if there are none.
+  // The amounts of the cards from number 8 on, without trailing zeros. Null if there are none.
   Ref<More> more_;
 };
 
-// Text such as `{0:1000, 1:250}`, or `{}` for none.
+// Formats the cards as text, such as `{0:1000, 1:250}`, or `{}` for an empty set.
 [[nodiscard]] std::string to_string(const Cards& cards);
 
-// Reads this form. Refuses a card that is listed twice, numbers out of range, and 0 thousandths.
-// Errors begin with `column N: `, counted from 1.
+// Parses cards such as `{0:1000, 1:250}`. Returns an error for a card that is listed twice, a
+// number that is out of range, or an amount of 0. An error message begins with `column N: `, where
+// the first column is 1.
 [[nodiscard]] Result<Cards> parse_cards(std::string_view text);
 
 }  // namespace meseta

@@ -1,8 +1,9 @@
-// Compact JSON is JSON without blanks, put together from values that are JSON already.
+// These functions build JSON without whitespace from values that are already JSON.
 //
 //     json_object({{"force", "true"}, {"roles", json_array(names, json_quoted)}})
 //
-// Each level copies its values. JsonWriter writes large documents without that.
+// Each level of nesting copies its values. For large documents use JsonWriter, which avoids these
+// copies.
 #pragma once
 
 #include <initializer_list>
@@ -29,7 +30,8 @@ template <class Items = std::initializer_list<std::string_view>, class ToJson = 
   return json;
 }
 
-// `members` are pairs of a name and a value.
+// Returns a JSON object. `members` is a range of (name, value) pairs, and `to_json` converts each
+// value to JSON.
 template <class Members = std::initializer_list<std::pair<std::string_view, std::string_view>>,
           class ToJson = AlreadyJson>
 [[nodiscard]] std::string json_object(const Members& members, ToJson to_json = {}) {

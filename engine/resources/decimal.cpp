@@ -7,7 +7,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::int64_t kExponentMax = 9999;  // Larger exponents count as this.
+constexpr std::int64_t kExponentMax = 9999;  // Larger exponents are clamped to this value.
 
 std::optional<std::int64_t> read_exponent(std::string_view text) {
   const bool negative = text.starts_with('-');

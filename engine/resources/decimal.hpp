@@ -8,14 +8,16 @@
 
 namespace meseta {
 
-// The number 0.<digits> * 10^point. The digits have no leading zeros. Zero has no digits.
+// Represents the number 0.<digits> * 10^point. `digits` has no leading zeros, and is empty for the
+// number zero.
 struct Decimal {
   std::string digits;
   std::int64_t point = 0;
 };
 
-// Reads the whole text, which must have no sign. Returns nullopt if it is not a number. Exponents
-// above 9999 count as 9999, as no caller accepts such numbers.
+// Parses the whole text as a decimal number without a sign. Returns no value if the text is not
+// such a number. An exponent above 9999 is treated as 9999, because no caller accepts numbers that
+// large.
 [[nodiscard]] std::optional<Decimal> read_decimal(std::string_view text);
 
 }  // namespace meseta

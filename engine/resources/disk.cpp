@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kVolumeIdMax = 255;  // Bytes: a file name.
+constexpr std::size_t kVolumeIdMax = 255;  // The maximum length of a file name, in bytes.
 
 bool is_file_name(std::string_view id) {
   return id.size() <= kVolumeIdMax && id != "." && id != ".." &&

@@ -1,4 +1,5 @@
-// Disk is the source of a `disk` resource and the persistent volume on it, if there is one.
+// Disk describes the source of a `disk` resource, and the persistent volume on that resource if
+// there is one.
 //
 // A disk resource without a Disk is a part of the agent's root disk. The root disk and Path disks
 // can be divided. Mount and Block disks, Raw disks with an id, and persistent volumes can only be
@@ -19,13 +20,15 @@ enum class DiskSource : std::uint8_t { Root = 0, Path = 1, Mount = 2, Block = 3,
 
 struct Disk {
   DiskSource source = DiskSource::Root;
-  Text root;       // The mount point of Path and Mount disks. May be empty.
-  Text source_id;  // Set by a resource provider.
+  Text root;       // The path at which a Path or Mount disk is found on the agent. May be empty.
+  Text source_id;  // The id that a resource provider has given the disk.
   Text profile;
   Text vendor;
   std::vector<Label> metadata;
 
-  Text persistence_id;         // Set for persistent volumes. Unique for each role and agent.
+  // The id of the persistent volume, which is unique for each role on an agent. Empty if the disk
+  // is not a persistent volume.
+  Text persistence_id;
   Text persistence_principal;  // The principal that created the volume.
   Text container_path;         // The path of the volume in the task's container.
 
@@ -53,7 +56,8 @@ struct Disk {
   }
 };
 
-// Refuses a persistence id that is not a file name, and a volume without id or container path.
+// Returns an error if the disk is invalid, for example if its persistence id is not a valid file
+// name, or if a volume lacks its id or its container path.
 [[nodiscard]] Result<void> validate_disk(const Disk& disk);
 
 }  // namespace meseta

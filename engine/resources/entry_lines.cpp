@@ -8,7 +8,7 @@ namespace meseta {
 
 std::string lines_as_entries(std::string_view text) {
   std::string entries(text);
-  char before = '\0';  // The last character that is no blank.
+  char before = '\0';  // The most recent character that is not whitespace.
   for (std::size_t i = 0; i < entries.size(); ++i) {
     char& c = entries[i];
     if (before == ':' && (c == '[' || c == '{')) {

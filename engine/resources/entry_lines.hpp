@@ -1,7 +1,8 @@
-// lines_as_entries() is a list of entries, such as `cpus:4;mem:1024`, with a `;` in place of each
-// line feed. People write one entry a line in files.
+// lines_as_entries() converts a list with one entry on each line, as people write it in files, to
+// the form `cpus:4;mem:1024`. It replaces each line feed by a `;`.
 //
-// Line feeds inside of ranges and sets stay, and so does the column of each byte.
+// Line feeds inside ranges and sets are kept. Each byte keeps its position, so columns in error
+// messages stay correct.
 #pragma once
 
 #include <string>

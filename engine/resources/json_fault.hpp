@@ -1,4 +1,5 @@
-// A JsonFault is why parse_json() refuses a text, in parts that a caller can decide by.
+// JsonFault describes why parse_json() rejects a text. It has separate fields, so that a caller can
+// act on the kind of error without parsing the message.
 #pragma once
 
 #include <cstddef>
@@ -12,20 +13,20 @@ namespace meseta {
 struct JsonFault {
   enum class Kind : std::uint8_t {
     Syntax,
-    Word,           // A value is no JSON. The message quotes it.
-    RepeatedField,  // The message quotes the name of the field.
+    Word,           // A value is not valid JSON. The message quotes that value.
+    RepeatedField,  // An object has the same field twice. The message quotes the field's name.
     Limit,          // The text is too long, or is nested too deeply.
   };
 
   Kind kind = Kind::Syntax;
   std::size_t column = 1;
-  std::string what;  // The message without its column.
+  std::string what;  // The error message without the `column N: ` prefix.
 
   // Returns the beginning of the message, such as `column 7: `.
   [[nodiscard]] std::string place() const { return "column " + std::to_string(column) + ": "; }
 };
 
-// Returns nothing if parse_json() accepts the text.
+// Returns why parse_json() rejects the text, or no value if parse_json() accepts it.
 [[nodiscard]] std::optional<JsonFault> find_json_fault(std::string_view text);
 
 }  // namespace meseta

@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-// A JSON object with optional members.
+// Builds a JSON object member by member. add_text() skips a member whose text is empty.
 class JsonObject {
  public:
   void add(std::string_view key, const std::string& json) {
@@ -35,7 +35,7 @@ std::string json_of(const std::vector<Label>& labels) {
   return json_object({{"labels", json_array(labels, label_json)}});
 }
 
-// The fields of a reservation other than type and role.
+// Adds the reservation's principal and labels to `json`.
 void add_origin(JsonObject& json, const Reservation& reservation) {
   json.add_text("principal", reservation.principal);
   if (!reservation.labels.empty()) json.add("labels", json_of(reservation.labels));
@@ -150,7 +150,8 @@ std::string to_json(const Resources& resources, ReservationForm form) {
   std::string text = "[";
   resources.for_each([&](const Resource& resource) {
     const std::string json = json_of(resource, form);
-    // Mesos has no count of uses, so the resource is repeated.
+    // The Mesos format has no field for the use count of a shared volume, so the resource is
+    // written once for each use.
     for (std::uint32_t use = 0; use < resource.uses; ++use) {
       if (text.size() > 1) text += ",";
       text += json;

@@ -1,10 +1,11 @@
-// to_json() is the function that writes resources as JSON, with the field names of Mesos.
+// to_json() writes resources as JSON, with the same field names as Mesos.
 //
 //     [{"name":"cpus","type":"SCALAR","scalar":{"value":4}},
 //      {"name":"ports","type":"RANGES","ranges":{"range":[{"begin":31000,"end":32000}]},
 //       "reservations":[{"type":"STATIC","role":"eng"}]}]
 //
-// This form is complete. One field is not in Mesos: `"cards":[{"card":0,"milli":1000}]`.
+// The JSON form can express every property of a resource. It has one field that Mesos does not
+// have: `"cards":[{"card":0,"milli":1000}]`.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +17,18 @@
 
 namespace meseta {
 
-// Mesos has two forms of reservations: the stack, and in addition, in its HTTP endpoints, the
-// fields `role` and `reservation` if they can express the stack.
+// Selects how reservations are written. Stack writes only the field `reservations`. Endpoint
+// follows the HTTP endpoints of Mesos, which also write the older fields `role` and `reservation`
+// if the resource has at most one reservation.
 enum class ReservationForm : std::uint8_t { Stack, Endpoint };
 
 [[nodiscard]] std::string to_json(const Resources& resources,
                                   ReservationForm form = ReservationForm::Stack);
 
-// Accepts all forms of reservations and ignores `allocation_info`. Unknown fields, values of a
-// wrong type, and resources that validate() refuses are errors.
-// Errors begin with `column N: `, where N counts bytes of `text` from 1.
+// Parses a JSON array of resources. Accepts both the current and the older form of reservations,
+// and ignores `allocation_info`. Returns an error for an unknown field, a value of the wrong type,
+// or resources that validate() rejects. An error message begins with `column N: `, where N counts
+// the bytes of `text` from 1.
 [[nodiscard]] Result<Resources> parse_resources_json(std::string_view text,
                                                      std::string_view default_role = kEverybody);
 

@@ -15,7 +15,8 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-// Reads field by field and keeps the first error. Values that are read after it are not used.
+// Reads resources from parsed JSON, and remembers the first error. After an error, the caller must
+// discard the values that were read.
 class ResourceReader {
  public:
   explicit ResourceReader(std::string_view default_role) : default_role_(default_role) {}
@@ -29,7 +30,8 @@ class ResourceReader {
     if (!problem_) problem_ = TextCursor::refuse_at(json.column, what).value();
   }
 
-  // Whether the value is an object with known fields only.
+  // Returns true if the value is an object whose fields are all listed in `known`. Otherwise
+  // records an error.
   bool expect_object(const JsonValue& json, std::string_view what,
                      std::initializer_list<std::string_view> known);
   bool expect(const JsonValue& json, Kind kind, std::string_view form);
@@ -230,8 +232,9 @@ Cards ResourceReader::read_cards(const JsonValue& json) {
   return cards;
 }
 
-// Reads the stack or Mesos' older form: `role` is a static reservation, or a dynamic one if there
-// is a field `reservation`. If both forms are given, as in endpoints, they must agree.
+// Reads the reservations from the field `reservations`, or from the older form of Mesos. In the
+// older form, `role` names a static reservation, or a dynamic one if the field `reservation` is
+// present. If both forms are given, as in the output of HTTP endpoints, they must agree.
 void ResourceReader::read_reservations(const JsonValue& json, Resource& resource) {
   const JsonValue* stacked = json.find("reservations");
   const JsonValue* dynamic = json.find("reservation");

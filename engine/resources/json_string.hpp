@@ -1,4 +1,4 @@
-// A JSON string is a text in quotes, in which some bytes are escaped.
+// append_json_string() writes a text as a JSON string, with quotes and escapes.
 #pragma once
 
 #include <array>
@@ -12,15 +12,20 @@
 namespace meseta {
 
 enum class JsonEscapes : std::uint8_t {
-  Lossless,  // Bytes above 126 are kept, so files and commands can have any encoding.
-  Readable,  // A line feed is `\n`, DEL is escaped, and bytes that are not UTF-8 become U+FFFD.
+  // Bytes above 126 are copied unchanged, so that file contents and commands can have any encoding.
+  Lossless,
+  // A line feed is written as `\n`, DEL is escaped, and bytes that are not valid UTF-8 are replaced
+  // by U+FFFD.
+  Readable,
 };
 
 template <JsonEscapes Escapes>
 void append_json_string(std::string& json, std::string_view text) {
   constexpr bool kReadable = Escapes == JsonEscapes::Readable;
   constexpr std::string_view kHex = "0123456789abcdef";
-  static constexpr auto kPlain = [] {  // Faster than four comparisons for each byte.
+  // A table of the bytes that need no escaping. One lookup is faster than four comparisons for each
+  // byte.
+  static constexpr auto kPlain = [] {
     std::array<bool, 256> plain{};
     for (std::size_t c = ' '; c < (kReadable ? 0x7f : 256); ++c) plain[c] = c != '"' && c != '\\';
     return plain;
@@ -54,8 +59,8 @@ void append_json_string(std::string& json, std::string_view text) {
   json += '"';
 }
 
-// Appends a value that is JSON already, with U+FFFD for each byte that is not UTF-8. Such bytes can
-// only be inside its strings.
+// Appends `value`, which is already JSON, and replaces each byte that is not valid UTF-8 by the
+// escape for U+FFFD. This is safe because such bytes can only occur inside JSON strings.
 inline void append_json_as_utf8(std::string& json, std::string_view value) {
   std::size_t copied = 0;
   for (std::size_t i = 0;; ++i) {

@@ -18,8 +18,8 @@ namespace {
 
 using Utf16 = boost::locale::utf::utf_traits<char16_t>;
 
-// Whether `text` has the form of a JSON number: -? (0 | [1-9][0-9]*) (. [0-9]+)? ([eE] [+-]?
-// [0-9]+)?
+// Returns true if `text` has the form of a JSON number:
+//     -? (0 | [1-9][0-9]*) (. [0-9]+)? ([eE] [+-]? [0-9]+)?
 bool is_json_number(std::string_view text) {
   const auto digits = [&] {
     const std::size_t size = std::min(text.find_first_not_of("0123456789"), text.size());
@@ -156,8 +156,8 @@ class Reader {
     return value;
   }
 
-  // Whether a comma and another item follow. A comma before the end of a list, which many other
-  // languages allow, is an error.
+  // Consumes a comma if one follows, and returns whether it did. A trailing comma directly before
+  // the closing bracket `end` is an error in JSON, although many other languages allow it.
   Result<bool> another(char end) {
     cursor_.skip_blanks();
     const std::size_t comma = cursor_.column();
@@ -217,7 +217,7 @@ class Reader {
     return {};
   }
 
-  // `uXXXX`, after the backslash.
+  // Reads the `uXXXX` of a Unicode escape, after the backslash, and returns the UTF-16 code unit.
   Result<std::uint16_t> read_unit() {
     if (cursor_.peek() != 'u') return fail_here("unknown escape; expected one such as \\n");
     cursor_.step();

@@ -1,7 +1,8 @@
-// Priority is how important a task is. A task can be ended to make room for a higher one.
+// Priority says how important a task is. A task can be preempted to free resources for a task with
+// a higher priority.
 //
-// A task or a shape has its own priority, or else that of its framework, or else that of its role.
-// None counts as more than the highest priority of its role.
+// A task or a shape has its own priority if it sets one, or else its framework's priority, or else
+// its role's default priority. The result is capped at the highest priority that the role allows.
 #pragma once
 
 #include <algorithm>
@@ -17,7 +18,9 @@ using Priority = std::int32_t;
 
 inline constexpr Priority kPriorityMax = 1'000'000'000;
 inline constexpr Priority kPriorityMin = -kPriorityMax;
-inline constexpr Priority kNoPriority = INT32_MIN;  // For records without room for an optional.
+// The value that means "no priority", for records in which a std::optional would take too much
+// space.
+inline constexpr Priority kNoPriority = INT32_MIN;
 
 struct RolePriorities {
   Priority usual = 0;
@@ -33,7 +36,8 @@ struct RolePriorities {
   }
 };
 
-// A refusal begins with `field`.
+// Returns an error if the priority is outside kPriorityMin to kPriorityMax. The error message
+// begins with `field`.
 [[nodiscard]] inline Result<void> validate_priority(const char* field,
                                                     std::optional<std::int64_t> priority) {
   if (!priority || (kPriorityMin <= *priority && *priority <= kPriorityMax)) return {};

@@ -17,7 +17,8 @@ const std::vector<Quantities::Amount>& list_of(const Ref<std::vector<Quantities:
   return others ? *others : kNoAmounts;
 }
 
-// Calls `visit(name, mine, theirs)` for all names in two sorted lists. Absent amounts are 0.
+// Calls `visit(name, amount in a, amount in b)` for each name in either of the two sorted lists. An
+// absent amount is passed as 0.
 template <class Visit>
 void for_both(const std::vector<Quantities::Amount>& a, const std::vector<Quantities::Amount>& b,
               Visit&& visit) {

@@ -1,11 +1,12 @@
-// Quantities is the amount of each resource, without roles, reservations and agents.
+// Quantities holds an amount for each resource name, without any roles, reservations or agents.
 //
-// Shares, quotas and headroom are computed from quantities. Resources that are not scalars are
-// counted, for instance the number of ports. An absent name has the quantity 0, and quantities of 0
-// are not stored, so equal amounts are equal objects.
+// Shares, quotas and headroom are computed from Quantities. A resource that is not a scalar is
+// represented by its count, such as the number of ports. An absent name has the amount 0, and
+// amounts of 0 are not stored, so two objects with the same amounts compare equal.
 //
-// The amounts of known names are in an array, so copying, adding and comparing take nanoseconds and
-// allocate nothing. Other names are in a shared list, which is usually absent.
+// The amounts of the names in KnownName are in a fixed array, so copying, adding and comparing take
+// nanoseconds and allocate no memory. Other names are in a shared list, which most objects do not
+// need.
 #pragma once
 
 #include <algorithm>
@@ -50,7 +51,8 @@ class Quantities {
   [[nodiscard]] Quantity get(const ResourceName& name) const;
   void set(const ResourceName& name, Quantity quantity);
 
-  // CHECKs that the sums stay within kQuantityMax. Use addable() before.
+  // These functions add amounts, and CHECK that no sum exceeds kQuantityMax. Call addable() first
+  // if the amounts come from external input.
   void add(const ResourceName& name, Quantity quantity);
   void add(KnownName name, Quantity quantity) {
     Quantity& amount = known_[index(name)];
@@ -60,16 +62,17 @@ class Quantities {
   Quantities& operator+=(const Quantities& other);
   [[nodiscard]] bool addable(const Quantities& other) const;
 
-  // Saturates: what is not there cannot be taken.
+  // These functions subtract amounts. A result that would be negative becomes 0.
   void subtract(const ResourceName& name, Quantity quantity);
   Quantities& operator-=(const Quantities& other);
 
-  // Whether there is at least as much of everything in `other`.
+  // Returns true if this object has at least as much of each resource as `other`.
   [[nodiscard]] bool contains(const Quantities& other) const;
 
   [[nodiscard]] bool empty() const;
 
-  // Per name the smaller (larger) of the two quantities; absent counts as 0.
+  // These functions return the smaller or the larger of the two amounts for each resource. An
+  // absent resource counts as 0.
   [[nodiscard]] Quantities min(const Quantities& other) const;
   [[nodiscard]] Quantities max(const Quantities& other) const;
 
@@ -82,7 +85,7 @@ class Quantities {
   friend bool operator==(const Quantities& a, const Quantities& b) {
     return a.known_ == b.known_ && a.others_ == b.others_;
   }
-  // An arbitrary total order, the same in every run.
+  // An arbitrary total order, which is the same in every run.
   friend std::strong_ordering operator<=>(const Quantities& a, const Quantities& b);
 
   template <class Self, class V>
@@ -99,7 +102,8 @@ class Quantities {
  private:
   static constexpr std::size_t index(KnownName name) { return static_cast<std::size_t>(name); }
 
-  // Combines the lists with `combine(mine, theirs)`, where absent amounts are 0.
+  // Replaces each amount in `others_` by `combine(mine, theirs)`, where `theirs` is the amount in
+  // `other`. An absent amount is passed as 0.
   template <class Combine>
   void combine_others(const Quantities& other, Combine&& combine);
   void add_others(const Quantities& other);
@@ -108,20 +112,25 @@ class Quantities {
 
   std::array<Quantity, kKnownNames> known_{};
 
-  // The positive amounts, sorted by name. Null if there are none.
+  // The positive amounts of resources that are not in KnownName, sorted by name. Null if there are
+  // none.
   Ref<std::vector<Amount>> others_;
 };
 
-// Text such as `cpus:4;mem:1024`, sorted by name. Empty if there are none.
+// Formats the amounts as text, such as `cpus:4;mem:1024`, sorted by name. Returns an empty string
+// if there are no amounts.
 [[nodiscard]] std::string to_string(const Quantities& quantities);
 
-inline constexpr std::size_t kQuantitiesTextMax = 65'536;  // Bytes.
+// The maximum length of the text that parse_quantities() accepts, in bytes.
+inline constexpr std::size_t kQuantitiesTextMax = 65'536;
 
-// Reads this form. Errors begin with `column N: `, counted from 1.
+// Parses amounts such as `cpus:4;mem:1024`. An error message begins with `column N: `, where the
+// first column is 1.
 [[nodiscard]] Result<Quantities> parse_quantities(std::string_view text);
 
-// Sums and differences are computed in a copy and stored at once. All of them are usually read
-// next, and a processor delays a large load after small stores.
+// Sums and differences are computed in a local copy, which is then stored as a whole. Callers
+// usually read the whole array next, and a CPU stalls on a wide load that follows several narrow
+// stores.
 inline Quantities& Quantities::operator+=(const Quantities& other) {
   auto sums = known_;
   std::int64_t most = 0;
@@ -130,7 +139,8 @@ inline Quantities& Quantities::operator+=(const Quantities& other) {
     most |= sums[i].milli;
   }
   known_ = sums;
-  // Cheaper than comparing each sum. It is true if any sum may exceed the limit.
+  // `most` is the bitwise OR of all sums, so this one test catches every sum that may exceed the
+  // limit. That is cheaper than comparing each sum.
   if (most >= kQuantityMax.milli) [[unlikely]] {
     CHECK(addable({}));
   }
@@ -140,7 +150,8 @@ inline Quantities& Quantities::operator+=(const Quantities& other) {
 
 inline Quantities& Quantities::operator-=(const Quantities& other) {
   auto left = known_;
-  std::int64_t missing = 0;  // Negative if any difference is.
+  // The bitwise OR of all differences, which is negative if any difference is negative.
+  std::int64_t missing = 0;
   for (std::size_t i = 0; i < kKnownNames; ++i) {
     left[i] -= other.known_[i];
     missing |= left[i].milli;

@@ -20,7 +20,8 @@ Result<Quantity> parse_quantity(std::string_view text) {
   if (decimal->digits.empty()) return Quantity{};
 
   const Refusal too_large{quote_input(text) + " is too large; at most " + to_string(kQuantityMax)};
-  const std::int64_t whole_digits = decimal->point + 3;  // The digits of the number in thousandths.
+  // The number of digits before the decimal point once the value is multiplied by 1000.
+  const std::int64_t whole_digits = decimal->point + 3;
   if (whole_digits > 17) return tl::unexpected(too_large);
   std::int64_t milli = 0;
   for (std::int64_t i = 0; i < whole_digits; ++i) {

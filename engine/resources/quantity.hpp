@@ -1,11 +1,12 @@
 // Quantity is an amount of a scalar resource, in thousandths.
 //
-// So 0.1 + 0.2 is exactly 0.3. Text is read digit by digit and rounded to the nearest thousandth,
-// with halves away from zero, as in Mesos. There is no floating point, so shares are the same on
-// every processor.
+// With this fixed-point form, 0.1 + 0.2 is exactly 0.3. Text is parsed digit by digit and rounded
+// to the nearest thousandth, with halves rounded away from zero as in Mesos. No floating point is
+// used, so shares are the same on every processor.
 //
-// Amounts are not negative. The sum for each resource is at most kQuantityMax, so products of two
-// sums fit in 128 bits. Callers check external amounts with addable(). A larger sum fails a CHECK.
+// Amounts are not negative. The sum of each resource is at most kQuantityMax, so the product of two
+// sums fits into 128 bits. Callers must check external amounts with addable(), because a larger sum
+// fails a CHECK.
 #pragma once
 
 #include <compare>
@@ -25,7 +26,7 @@ struct Quantity {
 
   [[nodiscard]] constexpr bool is_whole() const { return milli % 1000 == 0; }
 
-  // This quantity minus `taken`, but at least 0.
+  // Returns this quantity minus `taken`, or 0 if `taken` is larger.
   [[nodiscard]] constexpr Quantity without(Quantity taken) const {
     return {milli > taken.milli ? milli - taken.milli : 0};
   }
@@ -44,14 +45,15 @@ struct Quantity {
 
 inline constexpr Quantity kQuantityMax{std::int64_t{1} << 52U};
 
-// Whether the sum is within kQuantityMax.
+// Returns true if the sum of `a` and `b` is at most kQuantityMax.
 constexpr bool addable(Quantity a, Quantity b) { return a + b <= kQuantityMax; }
 
-// Reads a decimal number such as `4`, `0.125` or `1e3`. Refuses signs, numbers above kQuantityMax,
-// and positive numbers that round to 0.
+// Parses a decimal number such as `4`, `0.125` or `1e3`. Returns an error for a sign, a number
+// above kQuantityMax, or a positive number that rounds to 0.
 [[nodiscard]] Result<Quantity> parse_quantity(std::string_view text);
 
-// The shortest decimal number with this value, such as `4`, `0.1` or `2.125`.
+// Formats the quantity as the shortest decimal number with this value, such as `4`, `0.1` or
+// `2.125`.
 [[nodiscard]] std::string to_string(Quantity quantity);
 
 }  // namespace meseta

@@ -11,15 +11,18 @@
 
 namespace meseta {
 
-// With nothing but the role it removes the quota of the role.
+// A config in which only `role` is set removes the quota of that role.
 struct QuotaConfig {
   Text role;
   std::vector<Quantities::Amount> guarantees;
   std::vector<Quantities::Amount> limits;
-  bool lend = false;  // Other roles can use what the role leaves of its guarantees.
-  // These hold for the roles below, too, unless they have their own.
-  std::optional<Priority> priority = {};      // Of tasks for which the framework gives none.
-  std::optional<Priority> priority_max = {};  // Absent: as above, but at least `priority`.
+  bool lend = false;  // If true, other roles can use the unused part of this role's guarantees.
+  // The default priority for tasks whose framework sets no priority. This setting and
+  // `priority_max` also apply to sub-roles that do not have their own.
+  std::optional<Priority> priority = {};
+  // The highest priority that tasks of the role can have. If absent, the nearest ancestor's maximum
+  // applies, or 0 if there is none, but at least `priority`.
+  std::optional<Priority> priority_max = {};
 
   friend bool operator==(const QuotaConfig&, const QuotaConfig&) = default;
 

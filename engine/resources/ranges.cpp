@@ -11,10 +11,12 @@ namespace meseta {
 
 namespace {
 
-// Whether a range that begins at `begin` overlaps or touches one that ends at `end`.
+// Returns true if a range that starts at `begin` overlaps or directly follows an earlier range that
+// ends at `end`.
 bool joins(std::uint64_t end, std::uint64_t begin) { return begin <= end || begin - end == 1; }
 
-// Appends a range to a canonical list. It must not begin before the last range.
+// Appends `range` to a sorted list, and merges it with the last range if the two overlap or touch.
+// `range` must not begin before the last range does.
 void append(std::vector<Range>& list, Range range) {
   if (!list.empty() && joins(list.back().end, range.begin)) {
     list.back().end = std::max(list.back().end, range.end);
@@ -65,7 +67,8 @@ void Ranges::hold(std::vector<Range> canonical) {
 std::uint64_t Ranges::count() const {
   std::uint64_t numbers = 0;
   for (const Range& range : list()) {
-    const std::uint64_t more = range.end - range.begin;  // The count of its numbers minus 1.
+    // This is one less than the range's size, so it cannot overflow.
+    const std::uint64_t more = range.end - range.begin;
     if (more >= UINT64_MAX - numbers) return UINT64_MAX;
     numbers += more + 1;
   }

@@ -3,7 +3,7 @@
 // The ranges are sorted, and overlapping or adjacent ones are merged: [2-3, 4-5] is [2-5]. add() is
 // the union, subtract() the difference, and contains() the subset test.
 //
-// The list is immutable and shared, so a copy only increases a count.
+// The list of ranges is immutable and shared, so a copy only increments a reference count.
 #pragma once
 
 #include <compare>
@@ -20,7 +20,7 @@ namespace meseta {
 
 struct Range {
   std::uint64_t begin = 0;
-  std::uint64_t end = 0;  // Inclusive. Not less than begin.
+  std::uint64_t end = 0;  // The last number in the range (inclusive). Never less than `begin`.
 
   friend constexpr auto operator<=>(const Range&, const Range&) = default;
 
@@ -33,20 +33,23 @@ struct Range {
 
 class Ranges {
  public:
-  static constexpr std::size_t kCountMax = 65'536;  // The most ranges in a text or a message.
+  // The maximum number of ranges in a text or a message.
+  static constexpr std::size_t kCountMax = 65'536;
 
   Ranges() = default;
 
-  // The ranges may overlap and have any order. CHECKs begin <= end for each. See validated().
+  // Creates the union of `ranges`, which may overlap and be in any order. CHECKs that begin <= end
+  // in each range. Use validated() for external input.
   explicit Ranges(std::vector<Range> ranges);
 
-  // For external input. Refuses more than kCountMax ranges, a range that begins after its end, and
-  // overlapping ranges.
+  // Creates Ranges from external input. Returns an error for more than kCountMax ranges, a range
+  // that begins after its end, or ranges that overlap.
   [[nodiscard]] static Result<Ranges> validated(std::vector<Range> ranges);
 
   [[nodiscard]] bool empty() const { return !list_; }
   [[nodiscard]] const std::vector<Range>& list() const;
-  [[nodiscard]] std::uint64_t count() const;  // The count of numbers, at most UINT64_MAX.
+  // Returns how many numbers the set contains, but at most UINT64_MAX.
+  [[nodiscard]] std::uint64_t count() const;
 
   void add(const Ranges& other);
   void subtract(const Ranges& other);
@@ -66,14 +69,15 @@ class Ranges {
  private:
   void hold(std::vector<Range> canonical);
 
-  Ref<std::vector<Range>> list_;  // Sorted and merged. Null if empty.
+  Ref<std::vector<Range>> list_;  // The ranges, sorted and merged. Null if the set is empty.
 };
 
-// Text such as `[1-2, 5-5]`, or `[]` for none.
+// Formats the ranges as text, such as `[1-2, 5-5]`, or `[]` for an empty set.
 [[nodiscard]] std::string to_string(const Ranges& ranges);
 
-// Reads this form. Ranges may have any order and overlap. A single number is a range, too. Blanks
-// are ignored. Errors begin with `column N: `, counted from 1.
+// Parses ranges such as `[1-2, 5]`. The ranges may overlap and be in any order, a single number
+// counts as a range, and whitespace is ignored. An error message begins with `column N: `, where
+// the first column is 1.
 [[nodiscard]] Result<Ranges> parse_ranges(std::string_view text);
 
 }  // namespace meseta

@@ -2,11 +2,13 @@
 //
 //     principal is listed, with an interval       a limit of its own, shared by its frameworks
 //     principal is listed, without an interval    no limit
-//     any other principal, and none               the aggregate default, one limit shared by all of
-//                                                 them; no limit if it has no interval
+//     any other principal, or no principal        the aggregate default, which is one limit that
+//     all
+//                                                 these share; no limit if it has no interval
 //
-// It corresponds to RateLimits in Mesos, but has the interval between two calls instead of a rate.
-// The capacity is the number of calls that can be queued. It has no effect without a limit.
+// This type corresponds to RateLimits in Mesos, but gives the interval between two calls instead of
+// a rate. A capacity is the number of calls that can wait in the queue. It has no effect without an
+// interval.
 #pragma once
 
 #include <cstdint>
@@ -21,9 +23,13 @@ namespace meseta {
 inline constexpr std::uint32_t kSoftLimitPercentDefault = 50;
 
 struct RateLimit {
-  Text principal;                         // 1 to kPrincipalBytesMax bytes. Listed only once.
-  std::optional<Duration> interval;       // From kRateIntervalMin to kRateIntervalMax.
-  std::optional<std::uint32_t> capacity;  // At most kCapacityMax. Default: kCapacityDefault.
+  // The principal's name, of 1 to kPrincipalBytesMax bytes. Each principal may be listed only once.
+  Text principal;
+  // The minimum time between two calls, from kRateIntervalMin to kRateIntervalMax. If absent, the
+  // principal has no limit.
+  std::optional<Duration> interval;
+  // The maximum number of queued calls, at most kCapacityMax. If absent, kCapacityDefault applies.
+  std::optional<std::uint32_t> capacity;
 
   friend bool operator==(const RateLimit&, const RateLimit&) = default;
   template <class Self, class V>
@@ -35,12 +41,15 @@ struct RateLimit {
 };
 
 struct RateLimits {
-  std::vector<RateLimit> limits;  // At most kRateLimitsMax.
+  // The limits of individual principals, at most kRateLimitsMax entries.
+  std::vector<RateLimit> limits;
   std::optional<Duration> aggregate_default_interval;
-  std::optional<std::uint32_t> aggregate_default_capacity;  // The same bounds and default.
+  // The maximum number of queued calls of all unlisted principals together, at most kCapacityMax.
+  // If absent, kCapacityDefault applies.
+  std::optional<std::uint32_t> aggregate_default_capacity;
 
-  // A framework is warned when this percentage of the capacity is queued, rounded up to whole
-  // calls. At most 100. 0 turns warnings off.
+  // A framework gets a warning when the queued calls reach this percentage of the capacity, rounded
+  // up to whole calls. The value is at most 100, and 0 turns the warnings off.
   std::uint32_t soft_limit_percent = kSoftLimitPercentDefault;
 
   friend bool operator==(const RateLimits&, const RateLimits&) = default;

@@ -1,8 +1,10 @@
 // Reservation is the role for which a resource is reserved, and the principal that reserved it.
 //
-// Reservations form a stack. Each one refines the previous one for a role below it: [eng, eng/web]
-// is a part of eng's resources that is reserved for eng/web. The last one is effective. Only the
-// first can be static, which means set at the agent's start. Operations add and remove the others.
+// The reservations of a resource form a stack, in which each reservation refines the previous one
+// for a sub-role. For example, [eng, eng/web] marks a part of eng's resources that is reserved for
+// eng/web. The last reservation is the one in effect. Only the first reservation can be static,
+// which means that it is set when the agent starts. All other reservations are added and removed by
+// operations.
 #pragma once
 
 #include <compare>
@@ -35,7 +37,7 @@ enum class ReservationType : std::uint8_t { Static = 1, Dynamic = 2 };
 struct Reservation {
   ReservationType type = ReservationType::Static;
   Text role;
-  Text principal;  // Empty if there is none.
+  Text principal;  // The principal that made the reservation. Empty if there is none.
   std::vector<Label> labels;
 
   friend bool operator==(const Reservation&, const Reservation&) = default;
@@ -50,13 +52,18 @@ struct Reservation {
   }
 };
 
-// The outermost reservation comes first. The stack of a resource is never empty.
+// The reservations of a resource, starting with the role that is highest in the role tree. The
+// stack of a reserved resource is never empty.
 using ReservationStack = std::vector<Reservation>;
 
-inline constexpr std::size_t kReservationsMax = 32;  // One for each level of a role.
-inline constexpr std::size_t kLabelsMax = 256;       // The most labels of one reservation.
+// The maximum size of a stack, which allows one reservation for each level of the deepest possible
+// role.
+inline constexpr std::size_t kReservationsMax = 32;
+inline constexpr std::size_t kLabelsMax = 256;  // The maximum number of labels on one reservation.
 
-// Checks the rules above, and that each role is valid and not `*`.
+// Returns an error unless the stack is valid: it is not empty and within the size limits, each role
+// is valid and not `*`, and each reservation after the first is dynamic and for a sub-role of the
+// previous role.
 [[nodiscard]] Result<void> validate_reservations(const ReservationStack& stack);
 
 }  // namespace meseta

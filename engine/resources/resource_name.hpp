@@ -1,8 +1,8 @@
 // ResourceName is the name of a resource, such as `cpus`.
 //
-// Six known names are stored as small numbers, so copying, comparing and finding them is cheap. All
-// others are texts. Names are ordered by their bytes, and the numbers of the known names have the
-// same order.
+// The six names in KnownName are stored as small numbers, so copying, comparing and looking them up
+// is cheap. All other names are stored as text. Names are ordered by their bytes, and KnownName
+// lists its names in that same order.
 #pragma once
 
 #include <array>
@@ -22,14 +22,14 @@ inline constexpr std::size_t kKnownNames = 6;
 
 class ResourceName {
  public:
-  static constexpr std::size_t kSizeMax = 128;  // Bytes.
+  static constexpr std::size_t kSizeMax = 128;  // The maximum length of a name, in bytes.
 
   ResourceName(KnownName known) : known_(static_cast<std::uint8_t>(known)) {}
 
   // CHECKs that `name` is not empty. See parse_resource_name() for external input.
   explicit ResourceName(std::string_view name);
 
-  // `cpus`, which the decoder overwrites.
+  // Creates the name `cpus`. The decoder needs a default value, which it then overwrites.
   ResourceName() = default;
 
   [[nodiscard]] bool is_known() const { return known_ < kKnownNames; }
@@ -52,12 +52,13 @@ class ResourceName {
   }
 
  private:
-  std::uint8_t known_ = 0;  // kKnownNames if the name is not a known one.
-  Text other_;              // Empty if the name is a known one.
+  std::uint8_t known_ = 0;  // The name as a KnownName, or kKnownNames for any other name.
+  Text other_;              // The text of a name that is not in KnownName. Otherwise empty.
 };
 
-// Refuses an empty name, names longer than kSizeMax, and names with bytes that have a meaning in
-// the text form: blanks, control characters and any of `:;,(){}[]`.
+// Creates a ResourceName from external input. Returns an error if the name is empty, is longer than
+// kSizeMax, or contains a byte that has a meaning in the text form of resources: whitespace, a
+// control character or any of `:;,(){}[]`.
 [[nodiscard]] Result<ResourceName> parse_resource_name(std::string_view name);
 
 }  // namespace meseta

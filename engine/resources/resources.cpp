@@ -22,10 +22,11 @@ struct IdentityLess {
   bool operator()(const Resource& a, const Resource& b) const { return a.compare_identity(b) < 0; }
 };
 
-// The entries that differ from `resource` only in their value.
+// Returns the range of entries in the sorted `list` that differ from `resource` only in their
+// value.
 template <class Entries>
 auto alike(Entries& list, const Resource& resource) {
-  if (list.size() == 1) {  // Usually the ports.
+  if (list.size() == 1) {  // A fast path for the usual list, whose only entry is the ports.
     const auto order = list.front().compare_identity(resource);
     return std::pair(list.begin() + (order < 0 ? 1 : 0), list.begin() + (order <= 0 ? 1 : 0));
   }
@@ -61,8 +62,9 @@ void add_entry(List& list, const Resource& resource) {
   list.insert(std::upper_bound(begin, end, resource), resource);
 }
 
-// The cards of an entry after the subtraction of `taken`, where `left` is the rest of its scalar.
-// A card that the entry lacks does not cost it another one, so `left` can grow again.
+// Subtracts `taken` from the cards of a `gpus` entry. `left` is the entry's amount after the
+// subtraction. If `taken` names a card that the entry does not have, no other card is removed in
+// its place, and `left` is raised to the total of the remaining cards.
 void subtract_cards(Cards& cards, const Cards& taken, Quantity& left) {
   if (cards.empty()) return;
   cards.subtract(taken);
@@ -102,7 +104,8 @@ bool contains_cards(const Cards& cards, const Cards& wanted, Quantity wanted_gpu
   return cards.contains(wanted);
 }
 
-// Whether `list` contains an entry of `other`, which can have an indivisible entry several times.
+// Returns true if `list` contains `resource`, which is an entry of `other`. If `other` has an
+// indivisible entry several times, `list` must have that entry at least as often.
 bool contains_entry(const List& list, const List& other, const Resource& resource) {
   const auto [begin, end] = alike(list, resource);
   if (resource.shared) {
@@ -197,7 +200,8 @@ void Resources::subtract_rest(const Resources& other) {
     rest_ = nullptr;
     return;
   }
-  // What is subtracted is usually a whole entry, which then need not be copied.
+  // Usually whole entries are subtracted. So build the new list without these entries, instead of
+  // copying and then erasing them.
   List list;
   auto next = other.rest().begin();
   for (const Resource& resource : rest()) {
@@ -276,7 +280,7 @@ std::strong_ordering operator<=>(const Resources& a, const Resources& b) {
 }
 
 Result<void> validate(const Resources& resources) {
-  // Most resources have no parts that can be invalid.
+  // A fast path: most collections have only plain amounts, for which only the size needs checking.
   const auto& plain = resources.plain_;
   const bool simple = !resources.rest_ && resources.cards_.empty();
   if (simple && *std::max_element(plain.begin(), plain.end()) <= kQuantityMax) return {};

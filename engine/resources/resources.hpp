@@ -1,13 +1,16 @@
-// Resources is a collection of resources on one agent: its total, an offer, or those of a task.
+// Resources is a collection of resources on one agent, such as the agent's total, an offer, or the
+// resources of a task.
 //
-// The collection is canonical: equal resources are equal objects, in whatever order they were
-// added. Entries with equal properties (see Resource) are merged, and empty ones removed. Reserved
-// and unreserved `cpus` are different entries. One never replaces the other.
+// The collection has a canonical form, so equal resources compare equal regardless of the order in
+// which they were added. Entries with equal properties (see Resource) are merged, and empty entries
+// are removed. Reserved and unreserved `cpus` are different entries, and one cannot be used in
+// place of the other.
 //
-// Most copies have only unreserved scalars and a few GPU cards. These are stored in the object, in
-// 64 bytes, and take a few nanoseconds to copy, add, subtract or compare. The rest (ports, sets,
-// reserved and revocable resources, volumes, unknown names) is in one shared list. A copy increases
-// its count, a change makes a new list.
+// Most collections have only unreserved scalars and a few GPU cards. These are stored inside the
+// object, in 64 bytes, and take a few nanoseconds to copy, add, subtract or compare. Everything
+// else (ports, sets, reserved and revocable resources, volumes and custom names) is in one shared
+// list. Copying the collection increments that list's reference count, and changing it creates a
+// new list.
 //
 // Use Quantities to sum over several agents.
 #pragma once
@@ -33,47 +36,56 @@ namespace meseta {
 
 class Resources {
  public:
-  static constexpr std::size_t kEntriesMax = 65'536;  // The most entries in a text or a message.
+  // The maximum number of entries in a text or a message.
+  static constexpr std::size_t kEntriesMax = 65'536;
   Resources() = default;
   explicit Resources(const Resource& resource) { add(resource); }
   explicit Resources(const std::vector<Resource>& entries);
 
-  // For external input. Refuses entries and collections that validate() refuses, more than
-  // kEntriesMax entries, and sums above kQuantityMax.
+  // Creates Resources from external input. Returns an error if validate() rejects an entry or the
+  // whole collection, if there are more than kEntriesMax entries, or if a sum exceeds kQuantityMax.
   [[nodiscard]] static Result<Resources> validated(const std::vector<Resource>& entries);
   [[nodiscard]] bool empty() const;
-  [[nodiscard]] bool simple() const { return !rest_; }  // All of it is stored in the object.
+  // Returns true if the collection has only plain, unreserved amounts of cpus, mem, disk and gpus.
+  [[nodiscard]] bool simple() const { return !rest_; }
   [[nodiscard]] std::size_t entries() const;
-  [[nodiscard]] std::vector<Resource> list() const;  // In canonical order.
+  [[nodiscard]] std::vector<Resource> list() const;  // Returns all entries in canonical order.
 
-  void add(const Resource& resource);  // Both CHECK that sums are at most kQuantityMax.
+  // These functions add resources, and CHECK that no sum exceeds kQuantityMax.
+  void add(const Resource& resource);
   void add(const Resources& other);
 
-  // subtract() CHECKs that `other` is contained. subtract_saturating() subtracts the contained part
-  // of it. If `other` has gpus without cards, it removes the cards with the highest numbers.
+  // subtract() CHECKs that this collection contains `other`. subtract_saturating() instead
+  // subtracts only the part of `other` that is contained. If `other` has gpus without naming cards,
+  // subtract_saturating() removes the cards with the highest numbers.
   void subtract(const Resources& other);
   void subtract_saturating(const Resources& other);
 
-  // Whether `other` can be subtracted. Indivisible entries must be equal. If these resources name
-  // cards, `other` must name its cards, too (see assign_cards).
+  // Returns true if `other` can be subtracted from these resources. An indivisible entry must match
+  // exactly. If these resources name their GPU cards, `other` must name its cards too (see
+  // assign_cards()).
   [[nodiscard]] bool contains(const Resources& other) const;
-  [[nodiscard]] bool contains(const Quantities& amounts) const;  // Compares with quantities().
+  // Returns true if quantities() has at least these amounts.
+  [[nodiscard]] bool contains(const Quantities& amounts) const;
 
-  // The sum for each name, with reserved and revocable resources. A shared volume counts once.
-  [[nodiscard]] Quantities scalars() const;     // Only scalars. Shares are computed from these.
-  [[nodiscard]] Quantities ordinary() const;    // Only unreserved, non-revocable scalars.
-  [[nodiscard]] Quantities quantities() const;  // Also ranges and sets, by their count.
+  // These functions return the sum for each resource name. A shared volume counts once.
+  // Sums all scalars, including reserved and revocable ones. Shares are computed from this.
+  [[nodiscard]] Quantities scalars() const;
+  [[nodiscard]] Quantities ordinary() const;  // Sums only the unreserved, non-revocable scalars.
+  // Sums all scalars, and also counts the elements of ranges and sets.
+  [[nodiscard]] Quantities quantities() const;
   void add_scalars_to(Quantities& sums) const;
   [[nodiscard]] Quantity total(const ResourceName& name) const;
   [[nodiscard]] Quantity cpus() const { return rest_ ? total(KnownName::Cpus) : plain_[0]; }
   [[nodiscard]] Quantity mem() const { return rest_ ? total(KnownName::Mem) : plain_[3]; }
   [[nodiscard]] Quantity disk() const { return rest_ ? total(KnownName::Disk) : plain_[1]; }
   [[nodiscard]] Quantity gpus() const { return rest_ ? total(KnownName::Gpus) : plain_[2]; }
-  [[nodiscard]] Ranges ports() const;  // All ports, reserved or not.
-  [[nodiscard]] Cards cards() const;   // All cards, reserved or not.
+  [[nodiscard]] Ranges ports() const;  // Returns all ports, whether reserved or not.
+  [[nodiscard]] Cards cards() const;   // Returns all GPU cards, whether reserved or not.
 
-  // Parts of the collection. filter() takes a predicate on a Resource. allocatable_to() returns the
-  // unreserved resources and those reserved for the role or for a role above it.
+  // These functions return a part of the collection. filter() keeps each Resource for which `keep`
+  // is true. allocatable_to() returns the unreserved resources, and the resources that are reserved
+  // for the role or for a role above it.
   template <class Keep>
   [[nodiscard]] Resources filter(Keep&& keep) const;
   [[nodiscard]] Resources unreserved() const;
@@ -86,19 +98,23 @@ class Resources {
   [[nodiscard]] Resources shared() const;
   [[nodiscard]] Resources non_shared() const;
   [[nodiscard]] Resources non_scalars() const;
-  // The same resources without reservations, with one more reservation on each stack, or without
-  // the last one. pop_reservation() CHECKs that each entry is reserved.
+  // These functions return a copy with changed reservations. to_unreserved() removes all
+  // reservations, push_reservation() adds one to each entry's stack, and pop_reservation() removes
+  // the last one from each stack. pop_reservation() CHECKs that each entry is reserved.
   [[nodiscard]] Resources to_unreserved() const;
   [[nodiscard]] Resources push_reservation(const Reservation& reservation) const;
   [[nodiscard]] Resources pop_reservation() const;
 
-  // At most this amount of one name, or of all names, where names absent in `amounts` are removed.
-  // An entry that is too large is cut, or removed if it is indivisible. Ranges and sets stay.
+  // These functions return a copy whose scalars are reduced to at most the given amounts. The
+  // second overload removes the scalars whose names are not in `amounts`. An entry that is too
+  // large is reduced, or removed if it is indivisible. Ranges and sets are kept unchanged.
   [[nodiscard]] Resources shrink_to(const ResourceName& name, Quantity amount) const;
   [[nodiscard]] Resources shrink_to(const Quantities& amounts) const;
 
-  // Adds cards to `gpus` entries without cards: the cards 0, 1, ... for an agent's total, and those
-  // that Cards::pick chooses from `from` for a task. Refused if there are not enough.
+  // These functions return a copy in which each `gpus` entry names its cards. with_whole_cards() is
+  // for an agent's total, and numbers the cards 0, 1, and so on. assign_cards() is for a task, and
+  // takes the cards that Cards::pick() chooses from `from`. They return an error if the cards
+  // cannot be assigned.
   [[nodiscard]] Result<Resources> with_whole_cards() const;
   [[nodiscard]] Result<Resources> assign_cards(const Resources& from) const;
 
@@ -112,8 +128,8 @@ class Resources {
   Resources& operator-=(const Resources& other) { return subtract(other), *this; }
   friend bool operator==(const Resources& a, const Resources& b);
   friend std::strong_ordering operator<=>(const Resources& a, const Resources& b);
-  // Refuses invalid entries, values of different kinds for one name, two volumes with the same role
-  // and id, and more than 1000 thousandths of a card.
+  // Returns an error for an invalid entry, values of different kinds under one name, two volumes
+  // with the same role and id, or more than 1000 thousandths of one card.
   friend Result<void> validate(const Resources& resources);
 
   template <class Self, class V>
@@ -132,20 +148,24 @@ class Resources {
                                           KnownName::Mem};
   static constexpr std::size_t kGpus = 2;
 
-  // The position in `plain_`, or kPlainNames.size() if the resource belongs in `rest_`.
+  // Returns the resource's index in `plain_`, or kPlainNames.size() if the resource belongs in
+  // `rest_`.
   static std::size_t plain_index(const Resource& resource);
   [[nodiscard]] Resource plain(std::size_t index) const;
   [[nodiscard]] const List& rest() const;
   void hold(List list);
-  void sum_rest(Quantities& sums) const;  // Adds its scalars.
+  void sum_rest(Quantities& sums) const;  // Adds the scalars in `rest_` to `sums`.
   void add_rest(const Resources& other);
   void subtract_rest(const Resources& other);
   [[nodiscard]] bool contains_cards_of(const Resources& other) const;
   [[nodiscard]] bool contains_rest(const Resources& other) const;
 
-  std::array<Quantity, 4> plain_{};  // Unreserved cpus, disk, gpus, mem.
-  Cards cards_;                      // The cards of the unreserved gpus.
-  Ref<List> rest_;                   // Sorted by operator<=> and merged. Null if empty.
+  // The plain, unreserved amounts of cpus, disk, gpus and mem, in this order.
+  std::array<Quantity, 4> plain_{};
+  Cards cards_;  // The cards of the unreserved gpus.
+  // All entries that do not fit into `plain_`, merged and sorted by operator<=>. Null if there are
+  // none.
+  Ref<List> rest_;
 };
 
 [[nodiscard]] Result<void> validate(const Resources& resources);
@@ -167,7 +187,8 @@ inline void Resources::add(const Resources& other) {
     plain_[i] += other.plain_[i];
     most |= plain_[i].milli;
   }
-  // A single test for all four. If it fails, one of the sums may be too large.
+  // `most` is the bitwise OR of the four sums. The sums need checking one by one only if `most`
+  // reaches the limit.
   if (most >= kQuantityMax.milli) {
     for (const Quantity& amount : plain_) CHECK(amount <= kQuantityMax);
   }
@@ -175,13 +196,15 @@ inline void Resources::add(const Resources& other) {
   if (other.rest_) add_rest(other);
 }
 
-// `other` has gpus.
+// Returns true if `cards_` contains the cards of `other`, or if neither side names cards. Called
+// only if `other` has unreserved gpus.
 inline bool Resources::contains_cards_of(const Resources& other) const {
   return other.cards_.empty() ? cards_.empty() : cards_.contains(other.cards_);
 }
 
 inline bool Resources::contains(const Resources& other) const {
-  std::int64_t missing = 0;  // Negative if any difference is.
+  // The bitwise OR of all differences, which is negative if any difference is negative.
+  std::int64_t missing = 0;
   for (std::size_t i = 0; i < plain_.size(); ++i) missing |= (plain_[i] - other.plain_[i]).milli;
   if (missing < 0) return false;
   if (other.plain_[kGpus] > Quantity{} && !contains_cards_of(other)) return false;
@@ -206,7 +229,8 @@ inline Quantities Resources::scalars() const {
   return sums;
 }
 
-// The scalars are usually enough. Then the ranges need not be counted.
+// Compare with the scalars first. That usually succeeds, and avoids counting the elements of
+// ranges.
 inline bool Resources::contains(const Quantities& amounts) const {
   return scalars().contains(amounts) || (rest_ && quantities().contains(amounts));
 }
@@ -214,7 +238,8 @@ inline bool Resources::contains(const Quantities& amounts) const {
 template <class Visit>
 void Resources::for_each(Visit&& visit) const {
   std::size_t next = 0;
-  // An unreserved scalar comes before other entries with its name.
+  // Merge `plain_` with the sorted list. A plain amount comes before all other entries with the
+  // same name.
   const auto plain_until = [&](const ResourceName* bound) {
     for (; next < plain_.size(); ++next) {
       if (bound != nullptr && *bound < kPlainNames[next]) return;

@@ -1,4 +1,5 @@
-// Functions of Resources that return parts of them or change reservations.
+// Implements the member functions of Resources that return a part of a collection or change its
+// reservations.
 
 #include <algorithm>
 #include <iterator>
@@ -13,7 +14,7 @@ namespace meseta {
 
 namespace {
 
-// The cards of the entry with which `resource` would be merged.
+// Returns the cards of the entry in `resources` that differs from `resource` only in its value.
 Cards cards_of_entry(const Resources& resources, const Resource& resource) {
   Cards cards;
   resources.for_each([&](const Resource& entry) {
@@ -24,7 +25,8 @@ Cards cards_of_entry(const Resources& resources, const Resource& resource) {
 
 using Entries = Ref<std::vector<Resource>>;
 
-// Returns the same list if all entries are kept.
+// Returns the entries for which `keep` is true. If that is all of them, returns the same shared
+// list instead of a copy.
 template <class Keep>
 Entries kept(const Entries& entries, Keep&& keep) {
   if (!entries || std::all_of(entries->begin(), entries->end(), keep)) return entries;
@@ -35,8 +37,9 @@ Entries kept(const Entries& entries, Keep&& keep) {
 
 }  // namespace
 
-// The amounts in the object are scalars that are neither reserved nor revocable nor shared. So each
-// of these functions keeps all or none of them.
+// The amounts in `plain_` are scalars that are not reserved, revocable or shared. So this function
+// and the following ones keep either all of `plain_` or none of it, and only need to filter
+// `rest_`.
 Resources Resources::unreserved() const {
   Resources part = *this;
   part.rest_ = kept(rest_, [](const Resource& resource) { return !resource.reserved(); });
@@ -135,7 +138,8 @@ Resources Resources::pop_reservation() const {
   return result;
 }
 
-// Entries with the same name are adjacent in canonical order, so one number is enough for the rest.
+// Entries with the same name are adjacent in canonical order. So one variable, `left`, is enough to
+// track how much of the current name may still be kept.
 Resources Resources::shrink_to(const Quantities& amounts) const {
   Resources result = *this;
   for (std::size_t i = 0; i < plain_.size(); ++i) {

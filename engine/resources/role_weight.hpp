@@ -1,5 +1,5 @@
-// RoleWeight is the weight of a role in the fair order. With weight 2 its fair share is twice that
-// of a sibling with weight 1.
+// RoleWeight is the weight of a role for fair sharing. The fair share of a role with weight 2 is
+// twice the share of a sibling role with weight 1.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@ inline constexpr std::int64_t kWeightMilliMax = std::int64_t{1} << 20U;
 inline constexpr std::int64_t kWeightMilliDefault = 1000;
 
 struct RoleWeight {
-  Text role;  // The full path.
+  Text role;  // The role's full path, such as `eng/web`.
   std::int64_t weight_milli = kWeightMilliDefault;
 
   friend bool operator==(const RoleWeight&, const RoleWeight&) = default;

@@ -1,7 +1,8 @@
-// SmallestOffer is the smallest offer that a framework wants in a role.
+// SmallestOffer is the minimum size of the offers that a framework wants in one role.
 //
-// It replaces the operator's setting. An offer is large enough if it contains at least one of the
-// alternatives. Without alternatives every offer is large enough, unless it is empty.
+// It replaces the minimum that the operator has set. An offer is large enough if it contains at
+// least one of the alternatives. If there are no alternatives, every offer that is not empty is
+// large enough.
 #pragma once
 
 #include <cstddef>
@@ -28,9 +29,9 @@ struct SmallestOffer {
   }
 };
 
-// Refuses a role that is not one of `roles` or listed twice, more than kAlternativesMax
-// alternatives, and an empty alternative. Refusals begin with the field:
-// `offer_filters["eng"].min_allocatable_resources[2]: …`.
+// Returns an error for a role that is not in `roles` or is listed twice, for more than
+// kAlternativesMax alternatives, and for an empty alternative. An error message begins with the
+// path of the invalid field, as in `offer_filters["eng"].min_allocatable_resources[2]: …`.
 [[nodiscard]] Result<void> validate_smallest_offers(std::span<const SmallestOffer> offers,
                                                     std::span<const Text> roles);
 

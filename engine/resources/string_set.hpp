@@ -1,7 +1,7 @@
 // StringSet is a set of strings, the value of a resource such as `rack:{a, b}`.
 //
-// It has no duplicates and ignores the order of the input. The items are immutable and shared, so a
-// copy only increases a count.
+// The set has no duplicates, and the order of the input does not matter. The list of items is
+// immutable and shared, so a copy only increments a reference count.
 #pragma once
 
 #include <compare>
@@ -18,21 +18,24 @@ namespace meseta {
 
 class StringSet {
  public:
-  static constexpr std::size_t kCountMax = 65'536;   // The most items.
-  static constexpr std::size_t kItemSizeMax = 1024;  // The longest item, in bytes.
+  static constexpr std::size_t kCountMax = 65'536;   // The maximum number of items.
+  static constexpr std::size_t kItemSizeMax = 1024;  // The maximum length of an item, in bytes.
 
   StringSet() = default;
 
-  // The items may have any order. CHECKs that validated() accepts them.
+  // Creates a set from `items`, which may be in any order. CHECKs that validated() accepts the
+  // items.
   explicit StringSet(std::vector<Text> items);
 
-  // Refuses empty, oversized and duplicate items, more than kCountMax items, and items with bytes
-  // that have a meaning in the text form: blanks, control characters and any of `,;{}`.
+  // Creates a set from external input. Returns an error for more than kCountMax items, or for an
+  // item that is empty, too long or repeated. It also rejects items with a byte that has a meaning
+  // in the text form: whitespace, a control character or any of `,;{}`.
   [[nodiscard]] static Result<StringSet> validated(std::vector<Text> items);
 
   [[nodiscard]] bool empty() const { return !items_; }
   [[nodiscard]] std::size_t size() const { return items().size(); }
-  [[nodiscard]] const std::vector<Text>& items() const;  // Sorted by their bytes.
+  // Returns the items, sorted by their bytes.
+  [[nodiscard]] const std::vector<Text>& items() const;
 
   void add(const StringSet& other);
   void subtract(const StringSet& other);
@@ -51,13 +54,15 @@ class StringSet {
  private:
   void hold(std::vector<Text> canonical);
 
-  Ref<std::vector<Text>> items_;  // Sorted, without duplicates. Null if empty.
+  // The items, sorted and without duplicates. Null if the set is empty.
+  Ref<std::vector<Text>> items_;
 };
 
-// Text such as `{a, b}`, or `{}` for none.
+// Formats the set as text, such as `{a, b}`, or `{}` for an empty set.
 [[nodiscard]] std::string to_string(const StringSet& set);
 
-// Reads this form. Blanks are ignored. Errors begin with `column N: `, counted from 1.
+// Parses a set such as `{a, b}`, ignoring whitespace. An error message begins with `column N: `,
+// where the first column is 1.
 [[nodiscard]] Result<StringSet> parse_string_set(std::string_view text);
 
 }  // namespace meseta

@@ -1,7 +1,9 @@
-// TeamTerms say which frameworks and reservations belong to a team, and how much they may have.
+// TeamTerms defines which frameworks and reservations belong to a team, and how many resources the
+// team may have.
 //
 // A framework belongs to a team if it has one of the team's principals, or if it runs one of the
-// team's namespaces. It can belong to several teams, and then the limits of all of them apply.
+// team's namespaces. A framework can belong to several teams, and then the limits of all these
+// teams apply.
 #pragma once
 
 #include <algorithm>
@@ -13,16 +15,18 @@
 
 namespace meseta {
 
-// A reservation is the volume of a service if its first label has this key.
+// A reservation holds the volume of a service if the reservation's first label has this key.
 inline constexpr const char* kServiceVolumeLabel = "meseta.volume";
 
 struct TeamTerms {
   Text name;
   std::vector<Text> principals;
   std::vector<Text> namespaces;
-  std::vector<Quantities::Amount> limits;  // A resource that is not listed has no limit.
+  // The team's limit for each resource. A resource that is not listed has no limit.
+  std::vector<Quantities::Amount> limits;
 
-  // `space` is the name of the namespace that the framework runs, or empty if it runs none.
+  // Returns true if a framework with this principal belongs to the team. `space` is the name of the
+  // namespace that the framework runs, or empty if it runs none.
   [[nodiscard]] bool has_framework(std::string_view principal, std::string_view space) const {
     return std::ranges::count(principals, principal, &Text::view) > 0 ||
            std::ranges::count(namespaces, space, &Text::view) > 0;

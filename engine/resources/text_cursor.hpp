@@ -1,6 +1,6 @@
 // TextCursor is a position in a text that is being parsed. It also creates the error messages.
 //
-// All parsers in this folder use it, so their errors have one form:
+// All parsers in this folder use TextCursor, so their error messages have the same form, as in
 // `column 6: 'x' is not a number; expected a number such as 4 or 0.125`.
 #pragma once
 
@@ -14,21 +14,25 @@
 
 namespace meseta {
 
-// Input as shown in error messages: in quotes, at most 40 bytes, with `?` for control characters.
+// Formats user input for an error message: in single quotes, shortened to at most 40 bytes, and
+// with `?` in place of control characters.
 [[nodiscard]] std::string quote_input(std::string_view text);
 
-// For a std::string, a call by this name finds std::quoted wherever a header declares that.
+// The old name of quote_input(). With a std::string argument, a call to quoted() can resolve to
+// std::quoted instead, if any included header declares that function.
 [[deprecated("use quote_input")]] [[nodiscard]] inline std::string quoted(std::string_view text) {
   return quote_input(text);
 }
 
-// The value of a text with decimal digits only. Nullopt for other texts and above 64 bits.
+// Parses a text that has only decimal digits. Returns no value for any other text, or if the number
+// does not fit into 64 bits.
 [[nodiscard]] std::optional<std::uint64_t> read_number(std::string_view digits);
 
 [[nodiscard]] constexpr bool is_blank(char c) {
   return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
-// True for space and control characters. Bytes above 127 are parts of UTF-8 and allowed.
+// Returns true for a space or a control character. Returns false for bytes above 127, because they
+// are parts of UTF-8 characters.
 [[nodiscard]] constexpr bool is_blank_or_control(char c) {
   const auto byte = static_cast<unsigned char>(c);
   return byte <= 0x20 || byte == 0x7f;
@@ -46,9 +50,10 @@ class TextCursor {
     while (!at_end() && is_blank(text_[at_])) ++at_;
   }
 
-  void step() { ++at_; }  // Must not be at the end.
+  void step() { ++at_; }  // Advances by one byte. The cursor must not be at the end.
 
-  // Skips blanks and then `c`. Returns false if another character follows.
+  // Skips whitespace. If the next character is `c`, consumes it and returns true. Otherwise returns
+  // false.
   bool take(char c) {
     skip_blanks();
     if (at_end() || text_[at_] != c) return false;
@@ -56,10 +61,12 @@ class TextCursor {
     return true;
   }
 
-  // Returns the text up to the next of the bytes in `stops` or the end, without blanks around it.
+  // Consumes the text up to, but not including, the next byte that is in `stops`, or else up to the
+  // end. Returns that text without surrounding whitespace.
   std::string_view take_until(std::string_view stops);
 
-  // An error at the present position, or at `column`.
+  // These functions create an error whose message names the cursor's current column, or the given
+  // `column`.
   [[nodiscard]] tl::unexpected<Refusal> refuse_here(const std::string& what) const {
     return refuse_at(column(), what);
   }

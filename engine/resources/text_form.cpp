@@ -38,7 +38,8 @@ Result<Resource> read_value(TextCursor& cursor, const ResourceName& name) {
   return Resource::of(name, *quantity);
 }
 
-// The role in parentheses, or the default role. `*` means unreserved.
+// Reads a role in parentheses. Returns `default_role` if no parenthesis follows. The role `*` means
+// unreserved.
 Result<std::string_view> read_role(TextCursor& cursor, std::string_view default_role) {
   if (!cursor.take('(')) return default_role;
   cursor.skip_blanks();

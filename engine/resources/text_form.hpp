@@ -1,12 +1,12 @@
-// parse_resources() is the parser of texts such as `cpus:4;ports:[31000-32000];disk(role):100`.
+// parse_resources() parses texts such as `cpus:4;ports:[31000-32000];disk(role):100`.
 //
 //     resources := entry { ";" entry }          entry := name [ "(" role ")" ] ":" value
 //     value     := number | ranges | set
 //                  such as 0.125, [1-2, 5] and {a, b}
 //
-// Blanks and empty entries are ignored. A role in parentheses is a static reservation. Use the JSON
-// form, which begins with `[`, for dynamic or refined reservations, disks, and revocable or shared
-// resources.
+// Whitespace and empty entries are ignored. A role in parentheses makes a static reservation.
+// Dynamic or refined reservations, special disks, and revocable or shared resources need the JSON
+// form, which begins with `[`.
 #pragma once
 
 #include <string>
@@ -17,15 +17,18 @@
 
 namespace meseta {
 
-inline constexpr std::size_t kResourcesTextMax = 1U << 20U;  // Bytes.
+// The maximum length of the text form, in bytes.
+inline constexpr std::size_t kResourcesTextMax = 1U << 20U;
 
-// Reads both forms. Entries without a role get `default_role`. Refuses values of different kinds
-// for one name. Errors begin with `column N: `, where N counts bytes of `text` from 1.
+// Parses resources in the text form or in the JSON form. Entries without a role get `default_role`.
+// Values of different kinds under one name are an error. An error message begins with `column N: `,
+// where N counts the bytes of `text` from 1.
 [[nodiscard]] Result<Resources> parse_resources(std::string_view text,
                                                 std::string_view default_role = kEverybody);
 
-// The entries are in canonical order. Properties that the text form lacks are printed as in Mesos:
-// `disk(reservations: [(DYNAMIC,eng,alice)])[volume:data]{REV}<SHARED>:100`.
+// These functions format resources as text, with the entries in canonical order. Properties that
+// the text form cannot express are printed as in Mesos, such as `disk(reservations:
+// [(DYNAMIC,eng,alice)])[volume:data]{REV}<SHARED>:100`.
 [[nodiscard]] std::string to_string(const Resource& resource);
 [[nodiscard]] std::string to_string(const Resources& resources);
 

@@ -1,4 +1,5 @@
-// without_cards() leaves the choice of GPU cards open again. See Resources::assign_cards().
+// without_cards() returns resources whose `gpus` keep their amount but name no cards, so that the
+// cards can be chosen again. See Resources::assign_cards().
 #pragma once
 
 #include "engine/resources/resources.hpp"

@@ -1,5 +1,5 @@
-// read_ranges() is one of the parsers of a single value. Each starts at the cursor and moves it
-// behind the value.
+// read_ranges() and the similar functions here each parse a single value. Each starts at the
+// cursor, and moves the cursor past the value.
 #pragma once
 
 #include <string>
@@ -18,7 +18,8 @@ namespace meseta {
 [[nodiscard]] Result<StringSet> read_string_set(TextCursor& cursor);
 [[nodiscard]] Result<Cards> read_cards(TextCursor& cursor);
 
-// Parses a text that has exactly one value.
+// Parses `text` with the function `read`, and returns an error if anything except whitespace
+// follows the value.
 template <class T>
 [[nodiscard]] Result<T> read_whole(std::string_view text, Result<T> (*read)(TextCursor&)) {
   TextCursor cursor(text);
@@ -29,7 +30,7 @@ template <class T>
   return value;
 }
 
-// The same refusal with a column.
+// Returns the error `refusal` with the prefix `column N: ` added to its message.
 [[nodiscard]] inline tl::unexpected<Refusal> at_column(std::size_t column, const Refusal& refusal) {
   return TextCursor::refuse_at(column, refusal.message);
 }

@@ -1,16 +1,17 @@
-// same_place() is the test whether two persistent volumes stand for the same data, whatever their
-// sizes are.
+// same_place() tests whether two persistent volumes refer to the same data, regardless of their
+// sizes.
 #pragma once
 
 #include "engine/resources/resources.hpp"
 
 namespace meseta {
 
-// They have the same role and id, or are on the same Mount disk.
+// Returns true if `a` and `b` are persistent volumes with the same role and id, or on the same
+// Mount disk.
 [[nodiscard]] bool same_place(const Resource& a, const Resource& b);
-// Whether a volume of `a` has the place of a volume of `b`.
+// Returns true if a volume in `a` and a volume in `b` refer to the same data (see same_place()).
 [[nodiscard]] bool share_a_volume(const Resources& a, const Resources& b);
-// The volumes of `all` whose places no volume of `others` has.
+// Returns the volumes in `all` that do not refer to the same data as any volume in `others`.
 [[nodiscard]] Resources volumes_apart(const Resources& all, const Resources& others);
 
 }  // namespace meseta
