@@ -7,14 +7,14 @@
 
 namespace meseta::placement {
 
-// If the property is missing, only a negated condition holds.
+// If the agent or the task does not have the property, the condition is true only if it is negated.
 struct Condition {
   enum class Kind : std::uint8_t {
     Exists,
     Equals,
     Matches,
-    In,       // `text` has the values, separated by commas.
-    Greater,  // The property and `text` are integers, as for Less.
+    In,       // The property equals one of the comma-separated values in `text`.
+    Greater,  // The property is greater than `text`. Greater and Less compare both as integers.
     Less,
   };
 
@@ -33,7 +33,8 @@ struct Condition {
   }
 };
 
-// It selects what meets all its conditions. So an empty one selects everything.
+// A list of conditions that selects the agents or tasks that meet all of them. An empty selector
+// selects everything.
 using Selector = std::vector<Condition>;
 
 [[nodiscard]] std::string to_string(const Condition& condition);

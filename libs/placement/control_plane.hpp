@@ -1,4 +1,5 @@
-// The control plane of Kubernetes is the nodes with one of a few well-known labels or taints.
+// marks_control_plane() recognizes the well-known label and taint keys that mark the control plane
+// nodes of Kubernetes.
 #pragma once
 
 #include <string_view>

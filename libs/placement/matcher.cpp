@@ -10,7 +10,9 @@ namespace meseta::placement {
 
 namespace {
 
-constexpr std::size_t kCompiledMax = 1'000;  // Then expressions of old versions are dropped.
+// The cache of compiled regular expressions is cleared when it exceeds this size, so that the
+// expressions of old versions do not accumulate.
+constexpr std::size_t kCompiledMax = 1'000;
 
 }  // namespace
 
@@ -23,7 +25,7 @@ std::optional<std::string> property_of(const AgentInfo& agent, std::string_view 
   }
   const Attribute* const attribute = agent.attributes.find(name);
   if (attribute == nullptr) return std::nullopt;
-  return meseta::to_string(*attribute).substr(name.size() + 1);  // After `name:`.
+  return meseta::to_string(*attribute).substr(name.size() + 1);  // Drop the prefix `name:`.
 }
 
 std::optional<std::int64_t> integer_of(std::string_view text) {
@@ -69,7 +71,9 @@ bool Matcher::holds_for(const Condition& condition, const std::string* value) {
   std::unique_ptr<TextMatcher>& matcher = compiled_[condition.text];
   if (!matcher) {
     auto compiled = matchers_->compile(condition.text);
-    if (!compiled) return false;  // It was stored by a program with another version of the library.
+    // The expression was checked when it was parsed, so it can only fail here if a program with
+    // another version of the regex library has stored it.
+    if (!compiled) return false;
     matcher = *std::move(compiled);
   }
   return matcher->matches(*value) != condition.negated;

@@ -1,4 +1,4 @@
-// Matcher is the test of conditions. It keeps the regular expressions that it has compiled.
+// Matcher evaluates conditions. It caches the regular expressions that it has compiled.
 #pragma once
 
 #include <map>
@@ -13,11 +13,14 @@
 
 namespace meseta::placement {
 
-// The agent's `hostname`, `domain`, `region` or `zone`, or the text of its attribute of this name.
+// Returns the agent's property with this name: its `hostname`, `domain`, `region` or `zone`, or
+// else the value of its attribute with this name, as text. Returns no value if the agent has no
+// such property.
 [[nodiscard]] std::optional<std::string> property_of(const AgentInfo& agent, std::string_view name);
 
 [[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view text);
-// The values of a condition of the kinds Equals and In.
+// Returns the values with which a condition compares: the single value of an Equals condition, or
+// the listed values of an In condition.
 [[nodiscard]] std::vector<std::string_view> values_of(const Condition& condition);
 
 class Matcher {
@@ -25,7 +28,8 @@ class Matcher {
   explicit Matcher(std::shared_ptr<TextMatchers> matchers) : matchers_(std::move(matchers)) {}
 
   [[nodiscard]] bool holds(const Condition& condition, const AgentInfo& agent);
-  // `value` is null if the property is missing.
+  // Returns true if the condition is met by a property with this value. `value` is null if the
+  // property is missing.
   [[nodiscard]] bool holds_for(const Condition& condition, const std::string* value);
 
  private:

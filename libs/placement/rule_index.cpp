@@ -80,7 +80,8 @@ void RuleIndex::count(std::uint32_t kind, std::uint32_t agent, int change) {
   }
 }
 
-// Its tasks are counted again only if a cordon can change whether they count.
+// Adds the agent to the counts of agents if `change` is 1, or removes it if `change` is -1. The
+// agent's tasks are recounted as well, but only if some spread rule ignores cordoned agents.
 void RuleIndex::count_agent(std::uint32_t agent, int change) {
   bool with_tasks = false;
   for (std::uint32_t scope = 0; scope < scopes_.size(); ++scope) {
@@ -181,7 +182,9 @@ std::optional<RuleViolation> RuleIndex::spread_violation(std::uint32_t kind,
   return std::nullopt;
 }
 
-// The first of a group whose members want each other can go anywhere.
+// If no task matches the affinity rules yet, and the new task matches them itself, it may go to any
+// place. Otherwise the first task of a group whose members require each other could never be
+// placed.
 std::optional<RuleViolation> RuleIndex::affinity_violation(std::uint32_t kind,
                                                            std::uint32_t agent) const {
   const RuleTables::Kind& of = tables_->kinds[kind];

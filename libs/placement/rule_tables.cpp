@@ -67,7 +67,8 @@ const RuleTables::Column& RuleTables::column(const std::string& name) {
     if (fresh) made.values.push_back(value);
     return number->second;
   };
-  std::vector<std::optional<std::uint32_t>> of_class;  // No value: the agent's name.
+  // The place of each class. No value means that each agent's own name is its place.
+  std::vector<std::optional<std::uint32_t>> of_class;
   for (const Layout::Class& agents : layout.classes) {
     const std::string* const label = label_of(agents.terms.labels, name);
     const auto value = label != nullptr ? *label : property_of(agents.info, name);
@@ -130,7 +131,9 @@ void RuleTables::add_tallies(std::uint32_t kind) {
   }
 }
 
-// An agent that lacks the property of one spread counts for none.
+// Returns the index of the Scope for one spread rule of the kind, and creates the scope if needed.
+// An agent that lacks the property of any of the kind's spread rules counts for none of these
+// rules.
 std::uint32_t RuleTables::scope_of(std::uint32_t kind, const SpreadRule& rule) {
   const Rules& rules = layout.kinds[kind];
   std::string key = key_of(rule.per, rule.honors_constraints, rule.honors_taints);
@@ -166,7 +169,8 @@ std::uint32_t RuleTables::tally_of(const Selector& tasks, const std::string& per
   return number->second;
 }
 
-// It tests only the kinds that have the rarest label which the selector asks for.
+// Returns the kinds whose labels match the selector. To save time, it tests only the kinds that
+// have the rarest of the labels that the selector requires.
 std::vector<std::uint32_t> RuleTables::kinds_of(const Selector& selector) {
   std::vector<const std::vector<std::uint32_t>*> rarest;
   std::size_t fewest = SIZE_MAX;
@@ -218,7 +222,8 @@ std::optional<RuleViolation> RuleTables::taint_violation(const Rules& rules,
   return std::nullopt;
 }
 
-// `any_of` is the item after the last constraint.
+// Returns the first constraint that the agent violates. A violation of `any_of` is reported with
+// the item number that follows the last constraint.
 std::optional<RuleViolation> RuleTables::constraint_violation(const Rules& rules,
                                                               std::uint32_t agent) {
   for (std::uint32_t i = 0; i < rules.constraints.size(); ++i) {

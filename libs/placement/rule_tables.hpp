@@ -1,5 +1,6 @@
-// RuleTables is what follows from a layout alone: which agents suit a kind, and which counts its
-// rules need. Equal rules of different kinds share one count.
+// RuleTables holds the data that RuleIndex derives from a Layout alone: which agents suit each kind
+// of task, and which task counters the rules need. Equal rules of different kinds share one
+// counter.
 #pragma once
 
 #include <cstdint>
@@ -19,29 +20,39 @@ inline constexpr std::uint32_t kAbsent = UINT32_MAX;
 
 class RuleTables {
  public:
-  // One property of all agents.
+  // The values that one property, such as `zone`, has on all agents.
   struct Column {
-    std::vector<std::uint32_t> places;  // By agent: an index in `values`, or kAbsent.
+    // For each agent, the index of its value in `values`, or kAbsent if the agent does not have the
+    // property.
+    std::vector<std::uint32_t> places;
     std::vector<std::string> values;
-    bool by_name = false;  // It can differ within a class.
+    // True if the value is the agent's name for some class, so that it can differ between the
+    // agents of one class.
+    bool by_name = false;
   };
-  // The agents that count for a spread.
+  // The set of agents that count for a spread rule.
   struct Scope {
     const Column* per;
     std::vector<bool> agents;
     bool with_cordoned;
   };
-  // A count of tasks by place.
+  // Describes a counter of tasks, which has one count for each value of the property `per`.
   struct Tally {
     const Column* per;
-    std::uint32_t scope = kAbsent;     // kAbsent: all agents count.
-    const Neighbours* shun = nullptr;  // If set, it counts the tasks that have this anti-affinity.
+    // The index in `scopes` of the agents whose tasks are counted. kAbsent means all agents.
+    std::uint32_t scope = kAbsent;
+    // If set, the counter counts the tasks that have this anti-affinity rule, instead of the tasks
+    // that a selector matches.
+    const Neighbours* shun = nullptr;
   };
-  // The lists have indices of tallies. The last three are parallel to the rules.
+  // The derived data for one kind of task. All lists hold indexes into `tallies`. `affinity`,
+  // `anti_affinity` and `spread` have one element for each rule in the list of the same name in
+  // Rules.
   struct Kind {
     std::uint32_t filter = 0;
     bool tolerates_cordon = false;
-    std::vector<std::uint32_t> member_of;  // Increasing.
+    // The tallies that count tasks of this kind, in increasing order.
+    std::vector<std::uint32_t> member_of;
     std::vector<std::uint32_t> shunned_by;
     std::vector<std::uint32_t> affinity;
     std::vector<std::uint32_t> anti_affinity;
@@ -69,7 +80,9 @@ class RuleTables {
  private:
   struct Filter {
     bool by_name = false;
-    std::vector<std::uint16_t> known;  // By class: an index in `answers`, plus 1.
+    // The cached result for each agent class, as an index in `answers` plus 1. 0 means that the
+    // result is not computed yet.
+    std::vector<std::uint16_t> known;
     std::vector<std::optional<RuleViolation>> answers;
   };
 
@@ -87,11 +100,14 @@ class RuleTables {
   std::map<std::string, Column> columns_;
   std::vector<Filter> filters_;
   std::map<std::pair<std::string_view, std::string_view>, std::vector<std::uint32_t>> labelled_;
-  // By the encoding of what makes them.
+  // These maps find an existing filter, scope or tally by the encoded rule fields that define it,
+  // so that equal rules share one.
   std::map<std::string, std::uint32_t> filter_numbers_;
   std::map<std::string, std::uint32_t> scope_numbers_;
   std::map<std::string, std::uint32_t> tally_numbers_;
-  std::map<std::uint32_t, std::uint32_t> shunning_;  // By the tally of the shunned tasks.
+  // Maps the tally of the tasks that an anti-affinity rule selects to the tally of the tasks that
+  // have this rule.
+  std::map<std::uint32_t, std::uint32_t> shunning_;
 };
 
 }  // namespace meseta::placement

@@ -1,8 +1,8 @@
-// Rules is where tasks of one kind may run, beyond having their resources.
+// Rules describes where the tasks of one kind may run, apart from the resources that they need.
 //
-// A place is all agents with the same value of the property `per`, such as `zone` or `hostname`.
-// Rules are tested when a task is placed. A running task stays even if they no longer hold.
-// docs/reference/placement.md describes each.
+// A "place" is the set of all agents with the same value of a rule's property `per`, such as `zone`
+// or `hostname`. Rules are tested only when a task is placed. A running task stays even if its
+// rules are violated later. docs/reference/placement.md describes each rule.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +16,13 @@
 
 namespace meseta::placement {
 
-// As the value of an agent's label, it stands for the name of each agent of the class.
+// If a label of an agent class has this value, each agent of the class gets its own name as the
+// label's value.
 inline constexpr std::string_view kOwnName = "$name";
-// A task that tolerates this taint can go to cordoned agents.
+// A task that tolerates this taint can be placed on cordoned agents.
 inline constexpr std::string_view kCordonTaint = "node.kubernetes.io/unschedulable";
-// An agent with this label stays in each plan. The value says which mark asks for that.
+// Plans never remove an agent that has this label. The label's value names the mark, such as a
+// Kubernetes annotation, that asks to keep the agent.
 inline constexpr std::string_view kKeptLabel = ".kept";
 
 struct Label {
@@ -35,8 +37,8 @@ struct Label {
   }
 };
 
-// The first two keep new tasks away, and differ in the tolerations that fit them. The last only
-// lowers the score of an agent.
+// The effect of a taint. NoSchedule and NoExecute both keep new tasks off the agent, and differ
+// only in which tolerations match them. PreferNoSchedule only lowers the agent's score.
 enum class Effect : std::uint8_t { NoSchedule, NoExecute, PreferNoSchedule };
 
 struct Taint {
@@ -53,7 +55,8 @@ struct Taint {
   }
 };
 
-// A part that is empty or missing fits each taint.
+// Allows a task on agents that have a matching taint. An empty `key`, an absent `value` or an
+// absent `effect` matches any key, value or effect.
 struct Toleration {
   std::string key;
   std::optional<std::string> value;
@@ -68,9 +71,12 @@ struct Toleration {
   }
 };
 
-// What the rules of tasks see of an agent, besides its name, attributes and domain.
+// The properties of an agent that placement rules use, in addition to the agent's name, attributes
+// and domain.
 struct AgentTerms {
-  std::vector<Label> labels;  // They hide other properties of the same name.
+  // The agent's labels. A label takes precedence over an attribute or another property with the
+  // same name.
+  std::vector<Label> labels;
   std::vector<Taint> taints;
   std::optional<std::uint32_t> tasks_max;
   bool cordoned = false;
@@ -100,10 +106,16 @@ struct Neighbours {
 struct SpreadRule {
   Selector tasks;
   std::string per;
-  std::uint32_t skew_max = 1;    // Above the emptiest place. 0: no limit.
-  std::uint32_t tasks_max = 0;   // In one place. 0: no limit.
-  std::uint32_t places_min = 1;  // With fewer places, the emptiest counts as having no task.
-  // Whether agents do not count if `constraints` and `any_of`, or taints, keep the task from them.
+  // How many more of the selected tasks a place may have than the emptiest place. 0 means no limit.
+  std::uint32_t skew_max = 1;
+  // The maximum number of the selected tasks in one place. 0 means no limit.
+  std::uint32_t tasks_max = 0;
+  // If there are fewer places than this, `skew_max` is applied as if the emptiest place had no
+  // tasks.
+  std::uint32_t places_min = 1;
+  // If `honors_constraints` is true, the rule ignores the agents that the task's `constraints` or
+  // `any_of` exclude. If `honors_taints` is true, it ignores the agents with a taint that the task
+  // does not tolerate.
   bool honors_constraints = true;
   bool honors_taints = false;
 
@@ -123,7 +135,8 @@ struct SpreadRule {
 struct HostPort {
   std::uint32_t number = 0;
   std::string protocol = "tcp";
-  std::string address;  // Empty: all.
+  // The IP address on which the task listens. Empty means all addresses of the agent.
+  std::string address;
 
   friend bool operator==(const HostPort&, const HostPort&) = default;
   template <class Self, class V>
@@ -134,7 +147,7 @@ struct HostPort {
   }
 };
 
-// A volume that only some agents reach.
+// A volume that is accessible only from the agents that match at least one selector in `any_of`.
 struct BoundVolume {
   std::vector<Selector> any_of;
 
@@ -160,7 +173,9 @@ struct PreferredAgents {
 struct PreferredNeighbours {
   Selector tasks;
   std::string per;
-  std::int64_t weight = 1;  // For each such task in the place. Negative: it prefers to be apart.
+  // The score that each selected task in the same place adds. A negative weight means that the task
+  // prefers to be away from the selected tasks.
+  std::int64_t weight = 1;
 
   friend bool operator==(const PreferredNeighbours&, const PreferredNeighbours&) = default;
   template <class Self, class V>
@@ -171,13 +186,16 @@ struct PreferredNeighbours {
   }
 };
 
-// What the scores of kube-scheduler look at. It forbids no agent, and only plans use it.
+// The preferences from which kube-scheduler computes the scores of agents. They never forbid an
+// agent, and only plans use them.
 struct Preferences {
   std::vector<PreferredAgents> agents;
   std::vector<PreferredNeighbours> neighbours;
   std::vector<SpreadRule> spread;
-  bool default_spread = false;  // Over hosts and zones, among the tasks with the same labels.
-  std::string assumed;          // Resources that count for containers without requests.
+  // If true, tasks with the same labels prefer different hosts and zones.
+  bool default_spread = false;
+  // The resources that the scores assume for containers without resource requests.
+  std::string assumed;
 
   friend bool operator==(const Preferences&, const Preferences&) = default;
   template <class Self, class V>
@@ -194,20 +212,30 @@ struct Rules {
   std::string name;
   std::vector<Label> labels;
   Selector constraints;
-  std::vector<Selector> any_of;  // Unless it is empty, one of these must select the agent too.
+  // If this list is not empty, the agent must also match at least one of these selectors.
+  std::vector<Selector> any_of;
   std::vector<Toleration> tolerations;
   std::vector<BoundVolume> volumes;
   std::vector<HostPort> host_ports;
-  std::vector<Neighbours> affinity;  // Only a task that all of these select is a neighbour.
+  // The task must share a place with another task for each of these rules. Only a task that matches
+  // the selectors of all the rules counts.
+  std::vector<Neighbours> affinity;
   std::vector<Neighbours> anti_affinity;
   std::vector<SpreadRule> spread;
-  bool every_agent = false;  // The task ends with its agent, and each new agent gets one.
-  bool preempts = true;      // If the cluster has preemption.
-  bool replaced = true;      // If not, nothing starts the task again when a drain ends it.
+  // If true, the task runs on every suitable agent, like a pod of a DaemonSet. It ends with its
+  // agent, and each new agent gets such a task.
+  bool every_agent = false;
+  // If true and the cluster has preemption, the task can preempt tasks of lower priority.
+  bool preempts = true;
+  bool replaced = true;  // If false, nothing starts the task again after a drain has ended it.
   Preferences prefers = {};
   std::string why_not_replaced = {};
-  std::string replacement = {};  // Its `cpus`, `mem` and `disk`. Empty: those of the task.
-  std::string keeps_agent = {};  // The mark for which autoscalers do not remove the task's agent.
+  // The `cpus`, `mem` and `disk` that the task needs if a plan moves it. If empty, the task needs
+  // the resources that it has.
+  std::string replacement = {};
+  // The mark, such as `karpenter.sh/do-not-disrupt`, that keeps autoscalers from removing the
+  // task's agent. Empty if there is none.
+  std::string keeps_agent = {};
 
   friend bool operator==(const Rules&, const Rules&) = default;
   template <class Self, class V>
@@ -232,7 +260,8 @@ struct Rules {
   }
 };
 
-// How many more of the selected tasks a drain may end before their replacements run.
+// A disruption budget. `away_max` is how many more of the selected tasks a drain may end before
+// their replacements run.
 struct Budget {
   std::string name;
   Selector tasks;

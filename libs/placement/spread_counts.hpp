@@ -1,4 +1,5 @@
-// SpreadCounts is the number of some tasks in each place, and whether a spread allows one more.
+// SpreadCounts counts the members (tasks or agents) in each place, such as each zone. It also
+// decides whether a spread rule allows one more task in a place.
 #pragma once
 
 #include <algorithm>
@@ -13,7 +14,7 @@ namespace meseta::placement {
 
 class SpreadCounts {
  public:
-  // `change` is 1 or -1.
+  // Adds a member to the place if `change` is 1, or removes one if `change` is -1.
   void count(std::uint32_t place, int change) {
     std::uint32_t& members = members_[place];
     CHECK(change > 0 || members > 0);
@@ -32,13 +33,13 @@ class SpreadCounts {
     const std::uint32_t* const members = members_.find(place);
     return members == nullptr ? 0 : *members;
   }
-  // The places that are not empty.
+  // Returns the number of places that have at least one member.
   [[nodiscard]] std::size_t places() const { return members_.size(); }
 
   struct Newcomer {
     std::uint32_t place = 0;
-    std::size_t places = 0;  // All, also the empty ones.
-    bool counts = true;      // It would be a member.
+    std::size_t places = 0;  // The number of all places, including the empty ones.
+    bool counts = true;      // True if the new task is itself one of the counted tasks.
   };
   [[nodiscard]] bool allows(const SpreadRule& rule, Newcomer task) const {
     const std::uint64_t then = in(task.place) + (task.counts ? 1U : 0U);
@@ -51,8 +52,10 @@ class SpreadCounts {
 
  private:
   Lookup<std::uint64_t, std::uint32_t> members_;
-  std::vector<std::uint32_t> places_with_;  // By the number of their members, from 1 on.
-  mutable std::uint32_t fewest_ = 1;        // No place with members has fewer.
+  // Element n is the number of places that have exactly n members. Element 0 is unused.
+  std::vector<std::uint32_t> places_with_;
+  // A lower bound for the number of members in any place that is not empty.
+  mutable std::uint32_t fewest_ = 1;
 };
 
 }  // namespace meseta::placement

@@ -1,4 +1,4 @@
-// The part of RuleIndex that puts a violation into words.
+// Implements the functions that describe a violated placement rule as text.
 #include <array>
 
 #include "placement/rule_tables.hpp"
