@@ -10,7 +10,8 @@ namespace meseta::convert {
 
 namespace {
 
-// By source. Volumes keep their names.
+// Returns a unique folder name for each source, keyed by the source. A named volume keeps its name,
+// and a local path gets a name that is derived from the path.
 std::map<std::string, std::string> folder_names(const std::vector<const ComposeData::Use*>& uses) {
   std::map<std::string, std::string> names;
   std::set<std::string> taken;
@@ -75,7 +76,8 @@ void ComposeData::write_unwritten(const Use& use, bool is_shared, StackDraft& st
   describe(use, to);
 }
 
-// In a project the scheduler adds the sizes up, as it knows which volume has which folder.
+// Returns the value for `data.size`. The value is empty if the master supports projects: the
+// scheduler then adds up the sizes itself, because it knows which folders are in which volume.
 std::string ComposeData::size_of(const std::vector<const Use*>& uses) const {
   if (with_project_) return "";
   for (const Use* const use : uses) {

@@ -16,7 +16,9 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kDocumentsMax = 1000;
-constexpr std::size_t kDocumentBytesMax = 64U << 20U;  // For all but the first, by bytes_of().
+// The limit on the total size of all files except the first. A file counts with its text and its
+// parsed tree (see bytes_of()).
+constexpr std::size_t kDocumentBytesMax = 64U << 20U;
 
 void move_down(YamlNode& node, std::uint32_t lines) {
   node.place.line += lines;
@@ -27,7 +29,8 @@ void move_down(YamlNode& node, std::uint32_t lines) {
   }
 }
 
-// Returns the items of a list, or the value itself if it stands for a list of one item.
+// Returns the items of `node` if it is a list, no items if it is missing or null, and otherwise
+// `node` itself as the only item.
 std::span<YamlNode> one_or_more(YamlNode* node) {
   if (node == nullptr || node->kind == YamlNode::Kind::Null) return {};
   return node->kind == YamlNode::Kind::List ? std::span(node->items) : std::span(node, 1);
@@ -38,7 +41,8 @@ std::span<YamlEntry> entries_at(YamlNode& map, const char* key) {
   return node == nullptr ? std::span<YamlEntry>() : std::span(node->entries);
 }
 
-// Returns the value itself in the short syntax, and this key of it in the long syntax.
+// Many Compose values have a short syntax (a scalar) and a long syntax (a map). Returns `node`
+// itself if it is a scalar, and otherwise its value for `key`, or null if `key` is missing.
 YamlNode* short_or_key(YamlNode& node, const char* key) {
   return node.kind == YamlNode::Kind::Scalar ? &node : node.find(key);
 }
@@ -47,7 +51,8 @@ bool is_remote(const std::string& path) {
   return path.find("://") != std::string::npos || path.starts_with("git@");
 }
 
-// Lets the relative paths of a file begin at another folder. `way` leads from there to the file's.
+// Rewrites the relative paths in a Compose file so that they are relative to another folder. `way`
+// is the path from that other folder to the folder of the file.
 void rebase_paths(YamlNode& root, const fs::path& way) {
   const auto rebased = [&](const std::string& path) {
     if (path.empty() || path.find_first_of("/~") == 0 || is_remote(path)) return path;
@@ -77,8 +82,9 @@ void rebase_paths(YamlNode& root, const fs::path& way) {
   }
 }
 
-// Gives the variables that `environment` only names their values. In an included project, Compose
-// takes these from that project for a list, and from the main project for a map.
+// Fills in the values of variables that `environment` lists without a value. As in Compose, an
+// included project takes these values from its own variables (`own`) if `environment` is a list,
+// and from the main project's variables (`main`) if `environment` is a map.
 Result<void> fill_environments(YamlNode& root, ComposeVariables& own, ComposeVariables& main) {
   for (YamlEntry& service : entries_at(root, "services")) {
     for (YamlEntry& entry : entries_at(service.value, "environment")) {
@@ -100,8 +106,8 @@ Result<void> fill_environments(YamlNode& root, ComposeVariables& own, ComposeVar
   return {};
 }
 
-// Notes the variables and commands into which values of env files have just been inserted. Other
-// keys, such as images, ports and counts, hold no secrets.
+// Records as sensitive the environment variables and commands into which interpolate() has just
+// inserted values from env files. Other keys, such as images, ports and counts, hold no secrets.
 void note_sensitive_texts(YamlNode& root, ComposeVariables& variables) {
   const std::map<const YamlNode*, std::string> filled = variables.take_filled();
   SensitiveTexts& texts = variables.sensitive();
@@ -212,7 +218,9 @@ Result<std::string> ComposeDocuments::path_at(const YamlNode& name,
                 "; expected the path of a file on this machine");
 }
 
-// Follows `extends` from file to file. `index` is the document of the service.
+// Follows the chain of `extends` that begins at `service`, reads the files that the chain refers
+// to, and records each base service in `bases_`. `index` is the index of the document that defines
+// `service`.
 Result<void> ComposeDocuments::link_bases(YamlNode& service, std::size_t index, Scope& scope) {
   for (YamlNode* next = &service; next != nullptr && !bases_.contains(next);) {
     YamlNode* const extends = next->find("extends");

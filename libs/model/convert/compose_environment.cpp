@@ -12,9 +12,11 @@ namespace meseta::convert {
 
 namespace {
 
-constexpr std::size_t kVariablesMax = 1000;  // For one service.
+// The maximum number of environment variables of one service.
+constexpr std::size_t kVariablesMax = 1000;
 
-// `MY_DB` for `my-db`, as `uses` names its variables.
+// Returns the prefix of the variables that `uses` sets for the service `name`, for example `MY_DB`
+// for `my-db`.
 std::string prefix_of_used(std::string name) {
   for (char& c : name) c = c == '-' ? '_' : static_cast<char>(std::toupper(c));
   return name;
@@ -41,7 +43,8 @@ Result<void> read_env_file(const ForeignValue& from, const ForeignFile& file,
   return {};
 }
 
-// The files can refer to the variables in `all`, which also win over theirs.
+// Reads the files that `env_file` lists, and adds their variables to `all`. The files can refer to
+// the variables that are already in `all`, and cannot override them.
 Result<void> read_env_files(const ForeignValue& from, const ForeignFile& file,
                             ComposeVariables& variables, ComposeEnvironment& all) {
   if (!from.given()) return {};

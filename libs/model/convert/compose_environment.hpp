@@ -1,4 +1,5 @@
-// A ComposeEnvironment is the set of variables that `environment` and `env_file` give one service.
+// A ComposeEnvironment holds the environment variables that the Compose keys `environment` and
+// `env_file` set for one service.
 #pragma once
 
 #include <map>
@@ -13,7 +14,8 @@ namespace meseta::convert {
 struct ComposeSetting {
   std::string value;
   ForeignValue from;
-  bool is_of_env_file = false;  // True if the key `env_file` has given it.
+  // True if the variable comes from a file in `env_file`, and false if it comes from `environment`.
+  bool is_of_env_file = false;
 };
 using ComposeEnvironment = std::map<std::string, ComposeSetting>;
 
@@ -21,16 +23,19 @@ using ComposeEnvironment = std::map<std::string, ComposeSetting>;
                                                                   const ForeignFile& file,
                                                                   ComposeVariables& variables);
 
-// Marks the variables and commands of the service that have values of env files.
+// Finds the variables and commands of the service that contain values from env files, and lists
+// them in the `sensitive` key of `to`. If the master is older than 0.4.0, only adds a note.
 void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment& all,
                           const SensitiveTexts& texts, const ForeignFile& file, ServiceDraft& to);
 
-// Returns the variables in which `uses` gives the address of the service, as in `$DB_HOST`.
+// Returns the address of `service`, written with the environment variables that `uses` sets, such
+// as `$DB_HOST` or `$DB_HOST:$DB_PORT`.
 [[nodiscard]] std::string address_in_variables(const ServiceDraft& service);
 
-// Outside the private network, services have no host names. This lets `to` use each service that a
-// variable names, and drops a variable that `uses` sets, because its text would hide the address.
-// `hosts` has the id of the service for each host name.
+// Handles variables in `all` that contain the host name of another service. Outside the private
+// network, services have no host names, so this function adds the other service to the `uses` key
+// of `to`. It also removes the variables that `uses` sets itself, such as DB_HOST, because their
+// values would hide the real address. `hosts` maps each host name to the id of its service.
 void follow_addresses(const std::map<std::string, std::string>& hosts, ComposeEnvironment& all,
                       ServiceDraft& to, StackDraft& stack);
 

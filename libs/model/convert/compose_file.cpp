@@ -15,7 +15,8 @@ namespace {
 
 constexpr const char* kProjectVariable = "COMPOSE_PROJECT_NAME";
 
-// Returns the name as Compose puts it into COMPOSE_PROJECT_NAME: `My.Shop` becomes `myshop`.
+// Normalizes a project name as Compose does for COMPOSE_PROJECT_NAME. For example, `My.Shop`
+// becomes `myshop`.
 std::string as_compose_names(const std::string& name) {
   std::string kept;
   for (const unsigned char c : name) {
@@ -30,7 +31,9 @@ std::string name_without_key(const ForeignFile& file) {
                                     : file.default_space;
 }
 
-// Returns the value of COMPOSE_PROJECT_NAME if the user has not set it.
+// Returns the value that COMPOSE_PROJECT_NAME gets when the user has not set that variable. The
+// value comes from the last `name` key in the files, or else from the default namespace or the
+// folder.
 Result<std::string> name_in_files(const ComposeDocuments& documents, const ForeignFile& file,
                                   const ComposeVariables& variables) {
   std::string name = name_without_key(file);
@@ -38,7 +41,8 @@ Result<std::string> name_in_files(const ComposeDocuments& documents, const Forei
   for (const ComposeDocument& document : documents.all()) {
     const YamlNode* const given = document.root.find("name");
     if (given == nullptr) continue;
-    // The notes on this value are made when the whole document gets its variables.
+    // Discard the notes about this value. They are made again later, when the variables of the
+    // whole document are replaced.
     ForeignNotes unused;
     ComposeVariables own(variables.values(), unused);
     own.add({{kProjectVariable, name}});
@@ -49,7 +53,7 @@ Result<std::string> name_in_files(const ComposeDocuments& documents, const Forei
   return as_compose_names(name);
 }
 
-// Returns the value that 0.3.0 gave COMPOSE_PROJECT_NAME.
+// Returns the value that Meseta 0.3.0 gave to COMPOSE_PROJECT_NAME.
 std::string earlier_variable(const YamlNode& root, const ForeignFile& file,
                              const ComposeVariables& variables) {
   const std::string unnamed = name_without_key(file);
@@ -58,7 +62,9 @@ std::string earlier_variable(const YamlNode& root, const ForeignFile& file,
   return variables.find(kProjectVariable).value_or(is_named ? name->text : unnamed);
 }
 
-// 0.3.0 refused these projects, so they have no deployment that would have to stay as it is.
+// Records an obstacle if a file that is read with ForeignFile::alone has `include` or an override
+// file. Meseta 0.3.0 refused such projects, so no existing deployment depends on reading them
+// alone.
 void obstruct_alone(const ForeignValue& root, const ForeignFile& file) {
   const std::filesystem::path stem = file.folder / std::filesystem::path(file.name).stem();
   const auto exists = [&](const char* ending) {
@@ -76,14 +82,16 @@ Result<YamlNode> whole_project(const ComposeDocuments& documents, const ForeignF
                                ForeignNotes& notes) {
   YamlNode root = without_merging(documents);
   if (file.alone) obstruct_alone({root, notes}, file);
-  notes.read.clear();  // These have addresses in a tree that is about to change.
+  // The notes point to nodes of a tree that is about to change, so forget these pointers.
+  notes.read.clear();
   notes.indexes.clear();
   if (!file.alone) remove_key(root, "include");
   if (!documents.needs_merging()) return root;
   auto merged = merged_by_compose(documents, file);
   TRY(merged);
   if (std::optional<YamlNode>& project = *merged) {
-    // Compose writes a name even if no file has one, but then the folder names the project.
+    // Docker Compose writes a `name` even if no file has that key. Keep only a `name` that the
+    // files specify, because a project without a `name` is named after its folder.
     remove_key(*project, "name");
     for (const YamlEntry& entry : root.entries) {
       if (entry.key == "name") project->entries.push_back(entry);
@@ -108,7 +116,8 @@ bool has_extending_service(const YamlNode& root) {
          });
 }
 
-// Returns the inputs that a file which is read alone does without.
+// Returns the override files and the choice of env files that are ignored when `file` is read with
+// ForeignFile::alone.
 std::vector<std::string> further_inputs_of(const ForeignFile& file) {
   ForeignNotes unused;
   const auto inputs = inputs_of(file, unused);

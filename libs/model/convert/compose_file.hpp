@@ -1,5 +1,5 @@
-// A ComposeFile is a project as Compose reads it: its files are merged, and its variables have
-// their values.
+// A ComposeFile is a Compose project after its files have been merged and its variables have been
+// replaced, as Docker Compose would see it.
 #pragma once
 
 #include <map>
@@ -11,7 +11,8 @@
 
 namespace meseta::convert {
 
-// The names of the files, by the number of lines that come before each of them in the notes.
+// The lines of all files of a project are numbered consecutively. This map has the name of each
+// file, keyed by the number of lines that come before that file.
 using LineOwners = std::map<std::uint32_t, std::string>;
 
 struct ComposeFile {
@@ -19,11 +20,13 @@ struct ComposeFile {
   ComposeVariables variables;
   ComposeIdentity identity;
   LineOwners owners;
-  std::string texts;                        // The texts of all files of the project.
-  std::vector<std::string> further_inputs;  // As in Conversion.
+  std::string texts;  // The texts of all files of the project.
+  // The files and variables that affect the project but are ignored with ForeignFile::alone. See
+  // Conversion::further_inputs.
+  std::vector<std::string> further_inputs;
 };
 
-// `yaml` is the parsed text of `file`.
+// Reads the whole Compose project whose main file is `file`. `yaml` is the parsed text of `file`.
 [[nodiscard]] Result<ComposeFile> read_compose(ForeignYaml yaml, const ForeignFile& file,
                                                ForeignNotes& notes);
 

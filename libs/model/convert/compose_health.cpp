@@ -8,7 +8,7 @@ namespace meseta::convert {
 
 namespace {
 
-// Docker takes 0 to mean that the value is not given.
+// Copies `from` to the key `health.<key>` unless the value is 0, which Docker treats as not set.
 void copy_unless_zero(const std::string& key, const ForeignValue& from, ServiceDraft& to) {
   if (from.peek() == "0" || parse_duration(from.peek()) == 0) return from.skip();
   to.copy("health." + key, from);
@@ -20,7 +20,8 @@ void copy_check_times(const ForeignValue& from, ServiceDraft& to) {
   copy_unless_zero("failures", from["retries"], to);
 }
 
-// `words` begins with CMD or CMD-SHELL.
+// Returns the value of the `health` key for a Compose `healthcheck.test`. The first of `words` must
+// be CMD or CMD-SHELL.
 YamlNode check_of_file(std::vector<std::string> words, const NewerKeys& newer) {
   const bool needs_shell = words.front() == "CMD-SHELL";
   words.erase(words.begin());

@@ -1,4 +1,4 @@
-// The health of a Compose service is how it is checked, and what happens when its program ends.
+// These functions convert the health check and the restart policy of a Compose service.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,8 @@ namespace meseta::convert {
 
 enum class ComposeCheck : std::uint8_t { None, OfImage, OfFile };
 
-// Returns the check that the converted service has.
+// Converts the service's `healthcheck`. Returns where the resulting check comes from: the image,
+// the Compose file, or None if the service has no check.
 ComposeCheck convert_compose_health(const ForeignValue& service, ServiceDraft& to,
                                     const NewerKeys& newer);
 

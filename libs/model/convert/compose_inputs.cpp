@@ -13,7 +13,7 @@ namespace {
 
 using Path = std::filesystem::path;
 
-// Both lists are in the order in which Compose prefers the names.
+// The default names of Compose files and of override files, each in Compose's order of preference.
 constexpr std::array kDefaultNames{"compose.yaml", "compose.yml", "docker-compose.yml",
                                    "docker-compose.yaml"};
 constexpr std::array kOverrideNames{"compose.override.yml", "compose.override.yaml",
@@ -31,7 +31,8 @@ bool is_present(const ForeignFile& file, const Path& path) {
   return file.is_file && file.is_file(path);
 }
 
-// Returns the paths in COMPOSE_FILE, of which the relative ones begin at `folder`.
+// Returns the paths that the variable COMPOSE_FILE lists. Relative paths are resolved against
+// `folder`.
 std::vector<std::string> listed_files(const ComposeVariables::Values& values, const Path& folder) {
   const std::string own = value_of(values, "COMPOSE_PATH_SEPARATOR");
   const std::string separator = own.empty() ? ":" : own;
@@ -45,7 +46,8 @@ std::vector<std::string> listed_files(const ComposeVariables::Values& values, co
   return paths;
 }
 
-// The variables that `values` has already keep their values.
+// Adds the variables of the `.env` file in `folder` to `values`. Variables that are already in
+// `values` keep their values.
 Result<void> add_dot_env(const ForeignFile& file, const Path& folder,
                          ComposeVariables::Values& values, ForeignNotes& notes) {
   const auto text = read_if_present(file, folder / ".env");
@@ -56,7 +58,8 @@ Result<void> add_dot_env(const ForeignFile& file, const Path& folder,
   return {};
 }
 
-// Returns the variable of the user's shell that replaces `.env`, or an empty text.
+// Returns the name of the shell variable that replaces or disables the `.env` file, or an empty
+// string if the user has set no such variable.
 std::string env_choice_of(const ForeignFile& file) {
   if (!value_of(file.variables, "COMPOSE_ENV_FILES").empty()) return "COMPOSE_ENV_FILES";
   const std::string off = value_of(file.variables, "COMPOSE_DISABLE_ENV_FILE");
@@ -65,7 +68,7 @@ std::string env_choice_of(const ForeignFile& file) {
              : "";
 }
 
-// Returns the variables that Compose has if it is started in `folder`.
+// Returns the variables that Compose would have if it were started in `folder`.
 Result<ComposeVariables::Values> variables_in(const ForeignFile& file, const Path& folder,
                                               ForeignNotes& notes) {
   ComposeVariables::Values values = file.variables;
@@ -116,7 +119,8 @@ Result<ComposeInputs> inputs_of(const ForeignFile& file, ForeignNotes& notes) {
     return !paths.empty() && paths.front() == own;
   };
   const Path start = start_folder(file);
-  // The `.env` of another folder counts only if its COMPOSE_FILE leads here.
+  // If the current folder is not the folder of the Compose file, the current folder's `.env` is
+  // used only if COMPOSE_FILE then lists this Compose file first.
   if (start != file.folder && env_choice_of(file).empty()) {
     ForeignNotes unused;
     auto values = variables_in(file, start, unused).value_or(file.variables);

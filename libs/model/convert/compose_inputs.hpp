@@ -1,5 +1,6 @@
-// ComposeInputs are the files and the variables that belong to the Compose file which a user names.
-// They are chosen as Docker's Compose chooses them when it is started without `-f`.
+// ComposeInputs holds the override files and the variables that belong to the Compose file that the
+// user specified. They are chosen by the rules that Docker Compose follows when it runs without
+// `-f`.
 #pragma once
 
 #include <string>
@@ -11,20 +12,27 @@
 namespace meseta::convert {
 
 struct ComposeInputs {
-  ComposeVariables::Values variables;  // From the user's shell, and then from the env files.
-  std::vector<std::string> overrides;  // Absolute paths, in the order in which they apply.
-  // The variable that has chosen other env files than the `.env` beside the file, or empty.
+  // The variables from the user's shell and from the env files. The shell's values take precedence.
+  ComposeVariables::Values variables;
+  // The absolute paths of the override files, in the order in which they apply.
+  std::vector<std::string> overrides;
+  // What caused other env files to be used than just the `.env` beside the Compose file: the name
+  // of a shell variable such as COMPOSE_ENV_FILES, or the path of the `.env` in the current folder.
+  // Empty if only the usual `.env` is used.
   std::string env_choice;
 };
 
-// Returns true for `compose.yaml` and the other names that Compose looks for.
+// Returns true if the file name in `path` is one that Compose looks for by default, such as
+// `compose.yaml`.
 [[nodiscard]] bool has_default_name(const std::string& path);
-// Returns nothing if the file does not exist. A file that exists but cannot be read is an error.
+// Returns the content of the file at `path`, or nullopt if the file does not exist. Fails if the
+// file exists but cannot be read.
 [[nodiscard]] Result<std::optional<std::string>> read_if_present(const ForeignFile& file,
                                                                  const std::string& path);
 
 [[nodiscard]] Result<ComposeInputs> inputs_of(const ForeignFile& file, ForeignNotes& notes);
-// Returns the inputs that 0.3.0 used.
+// Returns the inputs that Meseta 0.3.0 used: the variables of the shell and of the `.env` beside
+// the file, and no override files.
 [[nodiscard]] Result<ComposeInputs> inputs_alone(const ForeignFile& file, ForeignNotes& notes);
 
 }  // namespace meseta::convert

@@ -14,14 +14,16 @@ namespace meseta::convert {
 
 namespace {
 
-// The values that the files give for one place of the project, in the order in which they apply.
+// The values that the files of a project give to the same key, in the order in which they apply.
 using GivenValues = std::vector<const YamlNode*>;
 
-// The entries of several maps, by key.
+// The entries of several YAML maps, grouped by key.
 struct GivenEntries {
   struct Key {
-    std::size_t rank = 0;  // Counts the keys in the order in which they first appear.
-    TextPlace place;       // In the last map that has the key.
+    // The position of this key when all keys are ordered by their first appearance.
+    std::size_t rank = 0;
+    // The position of the key in the file, taken from the last map that has the key.
+    TextPlace place;
     GivenValues values;
   };
 
@@ -45,7 +47,8 @@ struct GivenEntries {
   std::map<std::string, Key> keys;
 };
 
-// Where a value is in a project. Only the values below a resource are ever taken as a whole.
+// The level of a value in the tree of a Compose project. Only the values inside a resource, such as
+// the keys of a service, are ever taken from one file as a whole.
 enum class MergeLevel : std::uint8_t { Root, Services, Resources, Resource, Inner };
 
 MergeLevel level_below(MergeLevel level, const std::string& key) {
@@ -55,7 +58,8 @@ MergeLevel level_below(MergeLevel level, const std::string& key) {
                                                                          : MergeLevel::Inner;
 }
 
-// Returns the words by which an item of a list is recognized after Compose has rewritten it.
+// Returns the strings by which a list item can be recognized after Compose has rewritten the item,
+// such as the target path of a volume.
 std::vector<std::string> marks_of(const YamlNode& item) {
   std::vector<std::string> marks;
   for (const char* const key : {"target", "path", "source"}) {
@@ -92,8 +96,9 @@ void place_items(YamlNode& list, const GivenValues& given) {
   }
 }
 
-// Compose refuses bytes that are not UTF-8, and takes three more characters for line breaks than
-// JSON does.
+// Returns `text` as a quoted string that Compose can read. Compose refuses invalid UTF-8, so
+// invalid bytes are replaced. Unlike JSON, Compose treats U+0085, U+2028 and U+2029 as line breaks,
+// so these characters are escaped.
 std::string quoted_for_compose(std::string_view text) {
   std::string valid;
   for (std::size_t at = find_non_utf8(text); at != std::string_view::npos;
@@ -121,8 +126,8 @@ class DocumentWalk {
  public:
   explicit DocumentWalk(const ComposeDocuments& documents) : documents_(documents) {}
 
-  // Writes YAML in flow style. `as_texts` keeps Compose from reading the values of a map as
-  // numbers.
+  // Appends `node` to `out` as YAML in flow style. If `as_texts` is true, scalar values are always
+  // quoted, so that Compose does not read them as numbers.
   void write(const YamlNode& node, bool as_texts, std::string& out) const {
     const MergeTag* const tag = documents_.tag_of(node);
     if (tag != nullptr) out += *tag == MergeTag::Reset ? "!reset " : "!override ";
@@ -208,7 +213,8 @@ class DocumentWalk {
            std::ranges::any_of(node.entries, [&](const auto& one) { return has_tag(one.value); });
   }
 
-  // For a service, the services that it extends come before its own definitions.
+  // Returns the values that the files give to `key`, in the order in which they apply. If `key` is
+  // a service, the services that it extends come before its own definitions.
   [[nodiscard]] GivenValues values_at(const GivenEntries::Key& key, const GivenEntries& siblings,
                                       MergeLevel level) const {
     if (level != MergeLevel::Services || !documents_.needs_merging()) return key.values;

@@ -1,19 +1,21 @@
-// The merge of Compose files is what Docker's Compose makes of ComposeDocuments.
+// These functions merge ComposeDocuments into one project, by running Docker Compose.
 //
-// Meseta has no rules for merging. But Compose rewrites and sorts all values, and its result has no
-// places. So each value that only one file gives is put back as it was written, and all others get
-// the place of the last file that gives them. A new override then changes only what it names.
+// Meseta has no merging rules of its own. However, Docker Compose rewrites and sorts all values,
+// and its output does not say where a value came from. Therefore, each value that only one file
+// sets is restored as it was written, and every other value gets the position in the last file that
+// sets it. As a result, a new override file changes only the values that it sets.
 #pragma once
 
 #include "model/convert/compose_documents.hpp"
 
 namespace meseta::convert {
 
-// Returns nothing if Docker's Compose is not installed.
+// Returns the project as Docker Compose merges it, or nullopt if Docker Compose is not installed.
 [[nodiscard]] Result<std::optional<YamlNode>> merged_by_compose(const ComposeDocuments& documents,
                                                                 const ForeignFile& file);
-// Returns all services and other resources, with the last value of each of their keys. That is the
-// project if it needs no merging. Otherwise it is only good for naming the services.
+// Combines the documents without Docker Compose: returns all services and other resources, each
+// with the last value that any file gives to each key. If the project needs no merging, the result
+// is the exact project. Otherwise, the result is only reliable for the names of the services.
 [[nodiscard]] YamlNode without_merging(const ComposeDocuments& documents);
 
 }  // namespace meseta::convert

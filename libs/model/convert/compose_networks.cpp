@@ -9,11 +9,13 @@ namespace meseta::convert {
 
 namespace {
 
-// Stands for `network_mode: bridge`. No network of a Compose file has this key.
+// The network key that stands for `network_mode: bridge`. No network in a Compose file can have
+// this key.
 constexpr const char* kDefaultBridgeKey = "(bridge)";
-constexpr std::size_t kJoinedNetworksMax = 32;  // A service can have this many `networks`.
+// The maximum number of items in a service's `networks`.
+constexpr std::size_t kJoinedNetworksMax = 32;
 
-// `My Shop_2` becomes `myshop_2`, as in Compose.
+// Normalizes a project name as Compose does. For example, `My Shop_2` becomes `myshop_2`.
 std::string docker_project_name(const std::string& name) {
   std::string plain = lower_case(name);
   std::erase_if(plain,
@@ -40,7 +42,8 @@ bool isolates(const ForeignValue& option) {
   return key.ends_with("host_binding_ipv4") || key == "encrypted" || option.peek() == "isolated";
 }
 
-// The address of `NAME=ADDRESS` or `NAME:ADDRESS` can be in brackets.
+// Adds `name=address` to the service's `extra_hosts`. Compose allows square brackets around the
+// address, and they are removed here.
 void add_extra_host(const std::string& name, std::string address, const ForeignValue& from,
                     const NewerKeys& newer) {
   if (address.starts_with('[') && address.ends_with(']'))
@@ -201,7 +204,8 @@ void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
     add_alias(service.key(), service["image"], to, ComposeCase::NameIsTaken);
   for (const char* const key : {"container_name", "hostname"})
     add_alias(service[key].peek(), service[key], to, ComposeCase::NameIsTaken);
-  if (!to.is_private()) service["container_name"].skip();  // In Docker it leads nowhere either.
+  // The host name from `container_name` does not resolve in Docker either, so it needs no note.
+  if (!to.is_private()) service["container_name"].skip();
   for (const ForeignValue& network : service["networks"].entries()) {
     if (!writes_parts_) {
       for (const ForeignValue& alias : network["aliases"].items())
@@ -243,8 +247,9 @@ void ComposeNetworks::add_names_in(const std::string& text, const ForeignValue& 
   }
 }
 
-// A network whose other settings are refused is still joined, so that the service is not left in
-// the network of its whole namespace.
+// Writes the `networks` key of the service. If the `aliases` or `shared_with` of a network are
+// refused, the service still joins that network. Otherwise the service would stay in the network
+// that its whole namespace shares.
 void ComposeNetworks::join(const ForeignValue& service, ServiceDraft& to) {
   const ForeignValue from = service["networks"].otherwise(service["image"]);
   for (const std::string& key : network_keys_of(service)) {
@@ -302,7 +307,8 @@ void ComposeNetworks::write_to(StackDraft& stack, const std::string& text) {
     ServiceDraft& to = *stack.find(service.key());
     if (writes_parts_ && to.is_private()) join(service, to);
   }
-  // The names that the file declares have been claimed by now, so they win.
+  // Add aliases for the Docker host names that commands mention. This comes last, so that the names
+  // that the file declares take precedence.
   for (const ForeignValue& service : services) {
     for (const ForeignValue& words :
          {service["command"], service["entrypoint"], service["healthcheck"]["test"]}) {

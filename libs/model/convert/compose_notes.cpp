@@ -14,16 +14,21 @@ namespace meseta::convert {
 namespace {
 
 constexpr std::array kDefinedKinds{"networks", "volumes", "secrets", "configs", "models"};
-constexpr std::size_t kWarningsMax = 16;       // As the key `warnings` allows.
-constexpr std::size_t kWarningBytesMax = 255;  // Likewise.
+// The maximum number of items that a service's `warnings` key allows.
+constexpr std::size_t kWarningsMax = 16;
+// The maximum length of one item in a service's `warnings` key.
+constexpr std::size_t kWarningBytesMax = 255;
 
-// Walks through one service or one definition of the top level.
+// Walks through one service or one top-level definition, adds notes for the keys that the converter
+// did not read, and collects the warnings.
 class UnreadKeyWalk {
  public:
-  // `hidden` is the start of the paths that the warnings in `ps` leave out.
+  // `hidden` is the number of characters to remove from the start of each key's path in the
+  // warnings that `meseta ps` shows.
   explicit UnreadKeyWalk(std::size_t hidden) : hidden_(hidden) {}
 
-  // `path` is that of the table, and `row` is null if the table lacks it.
+  // Visits `value` and everything below it. `path` is the path of the value as the Compose table
+  // writes it, and `row` is the table's row for that path, or null if there is no such row.
   void visit(const ForeignValue& value, const std::string& path, const ComposeRow* row,
              bool is_settled = false) {
     is_settled = is_settled || value.is_read() || value.is_rejected() || explain(value, row);
@@ -48,7 +53,8 @@ class UnreadKeyWalk {
   [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:
-  // Makes the note for a value that was not read. Returns false if its parts get their own notes.
+  // Adds the note for a value that the converter did not read. Returns true if nothing more needs
+  // to be said about the value, and false if its items and entries need their own notes.
   static bool explain(const ForeignValue& value, const ComposeRow* row) {
     if (row == nullptr) {
       if (value.key() == "x-meseta" && !value.entries().empty()) return false;
@@ -58,7 +64,8 @@ class UnreadKeyWalk {
     const std::optional<bool> flag = compose_flag(value.peek());
     if (value.is_empty() || flag == row->if_false) return true;
     if (row->meaning != ComposeMeaning::Same) {
-      // The converter has made the obstacles. What it has not recognized has always been deployed.
+      // The converter has already recorded the obstacles that it recognizes. Projects with other
+      // values have always been deployable, so such a value only gets a warning.
       const bool refuses = row->meaning == ComposeMeaning::Refused;
       report_meaning(refuses ? ComposeMeaning::MayNotWork : row->meaning, std::string(row->text),
                      value);
@@ -79,7 +86,8 @@ class UnreadKeyWalk {
   std::vector<std::string> warnings_;
 };
 
-// Returns the keys of the definitions of that kind which the service names.
+// Returns the keys of the top-level definitions of one `kind`, such as `volumes`, that the service
+// refers to.
 std::set<std::string> names_used(const ForeignValue& service, const std::string& kind) {
   std::set<std::string> names;
   for (const ForeignValue& entry : service[kind].entries()) names.insert(entry.key());
@@ -90,7 +98,9 @@ std::set<std::string> names_used(const ForeignValue& service, const std::string&
   return names;
 }
 
-// Compose ignores a definition that no service uses.
+// Visits the top-level definitions of one `kind`, and adds the warnings about each definition to
+// the services that use it. Definitions that no service uses are skipped, because Compose ignores
+// them.
 void visit_definitions(const ForeignValue& root, const std::string& kind, StackDraft& stack,
                        std::map<std::string, std::vector<std::string>>& warnings) {
   std::map<std::string, std::vector<std::string>> users;

@@ -26,7 +26,8 @@ std::string outline_of(const YamlNode& root) {
   constexpr std::size_t kDigits = 16;
   Digest digest;
   fold_outline("", root, digest);
-  return "v" + digest.hex().substr(0, kDigits);  // A name begins with a letter.
+  // The "v" makes the outline a valid name, which must begin with a letter.
+  return "v" + digest.hex().substr(0, kDigits);
 }
 
 }  // namespace meseta::convert

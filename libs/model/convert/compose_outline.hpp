@@ -1,5 +1,6 @@
-// The outline of a Compose file is a digest of all that stays the same from one run of a pipeline
-// to the next. It leaves out the tags and digests of images, the order of keys, and comments.
+// The outline of a Compose file is a hash of the parts that stay the same between two runs of a
+// deployment pipeline. The hash ignores the tags and digests of images, the order of keys, and
+// comments.
 #pragma once
 
 #include <string>
@@ -8,7 +9,8 @@
 
 namespace meseta::convert {
 
-// Call it before the variables are replaced, so that their values do not count either.
+// Returns the outline of the Compose file `root`. Call this before the variables are replaced, so
+// that their values do not affect the outline.
 [[nodiscard]] std::string outline_of(const YamlNode& root);
 
 }  // namespace meseta::convert

@@ -51,7 +51,8 @@ void add_ports_of_agent(const ForeignValue& from, ServiceDraft& to) {
     from.note("has no ports, so it shares the network of its agent; add `ports` if it listens");
 }
 
-// Compose ignores a port that is listed again. `known` has the ports that were listed before.
+// Adds one item of Compose's `ports` to the service's `publish` key. `known` holds the ports that
+// were already added. As in Compose, a port that is listed twice is added only once.
 void publish_compose_port(const ForeignValue& from, ServiceDraft& to,
                           std::set<std::string>& known) {
   const std::vector<std::string> halves = parts_between('/', from.text());

@@ -25,7 +25,9 @@ namespace {
 
 constexpr std::size_t kPathBytesMax = 4096;
 
-// Other extensions are for other programs, but a key under this one must not be ignored.
+// Returns the size in a volume's `x-meseta` extension, or an empty string if there is no extension.
+// Other `x-` keys are for other programs and are ignored, but anything except a valid size under
+// `x-meseta` is an obstacle.
 std::string size_under_extension(const ForeignValue& extension) {
   if (!extension.given()) return "";
   const std::vector<ForeignValue> entries = extension.entries();
@@ -54,7 +56,8 @@ void note_route_labels(const ForeignValue& labels) {
   report(ComposeCase::RoutesByLabels, labels);
 }
 
-// Returns true for `ro`. The other options have keys in the long syntax.
+// Handles one option of a volume in the short syntax, and returns true if the option is `ro`. An
+// unsupported option gets the same note as the corresponding key of the long syntax.
 bool read_mount_option(const std::string& option, const ForeignValue& from) {
   if (option == "z" || option == "Z") {
     report_as("volumes.bind.selinux", from);
@@ -114,7 +117,9 @@ class ComposeProject {
   }
 
  private:
-  // 0.3.0 let the file's name come before the variable.
+  // Chooses the namespace and fills in the `project` key. COMPOSE_PROJECT_NAME takes precedence
+  // over the file's `name`. Meseta 0.3.0 had the opposite order, so its choice of namespace is
+  // recorded too if it differs.
   void name_project(const ComposeIdentity& identity) {
     earlier_space_ = label_like(root_["name"].text(identity.earlier_name));
     const std::string own =
@@ -122,7 +127,8 @@ class ComposeProject {
     const std::string written =
         own.empty() ? std::filesystem::path(file_.folder).filename().string() : own;
     const std::string name = label_like(written);
-    // `é` can be one character, or `e` and an accent. Only the second form leaves a letter.
+    // Unicode can encode `é` as one character, or as `e` followed by an accent. label_like() keeps
+    // the `e` only in the second form, so the same name can result in two different projects.
     if (file_.space.empty() &&
         std::ranges::any_of(written, [](unsigned char c) { return c > 127; })) {
       root_["name"].note(quote_input(written) + " becomes " + quote_input(name) +
@@ -141,7 +147,7 @@ class ComposeProject {
                                {"earlier_namespace", has_moved ? earlier_space_ : ""}});
   }
 
-  // Returns the name that Docker would put before those of the project's networks.
+  // Returns the project name that Docker would use as the prefix of the project's network names.
   [[nodiscard]] std::string name_in_docker(const std::string& given_name) const {
     for (const std::string& name : {file_.space, given_name, root_["name"].peek()}) {
       if (!name.empty()) return name;
@@ -185,7 +191,8 @@ class ComposeProject {
     if (!from["image"].given()) obstruct_build(from["build"], to.name());
     const NewerKeys newer(to, file_.with_project);
     convert_compose_service(from, to, newer);
-    // `network_mode` comes first, so that a sysctl that it forbids is left out, and not the mode.
+    // Convert `network_mode` before `sysctls`. If the mode forbids a sysctl, the sysctl is then
+    // left out instead of the mode.
     convert_compose_ports(from, networks.is_closed(from), to);
     convert_compose_rights(from, to, newer);
     convert_compose_resolver(from, newer);
@@ -215,7 +222,8 @@ class ComposeProject {
     report(ComposeCase::NoImage, build, {command, "REGISTRY/" + name});
   }
 
-  // Returns the path as `./x` if it lies in the folder of the project, or else nothing.
+  // If `path` is inside the project's folder, returns it as a relative path such as `./x`.
+  // Otherwise returns an empty string.
   [[nodiscard]] std::string as_relative(const std::string& path) const {
     const std::string inner =
         std::filesystem::path(path).lexically_normal().lexically_relative(file_.folder);
@@ -230,14 +238,18 @@ class ComposeProject {
     if (!relative.empty()) report(ComposeCase::PathOfAgents, use.from, {relative});
     if (path.ends_with("/docker.sock")) report(ComposeCase::DockerSocket, use.from);
     const bool is_file = file_.is_file && file_.is_file(path);
-    // If the same folder has been a volume under its relative path, it stays one.
+    // Record the folder's relative path. If an earlier deployment made a volume for that relative
+    // path, the folder then remains that volume.
     use.source = is_file ? std::filesystem::path(path).lexically_normal().string() : relative;
     if (!use.source.empty()) data_.describe(use, to, is_file);
   }
 
-  // Docker makes a folder that is missing, so that is one for data.
+  // Converts a bind mount. A relative source that has files is copied into the container. A source
+  // that is missing or empty becomes a folder in a persistent volume, because Docker would create
+  // the folder and the service probably stores data there.
   void add_bind(ComposeData::Use use, ServiceDraft& to) {
-    // `docker compose config` makes all paths absolute.
+    // A file on standard input probably comes from `docker compose config`, which makes all paths
+    // absolute. Make the paths inside the project relative again.
     const bool is_piped =
         file_.name == "-" && use.source.starts_with('/') && !as_relative(use.source).empty();
     if (is_piped) use.source = as_relative(use.source);
@@ -263,7 +275,9 @@ class ComposeProject {
     if (is_piped || !file_.is_file || !file_.is_file(path)) data_.describe(use, to);
   }
 
-  // Without a name it lasts as long as its container, and shows the files of the image.
+  // Reports an anonymous volume, which is not converted. In Docker, such a volume lasts as long as
+  // its container and starts with the image's files. It is an obstacle only if it lies below
+  // another volume, which would then hide those files.
   void add_anonymous(const std::string& target, const ForeignValue& from,
                      const ForeignValue& service) {
     const auto [targets, is_new] = mount_targets_.try_emplace(service.key());
@@ -314,7 +328,8 @@ class ComposeProject {
                                                 : data_.add(std::move(use));
   }
 
-  // The paths must be among those of `data`, which is written after all services.
+  // Converts the `volume.subpath` of each volume. Call this after the `data` of all services has
+  // been written, because each key of `subpaths` must be a path in `data`.
   void add_subpaths(const ForeignValue& from, ServiceDraft& to) const {
     for (const ForeignValue& volume : from["volumes"].items()) {
       const ForeignValue part = volume["volume"]["subpath"];
@@ -325,7 +340,10 @@ class ComposeProject {
     }
   }
 
-  // Compose waits only for the start. The health of that service may need this one.
+  // Handles a dependency of `service` on the service `id` for which Compose waits only until `id`
+  // has started, whereas Meseta waits until `id` is healthy. Adds a note about the difference.
+  // Returns false if the health check of `id` connects to `service`, because waiting would then
+  // never end.
   bool may_wait_for_health(const std::string& id, const ForeignValue& service,
                            const ForeignValue& from) {
     const ServiceDraft* const other = stack_.find(id);
@@ -393,11 +411,14 @@ class ComposeProject {
   const ForeignFile& file_;
   ComposeVariables& variables_;
   StackDraft stack_;
-  std::map<std::string, std::string> hosts_;    // The service for each host name.
-  std::map<std::string, ComposeCheck> checks_;  // By the id of each converted service.
-  std::map<std::string, std::set<std::string>> mount_targets_;  // By the id of the service.
+  // The id of the service that each host name refers to.
+  std::map<std::string, std::string> hosts_;
+  // The kind of health check of each converted service, keyed by the service's id.
+  std::map<std::string, ComposeCheck> checks_;
+  // The container paths at which each service mounts volumes, keyed by the service's id.
+  std::map<std::string, std::set<std::string>> mount_targets_;
   ComposeData data_;
-  std::string earlier_space_;          // The namespace that 0.3.0 would choose.
+  std::string earlier_space_;  // The namespace that Meseta 0.3.0 would choose for the project.
   std::vector<std::string> left_out_;  // The services whose profiles are not active.
 };
 

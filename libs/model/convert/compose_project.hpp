@@ -1,5 +1,5 @@
-// A Compose project is the services of a Compose file, with what connects them to each other and to
-// files: dependencies, variables, volumes and secrets.
+// convert_compose_project() converts all services of a Compose file, together with what connects
+// them to each other and to files: dependencies, variables, volumes and secrets.
 #pragma once
 
 #include "model/convert/compose_variables.hpp"
@@ -8,14 +8,16 @@
 
 namespace meseta::convert {
 
-// What tells a project from others, beside the `name` in its file.
+// The values that distinguish a Compose project from other projects, in addition to the `name` in
+// its file.
 struct ComposeIdentity {
-  std::string given_name;  // COMPOSE_PROJECT_NAME, as the user has set it.
+  std::string given_name;  // The value of COMPOSE_PROJECT_NAME. Empty if the user has not set it.
   std::string outline;
-  std::string earlier_name;  // The value that 0.3.0 gave COMPOSE_PROJECT_NAME.
+  std::string earlier_name;  // The value that Meseta 0.3.0 gave to COMPOSE_PROJECT_NAME.
 };
 
-// The variables in `root` have been replaced.
+// Converts the Compose project `root` into the draft of a services file. The variables in `root`
+// must already have been replaced.
 [[nodiscard]] Result<StackDraft> convert_compose_project(const ForeignValue& root,
                                                          const ForeignFile& file,
                                                          ComposeVariables& variables,

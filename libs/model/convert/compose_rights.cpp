@@ -10,7 +10,8 @@ namespace meseta::convert {
 
 namespace {
 
-// `/run:size=64m,mode=755` becomes `/run:64MB`.
+// Converts one item of Compose's `tmpfs` key. For example, `/run:size=64m,mode=755` becomes
+// `/run:64MB`.
 void convert_compose_tmpfs(const ForeignValue& from, ServiceDraft& to) {
   const std::vector<std::string> parts = parts_between(':', from.text());
   std::string size;
@@ -57,7 +58,8 @@ void convert_security_option(const ForeignValue& from, const NewerKeys& newer) {
   report(loosens ? ComposeCase::Unconfined : ComposeCase::SecurityProfile, from);
 }
 
-// A limit of 0 or -1 is none.
+// Sets `cpu_limit` from Compose's `cpus`, or else from `cpu_quota` and `cpu_period`. A value of 0,
+// or a quota of -1, means that there is no limit.
 void convert_cpu_limit(const ForeignValue& service, const NewerKeys& newer) {
   constexpr std::uint64_t kQuotaMax = 1'000'000'000'000;
   constexpr std::uint64_t kUsualPeriod = 100'000;
@@ -76,12 +78,14 @@ void convert_cpu_limit(const ForeignValue& service, const NewerKeys& newer) {
   const std::uint64_t thousandths = microseconds * 1000 / (period == 0 ? kUsualPeriod : period);
   const std::string decimals = std::to_string(1000 + thousandths % 1000).substr(1);
   const std::string text = compose_cpus(std::to_string(thousandths / 1000) + "." + decimals);
-  // An instance cannot reserve more than its limit, and it reserves 0.1 CPUs by default.
+  // An instance reserves 0.1 CPUs by default, but cannot reserve more than its limit. Lower the
+  // reservation if the limit is smaller.
   if (thousandths < 100 && newer.are_known()) newer.set("resources.cpus", text_node(text), quota);
   newer.set("cpu_limit", text_node(text), quota);
 }
 
-// Without `count` and `device_ids`, Compose asks for all GPUs.
+// Converts one request for GPUs. `is_gpu` is true if the request is for GPUs even without the
+// capability `gpu`. As in Compose, a request without `count` and `device_ids` asks for all GPUs.
 void convert_gpu_request(const ForeignValue& from, bool is_gpu, ServiceDraft& to,
                          const NewerKeys& newer) {
   for (const ForeignValue& one : from["capabilities"].items())
@@ -123,7 +127,8 @@ void convert_compose_sysctls(const ForeignValue& from, const NewerKeys& newer) {
 
 void convert_compose_tmpfs_mount(const ForeignValue& from, ServiceDraft& to) {
   const std::string size = compose_size(from["tmpfs"]["size"].text());
-  // The mode is octal in the file, and decimal in the output of `docker compose config`.
+  // Accept the default mode 1777 without a note. It is written in octal in a Compose file, and in
+  // decimal (1023) in the output of `docker compose config`.
   for (const char* const usual : {"01777", "0o1777", "1023"}) from["tmpfs"]["mode"].skip_if(usual);
   to.append("tmpfs", text_node(from["target"].text() + (size.empty() ? "" : ":" + size)), from);
 }
@@ -154,7 +159,7 @@ void convert_compose_rights(const ForeignValue& service, ServiceDraft& to, const
   convert_compose_gpus(service, to, newer);
   convert_compose_sysctls(service["sysctls"], newer);
   if (service["privileged"].is_true()) report_as("privileged", service["privileged"]);
-  // These values ask for what a container has anyway.
+  // These values describe the default for a container, so they need no conversion.
   service["runtime"].skip_if("runc");
   service["cgroup"].skip_if("private");
   if (service["ipc"].is("private") || service["ipc"].is("shareable"))

@@ -1,5 +1,5 @@
-// The rights of a Compose service are what its container may do and use: capabilities, limits on
-// processors and processes, devices, GPUs, folders in memory and settings of the kernel.
+// These functions convert the Compose keys that say what a container may do and use: capabilities,
+// limits on CPUs and processes, devices, GPUs, tmpfs mounts and sysctls.
 #pragma once
 
 #include "model/convert/compose_values.hpp"
@@ -8,7 +8,7 @@ namespace meseta::convert {
 
 void convert_compose_rights(const ForeignValue& service, ServiceDraft& to, const NewerKeys& newer);
 
-// `from` is an item of `volumes` with the type `tmpfs`.
+// Converts an item of `volumes` that has the type `tmpfs`.
 void convert_compose_tmpfs_mount(const ForeignValue& from, ServiceDraft& to);
 
 }  // namespace meseta::convert

@@ -8,7 +8,8 @@ namespace meseta::convert {
 
 namespace {
 
-// The result is the same before and after a shell has split the command.
+// Returns the words of `command` without quotes and backslashes, so that the result is the same
+// before and after a shell has split the command.
 std::set<std::string> unquoted_words(std::string command) {
   std::erase_if(command, [](char c) { return c == '"' || c == '\'' || c == '\\'; });
   std::set<std::string> words;
@@ -17,7 +18,8 @@ std::set<std::string> unquoted_words(std::string command) {
   return words;
 }
 
-// Texts are compared by their ASCII letters, because a merge changes bytes that are not UTF-8.
+// Returns `text` without its non-ASCII bytes. Texts are compared in this form, because merging
+// Compose files changes bytes that are not valid UTF-8.
 std::string ascii_part(std::string text) {
   std::erase_if(text, [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
   return text;

@@ -1,6 +1,6 @@
-// SensitiveTexts are the variables and the words of commands into which values of env files have
-// been inserted. They are known by their texts, because Docker's Compose rewrites the files that it
-// merges.
+// SensitiveTexts records the environment variables and the words of commands that contain values
+// from env files. It identifies them by their text instead of their position, because Docker
+// Compose rewrites the files that it merges.
 #pragma once
 
 #include <set>
@@ -10,9 +10,10 @@ namespace meseta::convert {
 
 class SensitiveTexts {
  public:
-  // `setting` is `NAME=value`.
+  // Records a variable as sensitive. `setting` has the form `NAME=value`.
   void add_variable(std::string setting);
-  // Adds the words that `filled` has in place of the variables in `written`.
+  // Records the words of a command that come from variables. `written` is the command before its
+  // variables were replaced, and `filled` is the command afterwards.
   void add_command(const std::string& written, const std::string& filled);
 
   [[nodiscard]] bool has_variable(const std::string& name, const std::string& value) const;

@@ -10,8 +10,10 @@ namespace meseta::convert {
 
 namespace {
 
-// Compose splits a text at blanks outside quotes, and no shell sees it. The text ends at the first
-// operator of a shell. Blanks between backticks or in `$(...)` do not split it.
+// Returns the words of a `command` or `entrypoint`, which is a list or a string. Like Compose, this
+// splits a string at whitespace outside quotes, without running a shell, and ignores everything
+// from the first shell operator on. Whitespace between backticks or inside `$(...)` does not split
+// the string.
 std::vector<std::string> compose_words(const ForeignValue& from) {
   std::vector<std::string> words = from.texts();
   const std::string text = from.text();
@@ -45,7 +47,8 @@ std::vector<std::string> compose_words(const ForeignValue& from) {
   return words;
 }
 
-// A service without these words would run another program, so one that is too long is an obstacle.
+// Sets `key` (`command` or `entrypoint`) to `words`. A word that is too long is an obstacle and is
+// not just left out, because the service would run a different program without these words.
 void set_compose_words(const char* key, const std::vector<std::string>& words,
                        const ForeignValue& from, ServiceDraft& to, const NewerKeys& newer) {
   constexpr std::size_t kOlderWordBytesMax = 32'768;
@@ -58,7 +61,8 @@ void set_compose_words(const char* key, const std::vector<std::string>& words,
     report(ComposeCase::CommandTooLong, from);
 }
 
-// An empty entry point only removes that of the image.
+// Converts `command` and `entrypoint`. An empty `entrypoint` only removes the image's entry point,
+// so the command then becomes the entry point.
 void convert_compose_command(const ForeignValue& from, ServiceDraft& to, const NewerKeys& newer) {
   const std::vector<std::string> words = compose_words(from["command"]);
   const std::vector<std::string> first = compose_words(from["entrypoint"]);
@@ -95,7 +99,9 @@ void convert_compose_resources(const ForeignValue& from, ServiceDraft& to) {
   if (limit != request) to.set("memory_limit", text_node(limit), most);
 }
 
-// `node.labels.disk == ssd` becomes `disk == ssd`. Empty if agents have no such property.
+// Rewrites a Swarm placement expression for Meseta's agents, for example `node.labels.disk == ssd`
+// to `disk == ssd`. Returns an empty string unless the expression is about a node label or the host
+// name.
 std::string of_agent(const ForeignValue& from) {
   if (from.peek().starts_with("node.labels.")) return from.text().substr(sizeof("node.labels"));
   return from.peek().starts_with("node.hostname") ? from.text().substr(sizeof("node")) : "";
@@ -121,7 +127,7 @@ void convert_compose_update(const ForeignValue& from, ServiceDraft& to) {
   to.copy("update.healthy_for", from["monitor"].otherwise(from["delay"]));
   to.copy("update.on_failure", from["failure_action"]);
   for (const char* const order : {"start-first", "stop-first"}) from["order"].skip_if(order);
-  // Compose stops first unless it is told otherwise.
+  // By default, Compose stops the old instance before it starts the new instance.
   if (!to.is_job() && !from["order"].is("start-first"))
     to.set("update.order", text_node("stop_first"), from["order"]);
 }

@@ -282,7 +282,8 @@ std::vector<std::string> paths_in(std::string_view keys) {
   return paths;
 }
 
-// A key that only a case names has the row of that case.
+// Returns the general row for each path of a key. If a key appears only in rows that have a
+// ComposeCase, the first of those rows is used.
 std::map<std::string, const ComposeRow*> rows_by_path() {
   std::map<std::string, const ComposeRow*> rows;
   for (const bool of_cases : {false, true}) {

@@ -1,8 +1,8 @@
-// The Compose table says what becomes of each key of the Compose specification, and of each
-// default.
+// The Compose table says how each key of the Compose specification is converted, and how each
+// default of Compose compares with Meseta's.
 //
-// The converter's notes and the tables in docs/reference/compose.md are made from it. A test
-// compares its keys with the schema of Docker's Compose.
+// The converter's notes and the tables in docs/reference/compose.md are generated from this table.
+// A test compares the table's keys with the schema of Docker Compose.
 #pragma once
 
 #include <cstdint>
@@ -17,14 +17,19 @@ namespace meseta::convert {
 
 enum class ComposeMeaning : std::uint8_t {
   Same,
-  NoEffect,     // The key does nothing in `docker compose up` on Linux either.
-  Differs,      // The key gets a note.
-  NotEnforced,  // The key restricts a container, and gets a warning, which `ps` shows too.
-  MayNotWork,   // The key gets such a warning too.
-  Refused,      // The key is an obstacle.
+  NoEffect,  // The key is ignored, as it is by `docker compose up` on Linux.
+  Differs,   // Meseta behaves differently from Compose, so the key gets a note.
+  // The key restricts a container, but Meseta does not enforce the restriction. The key gets a
+  // warning, which `meseta ps` also shows.
+  NotEnforced,
+  // The service may not work, because Meseta does not provide what the key asks for. The key gets a
+  // warning, which `meseta ps` also shows.
+  MayNotWork,
+  Refused,  // The key is an obstacle: it blocks the deployment.
 };
 
-// A ComposeCase names a row that holds only for some values, which the converter has to recognize.
+// A ComposeCase identifies a row of the Compose table that applies only to some values of a key.
+// The converter must recognize these values itself and call report().
 enum class ComposeCase : std::uint8_t {
   None,
   OlderMaster,
@@ -79,30 +84,39 @@ enum class ComposeCase : std::uint8_t {
 };
 
 struct ComposeRow {
-  // The paths of keys in a service, separated by blanks. A path of the top level begins with `/`.
-  // `*` stands for a name that the user chooses, and `a.{b,c}` for `a.b a.c`. Empty for a default.
+  // The paths of the Compose keys that the row is about, separated by spaces. A path is relative to
+  // a service, unless it begins with `/` for the top level. `*` stands for a name that the user
+  // chooses, and `a.{b,c}` is short for `a.b a.c`. Empty if the row describes a default.
   std::string_view keys;
   ComposeMeaning meaning = ComposeMeaning::Same;
-  // What the keys become if the meaning is the same, and otherwise what the application notices or
-  // what the user can do. A part in braces, such as `{NAME}`, is filled in for each note.
+  // If `meaning` is Same, this lists the Meseta keys that the Compose keys become. Otherwise it
+  // describes the effect on the application, or what the user can do. A placeholder in braces, such
+  // as `{NAME}`, is filled in for each note.
   std::string_view text;
   ComposeCase id = ComposeCase::None;
-  std::string_view when = {};  // The values for which a case holds, or the topic of a default.
-  bool is_minor = false;       // True if a value that cannot be converted needs no warning.
-  bool if_false = false;       // True if the row is about `false`, as the default is `true`.
+  // For a row with a ComposeCase, a description of the values that the row applies to. For a row
+  // about a default, the topic of that default.
+  std::string_view when = {};
+  // True if a value that cannot be converted gets only a note, and no warning.
+  bool is_minor = false;
+  // True if the key defaults to `true`, so that the row applies when its value is `false`.
+  bool if_false = false;
 };
 
 [[nodiscard]] std::span<const ComposeRow> compose_rows();
 
-// Returns the row that holds for the key in general, or null if there is none. A key that only
-// contains other keys has a row with the same meaning. The items of a list have the list's path.
+// Returns the general row for the key at `path`, or null if the table does not have the key. A key
+// that only contains other keys has a row with ComposeMeaning::Same. The items of a list have the
+// path of the list.
 [[nodiscard]] const ComposeRow* compose_row_of(const std::string& path);
 
-// Returns the text of the case, with `values` in place of its parts in braces.
+// Returns the text of the row for `id`, with its placeholders in braces replaced by `values`, in
+// order.
 [[nodiscard]] std::string text_of(ComposeCase id, std::initializer_list<std::string> values = {});
 
-// Each of these makes the note, the warning or the obstacle of a row. Only an obstacle marks `from`
-// as read.
+// These functions record the note, warning or obstacle that a row specifies for the value `from`.
+// report() finds the row by its case and report_as() by its path, and report_meaning() takes the
+// meaning and the text directly. They mark `from` as read only if they record an obstacle.
 void report(ComposeCase id, const ForeignValue& from,
             std::initializer_list<std::string> values = {});
 void report_as(const std::string& path, const ForeignValue& from);

@@ -14,8 +14,8 @@ namespace {
 
 constexpr int kSubstitutionDepthMax = 16;
 constexpr std::size_t kInsertedBytesMax = 16U << 20U;
-constexpr std::size_t kParsedBytesMax = 32U
-                                        << 20U;  // An env file counts each time that it is read.
+// The limit on the total size of all env files. A file counts each time that it is read.
+constexpr std::size_t kParsedBytesMax = 32U << 20U;
 constexpr std::size_t kFileVariablesMax = 100'000;
 
 std::string_view take_front(std::string_view& text, std::size_t size) {
@@ -31,7 +31,8 @@ std::string_view take_variable_name(std::string_view& text) {
                               std::find_if(text.begin(), text.end(), is_other) - text.begin()));
 }
 
-// What is between the brace at the front and its partner.
+// `text` must begin with `{`. Removes everything up to the matching `}` from `text`, and returns
+// the part between the two braces.
 Result<std::string_view> take_braced(std::string_view& text) {
   int open = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -41,7 +42,8 @@ Result<std::string_view> take_braced(std::string_view& text) {
   return refuse("'${' is not closed; expected '}', or '$$' for a dollar sign");
 }
 
-// What a backslash and this character mean between quotes.
+// Returns the text that a backslash followed by `c` stands for in a quoted value of an env file.
+// `quote` is the quote character that encloses the value.
 std::string escaped_in_value(char c, char quote) {
   if (c == quote) return {c};
   if (quote == '\'') return {'\\', c};
@@ -50,7 +52,8 @@ std::string escaped_in_value(char c, char quote) {
   return known == std::string_view::npos ? std::string{'\\', c} : std::string{"\n\r\t\\"[known]};
 }
 
-// The line is `NAME=value`, as it stands.
+// Removes one line of the form `NAME=value` from `text`, and adds it to `values` without
+// interpreting quotes or variables.
 void take_raw_line(std::string_view& text, ComposeVariables::Values& values) {
   std::string_view line = take_front(text, text.find('\n'));
   if (line.ends_with('\r')) line.remove_suffix(1);
@@ -169,7 +172,7 @@ Result<void> ComposeVariables::interpolate(YamlNode& node, const Sources& source
   }
   if (has_inserted_from_file_) filled_[&node] = node.text;
   node.text = *std::move(text);
-  node.quoted = true;  // The value of a variable is a text, even if it looks like a number.
+  node.quoted = true;  // The value of a variable is a string, even if it looks like a number.
   return {};
 }
 
@@ -197,7 +200,8 @@ Result<void> ComposeVariables::take_line(std::string_view& text) {
   take_front(text, text.find_first_not_of(" \t"));
   const std::string_view sign = take_front(text, 1);
   if (sign == "=" || sign == ":") {
-    // Deployed projects have their names and their paths from this reading.
+    // In `NAME= # comment`, the value is empty here, whereas Compose takes the comment as the
+    // value. This must not change, because the names and paths of deployed projects depend on it.
     if (const std::size_t begin = text.find_first_not_of(" \t");
         begin != 0 && begin != std::string_view::npos && text[begin] == '#') {
       take_front(text, text.find_first_of("\r\n"));

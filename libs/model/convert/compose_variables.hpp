@@ -1,4 +1,5 @@
-// ComposeVariables are the values that Compose puts in place of `$NAME` and `${NAME:-default}`.
+// ComposeVariables holds the variables of a Compose project, and substitutes their values for
+// `$NAME` and `${NAME:-default}`.
 #pragma once
 
 #include <map>
@@ -19,49 +20,58 @@ class ComposeVariables {
  public:
   using Values = std::map<std::string, std::string>;
 
-  // What an `env_file` of a service can refer to, beside the variables of the project.
+  // The variables that a service's `env_file` can refer to, in addition to the variables of the
+  // project.
   struct OfService {
-    Values environment;  // These come before the earlier lines of the file,
-    Values from_files;   // and those of the earlier files after them.
+    // The variables from the service's `environment`. They take precedence over the earlier lines
+    // of the env file.
+    Values environment;
+    // The variables from the service's earlier env files. The earlier lines of the current file
+    // take precedence over them.
+    Values from_files;
   };
 
   ComposeVariables(Values values, ForeignNotes& notes)
       : values_(std::move(values)), notes_(notes) {}
 
-  // Returns the variables of an included project, in which these variables win. They must outlive
-  // it.
+  // Returns a new set of variables for an included project. The variables of this object take
+  // precedence over those that are added to the result. This object must outlive the result.
   [[nodiscard]] ComposeVariables inner_scope();
-  // The variables that there are already keep their values.
+  // Adds `values`. Variables that already exist keep their values.
   void add(Values values) { values_.merge(values); }
-  // Adds the variables of env files likewise. Among the files, a later one wins.
+  // Adds the variables from the env files at `paths`. Variables that already exist keep their
+  // values. If several files set a variable, the last file wins.
   [[nodiscard]] Result<void> add_files(const std::vector<std::string>& paths, FileReader& files);
-  // Sets a variable that is from no env file.
+  // Sets a variable whose value does not come from an env file.
   void set(const std::string& name, std::string value) {
     values_[name] = std::move(value);
     not_from_files_.insert(name);
   }
-  // Says which variables are from the user's shell. All others count as those of env files.
+  // Records which variables come from the user's shell. All other variables, except those from
+  // set(), are assumed to come from env files.
   void set_shell(const Values& shell) {
     for (const auto& [name, value] : shell) not_from_files_.insert(name);
   }
-  // Returns true if an env file has given the variable a value that is not empty.
+  // Returns true if the variable has a non-empty value that comes from an env file.
   [[nodiscard]] bool is_from_file(const std::string& name);
-  // Returns the nodes into which interpolate() has inserted such a value since the last call, each
-  // with its text as it was written.
+  // Returns the nodes into which interpolate() has inserted a value from an env file since the last
+  // call. Each node is mapped to its text before the replacement.
   [[nodiscard]] std::map<const YamlNode*, std::string> take_filled() {
     return std::exchange(filled_, {});
   }
   [[nodiscard]] SensitiveTexts& sensitive() { return outermost().sensitive_; }
   [[nodiscard]] const Values& values() const { return values_; }
   [[nodiscard]] std::optional<std::string> find(const std::string& name) const;
-  // Returns the value of the variable, and counts it towards the limit on all inserted values.
+  // Returns the value of the variable, for the caller to insert into a file. Fails if the total
+  // size of all inserted values exceeds its limit.
   [[nodiscard]] Result<std::string> insert(const std::string& name);
 
-  // Replaces the variables in all values, but not in keys. `lines_before` has been added to the
-  // lines of the file.
+  // Replaces the variables in all values below `node`, but not in keys. `lines_before` is the
+  // offset that was added to the file's line numbers, and error messages subtract it again.
   [[nodiscard]] Result<void> interpolate(YamlNode& node, const Sources& sources,
                                          std::uint32_t lines_before = 0);
-  // Reads lines `NAME=value`, as in `.env`. With `is_raw`, the values stay as they are written.
+  // Parses the text of an env file, which has lines of the form `NAME=value`, and returns its
+  // variables. If `is_raw` is true, quotes and variables in the values are not interpreted.
   [[nodiscard]] Result<Values> parse(std::string_view text, const std::string& path,
                                      const OfService* service = nullptr, bool is_raw = false);
 
@@ -75,16 +85,19 @@ class ComposeVariables {
 
   Values values_;
   ForeignNotes& notes_;
-  ComposeVariables* outer_ = nullptr;  // The variables of the project that includes this one.
-  std::uint32_t line_ = 1;             // For notes.
-  // These describe the env file that is being parsed, and are empty otherwise.
+  // The variables of the project that includes this project. Null for the main project.
+  ComposeVariables* outer_ = nullptr;
+  std::uint32_t line_ = 1;  // The line of the value that is being expanded, for use in notes.
+  // The next three fields describe the env file that parse() is reading: its name, the variables
+  // from its lines so far, and what its service provides. They are empty at other times.
   std::string env_file_;
   Values earlier_;
   const OfService* service_ = nullptr;
-  // True if a value of an env file has been inserted into the text that is being expanded.
+  // True if a value from an env file has been inserted into the text that is being expanded.
   bool has_inserted_from_file_ = false;
   std::map<const YamlNode*, std::string> filled_;
-  // These are kept in the outermost variables.
+  // The fields below are shared by all included projects, so they are only used in the outermost()
+  // object.
   std::set<std::string> not_from_files_;
   SensitiveTexts sensitive_;
   std::size_t inserted_bytes_ = 0;

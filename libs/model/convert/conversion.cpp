@@ -16,7 +16,8 @@ namespace meseta::convert {
 
 namespace {
 
-// 0 unless `text` begins with an escape such as `\ud83d`.
+// Returns the UTF-16 code unit of an escape such as `\ud83d` at the start of `text`, or 0 if `text`
+// does not begin with such an escape.
 std::uint32_t escaped_unit(std::string_view text) {
   std::uint32_t unit = 0;
   if (text.size() >= 6 && text.starts_with("\\u"))
@@ -24,7 +25,9 @@ std::uint32_t escaped_unit(std::string_view text) {
   return unit;
 }
 
-// JSON is YAML, except that it has two escapes for a character above U+FFFF.
+// Replaces each surrogate pair of `\u` escapes by one `\U` escape. JSON writes a character above
+// U+FFFF as such a pair, which the YAML parser does not accept. Apart from that, JSON is valid
+// YAML.
 std::string without_surrogates(std::string_view text) {
   std::string made;
   while (!text.empty()) {
@@ -40,7 +43,8 @@ std::string without_surrogates(std::string_view text) {
   return made;
 }
 
-// In JSON, 80.0 is 80.
+// Rewrites numbers such as 80.0 as 80, because they are the same number in JSON. The values under
+// `env` are left unchanged.
 void shorten_whole_numbers(YamlNode& node) {
   const std::size_t end = node.text.find_first_not_of("0123456789");
   if (!node.quoted && node.text.ends_with(".0") && end + 2 == node.text.size())
@@ -60,7 +64,9 @@ std::vector<std::string> lines_of(const ForeignNotes::Lines& notes, const LineOw
   return all;
 }
 
-// Other files can give the services of a file with one of Compose's own names their images.
+// Returns the format of the file. A file with a default Compose name, such as `compose.yaml`,
+// counts as a Compose file even if its services have no images, because other files can supply the
+// images.
 ForeignFormat format_of_file(const std::string& name, const YamlNode& root) {
   const YamlNode* const services = root.find("services");
   const bool is_compose = has_default_name(name) && root.find("namespace") == nullptr &&
@@ -71,8 +77,9 @@ ForeignFormat format_of_file(const std::string& name, const YamlNode& root) {
 constexpr const char* kExpectedKinds =
     "; expected a Compose file whose `services` have images, or an app or a group of Marathon";
 
-// Calls `draft` once or twice, as DraftLog says. Each call begins with the notes that there are
-// now.
+// Calls `draft` to convert the file, and returns the resulting services file with its notes. If the
+// first result is not a valid services file, `draft` is called a second time (see DraftLog). Before
+// each call, `notes` is reset to the state that it had on entry.
 Result<Conversion> convert_tree(const YamlNode& root, const ForeignFile& file,
                                 const LineOwners& owners, ForeignNotes& notes,
                                 const std::function<Result<StackDraft>()>& draft) {

@@ -11,7 +11,8 @@ namespace meseta::convert {
 
 namespace {
 
-// The second run may make fewer refused edits than the first, so this is no verdict for it.
+// Marks an edit that was not validated because its key already had too many refusals. The second
+// run does not use this as a verdict, because it may make fewer refused edits than the first run.
 constexpr const char* kNotJudged = "it is not judged";
 
 bool have_same_values(const YamlNode& a, const YamlNode& b) {
@@ -29,7 +30,8 @@ void apply_accepted(std::span<const DraftEdit> edits, YamlNode& service) {
   }
 }
 
-// Marks the edits that the reader refuses, and applies the others. `refusals` counts them by key.
+// Finds by bisection the edits that the reader refuses and sets their `refusal`. Applies the other
+// edits to `subject`. `refusals` counts the refused edits of each key.
 void judge_edits(DraftSubject& subject, std::span<DraftEdit> edits,
                  std::map<std::string, std::size_t>& refusals) {
   bool has_open_edit = false;
@@ -83,7 +85,8 @@ void DraftEdit::apply(YamlNode& service) const {
 std::string refusal_after(const DraftSubject& subject, std::span<const DraftEdit> edits) {
   YamlNode root =
       map_node({{"namespace", "draft"}, {"private_network", subject.is_private ? "true" : ""}});
-  value_at(root, "cluster") = list_node({});  // The default one would take most of the time.
+  // Use an empty cluster, because building the default cluster would take most of the time.
+  value_at(root, "cluster") = list_node({});
   value_at(root, "project") = map_node({{"name", "draft"}});
   YamlNode& list = value_at(root, subject.is_job ? "jobs" : "services");
   list = {.kind = YamlNode::Kind::List, .items = {subject.node}};
@@ -91,7 +94,8 @@ std::string refusal_after(const DraftSubject& subject, std::span<const DraftEdit
   const auto read = parse_stack({.text = yaml_text(root)});
   if (read) return "";
   const std::string& error = read.error().message;
-  return error.substr(error.find(' ') + 1);  // Without the place.
+  // Remove the file position from the start of the message.
+  return error.substr(error.find(' ') + 1);
 }
 
 std::size_t DraftLog::begin_track(const DraftSubject& subject) {
@@ -118,7 +122,8 @@ std::optional<std::string> DraftLog::verdict_on(std::size_t track, const DraftEd
       own.edits.clear();
       break;
     }
-    // The service is the same without an edit that was refused, but not without another one.
+    // The second run has skipped this recorded edit. If the edit was refused, the service is
+    // unchanged and the later verdicts still hold. If it was accepted, they are invalid.
     if (recorded.refusal.empty()) own.edits.clear();
   }
   return std::nullopt;

@@ -1,12 +1,13 @@
-// A DraftLog lets a conversion take linear time, although the reader of services files judges each
-// value together with the whole service that it is added to.
+// A DraftLog lets a conversion take linear time. Without it, each value that is added to a service
+// would have to be validated by running the reader of services files on the whole service.
 //
-// 1. In the first run the log accepts and records all edits. Usually the result can be read.
-// 2. Otherwise judge() halves the edits of each service until it has found those that are refused.
-// 3. The second run gets these verdicts. Once the edits of a service differ from the recorded ones,
-//    as they can after a refusal, each further edit of that service is judged by itself.
-// 4. Each refusal costs a reading of the service. So once kRefusalsPerKeyMax edits of one key have
-//    been refused, the later edits of that key are refused without being judged.
+// 1. In the first run of the converter, the log accepts and records all edits. Usually the result
+//    is valid, and the conversion is complete.
+// 2. Otherwise judge() bisects the edits of each service to find the edits that the reader refuses.
+// 3. In the second run, the log returns these verdicts. After a refusal, the edits of a service can
+//    differ from the recorded edits. From then on, each edit of that service is validated alone.
+// 4. Each refusal costs one more parse of the service. So after kRefusalsPerKeyMax edits of one key
+//    have been refused, the later edits of that key are refused without validation.
 #pragma once
 
 #include <cstdint>
@@ -21,12 +22,14 @@ namespace meseta::convert {
 
 inline constexpr std::size_t kRefusalsPerKeyMax = 16;
 
-// A service in a draft, with what the reader must know about it.
+// A service that is being converted, together with the settings that the reader of services files
+// needs to validate it.
 struct DraftSubject {
   YamlNode node;
   bool is_job = false;
   bool is_private = false;
-  // True if the edits add variables. These do not depend on each other, so `node` stays as it is.
+  // True if the edits add environment variables. Variables do not depend on each other, so accepted
+  // edits need not be applied to `node`.
   bool is_for_variables = false;
 };
 
@@ -34,36 +37,43 @@ struct DraftEdit {
   enum class Kind : std::uint8_t { Set, Append, AddVariable };
 
   Kind kind = Kind::Set;
-  std::string path;  // A key, two keys as in `health.grace`, or the name of a variable.
+  // What the edit changes: a key, a nested key such as `health.grace`, or the name of a variable.
+  std::string path;
   YamlNode value;
-  std::string refusal = {};  // Why the reader refuses the edit. Empty: it does not.
+  // The reason why the reader of services files refuses the edit. Empty if the edit is accepted.
+  std::string refusal = {};
 
-  // Returns the key of the service that the edit changes. Each variable counts as a key.
+  // Returns the top-level key of the service that the edit changes. Each environment variable
+  // counts as a separate key.
   [[nodiscard]] std::string key() const;
   void apply(YamlNode& service) const;
 };
 
-// Returns the value of the key, which is added if the map lacks it.
+// Returns the value of `key` in `map`. Adds the key first if it is missing.
 YamlNode& value_at(YamlNode& map, const std::string& key);
-// Returns why the reader refuses the service after these edits, or an empty text. Edits that
-// have a refusal are skipped.
+// Applies `edits` to a copy of the service and runs the reader of services files on the result.
+// Returns the reader's error, or an empty string if the service is valid. Edits that already have a
+// refusal are skipped.
 [[nodiscard]] std::string refusal_after(const DraftSubject& subject,
                                         std::span<const DraftEdit> edits);
 
 class DraftLog {
  public:
-  // Returns the number of the track for the edits of one subject, before the first of them.
+  // Starts a track, which is the list of edits of one subject, and returns its number for
+  // verdict_on(). Call this before the subject's first edit.
   [[nodiscard]] std::size_t begin_track(const DraftSubject& subject);
-  // Returns why the edit is refused, an empty text if it is not, or nothing if that is unknown.
+  // Returns the reason why `edit` is refused, or an empty string if it is accepted. Returns nullopt
+  // if the log has no verdict, in which case the caller must validate the edit itself.
   [[nodiscard]] std::optional<std::string> verdict_on(std::size_t track, const DraftEdit& edit);
-  // Ends the first run.
+  // Ends the first run of the converter, and finds out which of the recorded edits are refused.
   void judge();
 
  private:
   struct Track {
     DraftSubject start;
     std::vector<DraftEdit> edits = {};
-    std::size_t next = 0;  // The edit that the second run is expected to make next.
+    // The index in `edits` of the edit that the second run is expected to make next.
+    std::size_t next = 0;
   };
 
   std::vector<Track> tracks_;

@@ -7,7 +7,8 @@ namespace meseta::convert {
 namespace {
 
 constexpr std::size_t kShownKeyBytesMax = 100;
-constexpr std::size_t kSearchedEntriesMax = 32;  // A larger map gets an index.
+// A map with up to this many entries is searched linearly. A larger map gets an index.
+constexpr std::size_t kSearchedEntriesMax = 32;
 
 bool is_partly_read(const YamlNode& node, const ForeignNotes& notes) {
   return notes.read.contains(&node) ||

@@ -1,6 +1,8 @@
-// A ForeignValue is a part of another program's file, which knows whether it has been read.
+// A ForeignValue is a value in another program's file, such as a Compose or Marathon file. It
+// tracks whether the converter has read it.
 //
-// All that no converter reads is listed for the user, also unknown keys and values of a wrong type.
+// Every value that the converter does not read is reported to the user, including unknown keys and
+// values of the wrong type.
 #pragma once
 
 #include <cstdint>
@@ -17,26 +19,32 @@ namespace meseta::convert {
 class DraftLog;
 
 struct ForeignNotes {
-  using Lines = std::vector<std::pair<std::uint32_t, std::string>>;  // With those of the file.
+  // A list of messages, each paired with the line of the file that it is about.
+  using Lines = std::vector<std::pair<std::uint32_t, std::string>>;
 
-  DraftLog* log = nullptr;  // Null: each value for a draft is judged by itself.
-  // The entries of the large maps in which a key has been looked up.
+  // The log that validates the edits of drafts in batches. If it is null, each edit is validated
+  // separately.
+  DraftLog* log = nullptr;
+  // An index by key for each large YAML map. It is built when a key is first looked up in the map.
   std::map<const YamlNode*, std::map<std::string_view, const YamlEntry*>> indexes;
 
-  std::set<const YamlNode*> read;  // With all below them.
+  // The nodes that the converter has read. Everything below such a node also counts as read.
+  std::set<const YamlNode*> read;
   Lines lines;
   Lines obstacles;
   Lines warnings;
-  std::multimap<const YamlNode*, std::string> warned;  // The same warnings, without their keys.
-  std::set<const YamlNode*> rejected;                  // The values that could not be converted.
+  // The texts of `warnings` without the path of the key, keyed by the node that each warning is
+  // about.
+  std::multimap<const YamlNode*, std::string> warned;
+  std::set<const YamlNode*> rejected;  // The values that could not be converted.
 };
 
 class ForeignValue {
  public:
-  // Both must outlive all values.
+  // `root` and `notes` must outlive this value and all values that are obtained from it.
   ForeignValue(const YamlNode& root, ForeignNotes& notes) : node_(&root), notes_(&notes) {}
 
-  // A key that is missing gives a value that is not given.
+  // Returns the value of `key` in this map. If the key is missing, given() is false for the result.
   [[nodiscard]] ForeignValue operator[](const std::string& key) const;
   [[nodiscard]] std::vector<ForeignValue> items() const;
   [[nodiscard]] std::vector<ForeignValue> entries() const;
@@ -55,7 +63,8 @@ class ForeignValue {
     return given() ? *this : other;
   }
 
-  // These count as reading it. is() does only if it is true.
+  // The following functions mark the value as read. is(), is_true() and skip_if() do so only if the
+  // value matches.
   [[nodiscard]] std::string text(const std::string& standard = "") const;
   [[nodiscard]] std::vector<std::string> texts() const;
   [[nodiscard]] bool is(const std::string& text) const;
@@ -63,18 +72,22 @@ class ForeignValue {
   void skip() const { notes_->read.insert(node_); }
   void skip_if(const std::string& text) const;
   void leave_out(const std::string& why) const;
-  // Leaves out a value that the converter has tried to convert.
+  // Records that the converter tried to convert this value but had to leave it out, and adds a note
+  // with the reason `why`.
   void reject(const std::string& why) const;
-  // The result will not work as the source does. `why` says what to do.
+  // Records an obstacle: a problem with this value that keeps the converted file from working like
+  // the original. `why` tells the user what to do.
   void obstruct(const std::string& why) const;
-  // Returns the index of the latest obstacle of the file.
+  // Returns the index of the most recently recorded obstacle in ForeignNotes::obstacles.
   [[nodiscard]] std::size_t last_obstacle() const { return notes_->obstacles.size() - 1; }
 
   void note(const std::string& what) const;
-  // A warning is a note that comes before the others. `what` continues a sentence about the key.
+  // Records a warning, which is a note that is shown before the other notes. `what` is the rest of
+  // a sentence whose subject is the key, such as "is not enforced".
   void warn(const std::string& what) const;
   [[nodiscard]] std::vector<std::string> warnings() const;
-  // Values that are empty or false ask for nothing.
+  // Adds a "left out" note for each value at or below this value that the converter did not read.
+  // Values that are empty or false request nothing, so they get no note.
   void note_unread() const;
 
   [[nodiscard]] DraftLog* log() const { return notes_->log; }

@@ -37,7 +37,8 @@ bool convert_app_program(const ForeignValue& from, ServiceDraft& to) {
 }
 
 void convert_app_resources(const ForeignValue& from, ServiceDraft& to) {
-  to.set("resources", map_node({{"cpus", "1"}, {"mem", "128"}}), from);  // Marathon's defaults.
+  // These are Marathon's default resources.
+  to.set("resources", map_node({{"cpus", "1"}, {"mem", "128"}}), from);
   for (const std::string name : {"cpus", "mem", "disk", "gpus"}) {
     if (parse_thousandths(from[name].text()) != 0 || name == "cpus")
       to.copy("resources." + name, from[name]);
@@ -50,7 +51,8 @@ void convert_app_resources(const ForeignValue& from, ServiceDraft& to) {
   }
 }
 
-// False if the app has the network of its agent.
+// Converts the network settings of the app. Returns true if the app has its own network, and false
+// if it uses the network of its agent.
 bool convert_app_network(const ForeignValue& from, ServiceDraft& to) {
   const std::vector<ForeignValue> networks = from["networks"].items();
   const ForeignValue mode =
@@ -63,7 +65,9 @@ bool convert_app_network(const ForeignValue& from, ServiceDraft& to) {
   return false;
 }
 
-// In Marathon it is the port of the agent, which apps tell their clients.
+// Reports that the variable PORT<index> has a different meaning after the conversion. In Marathon
+// it holds the agent's port, which apps pass on to their clients, but in Meseta it holds the
+// container's port. This is an obstacle if `cmd` uses the variable.
 void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, std::size_t index) {
   const std::string name = "PORT" + std::to_string(index);
   const std::string& line = app["cmd"].peek();
@@ -74,14 +78,16 @@ void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, st
   app["cmd"].obstruct(what + "; use containerPort 0, which makes both the same");
 }
 
-// Returns the names of the ports, by which health checks find them.
+// Converts the network and the ports of the app. Returns the names of the ports in order, so that
+// health checks can look up a port by its index.
 std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraft& to) {
   const ForeignValue container = from["container"];
   const ForeignValue mappings =
       container["portMappings"].otherwise(container["docker"]["portMappings"]);
   const bool mapped = convert_app_network(from, to) && mappings.given();
   const ForeignValue list = mapped ? mappings : from["portDefinitions"].otherwise(from["ports"]);
-  if (list.key() != "ports") from["ports"].skip();  // Marathon repeats the service ports there.
+  // In this case, Marathon only repeats the service ports in `ports`.
+  if (list.key() != "ports") from["ports"].skip();
   const bool required = from["requirePorts"].is_true();
   std::vector<std::string> names;
   if (!list.given() && to.add_port({.inner = "0"}, from)) names.emplace_back();
@@ -99,7 +105,8 @@ std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraf
     }
     if (item["name"].given() || !names.empty())
       port.name = label_like(item["name"].text("port" + std::to_string(names.size())));
-    if (!to.add_port(port, item)) break;  // Later ones would have other numbers.
+    // Stop at the first port that is refused, because the later ports would get different indexes.
+    if (!to.add_port(port, item)) break;
     if (port.inner != "0") note_port_variable(from, item, names.size());
     names.push_back(port.name);
   }
@@ -127,7 +134,7 @@ void convert_app_health(const ForeignValue& from, const std::vector<std::string>
     if (index >= ports.size()) return from.leave_out("the app has no such port");
     keys.emplace_back("port", from["port"].text(ports[index]));
   }
-  // Marathon's defaults.
+  // Start with Marathon's defaults for health checks.
   keys.insert(keys.end(),
               {{"interval", "60s"}, {"timeout", "20s"}, {"grace", "300s"}, {"failures", "3"}});
   if (!to.set("health", map_node(keys), from)) return from.skip();
@@ -159,7 +166,8 @@ void convert_app_constraint(const ForeignValue& from, ServiceDraft& to) {
   }
 }
 
-// A persistent volume is in the sandbox. A second volume can show it elsewhere in the container.
+// Converts the volumes of the app. In Marathon, a persistent volume is in the sandbox, and a second
+// volume can mount it at another path of the container.
 void convert_app_volumes(const std::vector<ForeignValue>& volumes, ServiceDraft& to) {
   std::string kept;
   for (const ForeignValue& one : volumes) {
@@ -215,7 +223,8 @@ void convert_app_inputs(const ForeignValue& from, ServiceDraft& to) {
   }
 }
 
-// Marathon has shares of the instances where Meseta has numbers.
+// Converts `upgradeStrategy`. Marathon specifies fractions of the instances, whereas Meseta's
+// `update` key takes numbers of instances.
 void convert_app_update(const ForeignValue& from, ServiceDraft& to) {
   const auto instances = static_cast<std::int64_t>(
       std::min<std::uint64_t>(read_number(from["instances"].peek()).value_or(1), 10'000));
@@ -255,7 +264,7 @@ bool convert_marathon_app(const ForeignValue& from, ServiceDraft& to) {
   to.copy("stop_grace", from["taskKillGracePeriodSeconds"], "s");
   from["executor"].skip_if("//cmd");
   from["residency"]["taskLostBehavior"].skip_if("WAIT_FOREVER");
-  // What Marathon reports, and no user has asked for.
+  // These keys are status that Marathon reports, not settings of the user, so they need no note.
   for (const char* const key :
        {"versionInfo", "deployments", "tasks", "tasksStaged", "tasksRunning", "tasksHealthy",
         "tasksUnhealthy", "taskStats", "lastTaskFailure", "readinessCheckResults"}) {

@@ -11,10 +11,13 @@ namespace meseta::convert {
 
 namespace {
 
-// Three times what 1000 apps can have, as an app and its groups can name the same dependency.
+// The limit on the total number of dependencies between apps. 1000 apps can have 100 dependencies
+// each. The limit is three times that, because an app and its groups can declare the same
+// dependency.
 constexpr std::size_t kDependencyPairsMax = 300'000;
 
-// Ids are absolute, and end with a slash. So a group's id is a prefix of those of its apps.
+// A Marathon app or group. `id` is an absolute path that ends with a slash, so the id of a group is
+// a prefix of the ids of its apps.
 struct MarathonMember {
   std::string id;
   ForeignValue from;
@@ -41,10 +44,10 @@ void collect_members(const ForeignValue& from, const std::string& group, Maratho
   collect_members(from["groups"], id, all);
 }
 
-// The positions of the converted apps in the file, by their ids.
+// The position of each converted app in the file, keyed by the app's id.
 using AppPositions = std::map<std::string, std::size_t>;
 
-// Returns the ids in the order of the file.
+// Returns the ids of the converted apps at or below the path `id`, in the order of the file.
 std::vector<std::string> apps_below(const std::string& id, const AppPositions& positions) {
   std::vector<std::string> found;
   for (auto app = positions.lower_bound(id); app != positions.end() && app->first.starts_with(id);
@@ -54,15 +57,17 @@ std::vector<std::string> apps_below(const std::string& id, const AppPositions& p
   return found;
 }
 
-// A group that waits for a group makes many dependencies out of a few bytes, so `budget` counts
-// them.
+// Converts the `dependencies` of one app or group. A dependency between two groups expands into one
+// dependency for each pair of their apps, so a small file could create very many. `budget` is the
+// number of pairs that may still be added.
 Result<void> add_marathon_dependencies(const MarathonMember& member, const AppPositions& positions,
                                        StackDraft& stack, std::size_t& budget) {
   const std::vector<ForeignValue> items = member.from["dependencies"].items();
   if (items.empty()) return {};
   const std::vector<std::string> waiting = apps_below(member.id, positions);
   for (const ForeignValue& item : items) {
-    // Files begin a relative id at the member's group, or at the member itself.
+    // Marathon files write a relative id either relative to the member's parent group or relative
+    // to the member itself. Try the parent group first.
     std::vector<std::string> awaited =
         apps_below(marathon_id(member.id + "..", item.text()), positions);
     if (awaited.empty()) awaited = apps_below(marathon_id(member.id, item.text()), positions);

@@ -12,7 +12,8 @@ namespace meseta::convert {
 
 namespace {
 
-constexpr std::size_t kDraftNameBytesMax = 57;  // Leaves room for a number.
+// The maximum length of a derived name. It leaves space for the number that free_name() may append.
+constexpr std::size_t kDraftNameBytesMax = 57;
 
 static_assert(kDraftServicesMax == services::kServicesMax);
 
@@ -173,7 +174,8 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
   }
   if (!waiting_[service.number_].awaited[other->number_])
     waiting_[other->number_].waiters.push_back(service.number_);
-  // Whatever waits for the other service already also waits for all that the other one waits for.
+  // Add the other service's dependencies to `service` and to all services that wait for `service`.
+  // A service that already waits for the other service has them all, so the search stops there.
   for (std::vector<std::size_t> left{service.number_}; !left.empty();) {
     Waiting& next = waiting_[left.back()];
     left.pop_back();

@@ -1,7 +1,8 @@
-// A ServiceDraft is a service or a job that is being converted.
+// A ServiceDraft is a service or a job that is being converted from Compose or Marathon.
 //
-// The reader of services files sees each value that is added. One that it refuses is left out with
-// a note, so converters need not know the bounds, and their result can be read.
+// The reader of services files validates each value that is added. A value that the reader refuses
+// is left out with a note. So converters do not need to know the limits of each key, and their
+// result is always a valid services file.
 #pragma once
 
 #include <bitset>
@@ -17,14 +18,15 @@ namespace meseta::convert {
 
 [[nodiscard]] YamlNode text_node(const std::string& text);
 [[nodiscard]] YamlNode list_node(const std::vector<std::string>& texts);
-// Without the keys whose texts are empty.
+// Returns a YAML map with the given keys and values. Keys whose value is empty are omitted.
 [[nodiscard]] YamlNode map_node(const std::vector<std::pair<std::string, std::string>>& texts);
 
 struct DraftEdit;
 
-// `My_App` becomes `my-app`.
+// Turns `name` into a valid name for a service or a namespace. For example, `My_App` becomes
+// `my-app`.
 [[nodiscard]] std::string label_like(const std::string& name);
-// With the empty ones.
+// Splits `text` at each `separator`. Empty parts are kept, so the result has at least one part.
 [[nodiscard]] std::vector<std::string> parts_between(char separator, const std::string& text);
 
 inline constexpr std::size_t kDraftServicesMax = 1000;
@@ -46,43 +48,52 @@ class ServiceDraft {
     return !has("instances") || node_.find("instances")->text == "1";
   }
 
-  // `path` is a key, or two as in `health.grace`. Image or command must be first. False: left out.
+  // Sets the value at `path`, which is a key or a nested key such as `health.grace`. The image or
+  // the command must be set before any other key. Returns false if the value is refused, and then
+  // adds a note to `from`.
   bool set(const std::string& path, YamlNode value, const ForeignValue& from);
   bool append(const std::string& key, YamlNode item, const ForeignValue& from);
-  // Does nothing unless `from` is a text.
+  // Sets `path` to the text of `from`, followed by `unit`. Does nothing unless `from` is a
+  // non-empty scalar.
   void copy(const std::string& path, const ForeignValue& from, const std::string& unit = "");
   void set_variable(const std::string& name, const std::string& value, const ForeignValue& from);
   [[nodiscard]] bool has_variable(const std::string& name) const { return names_.contains(name); }
-  // Sets the key `sensitive`, whose variables must have been set.
+  // Sets the key `sensitive`. The variables in `names` must have been set with set_variable().
   void set_sensitive(std::vector<std::string> names) { sensitive_ = std::move(names); }
   bool add_port(Port port, const ForeignValue& from);
-  // If the service depends on the one with this name, that one need only have started.
+  // Records that, if this service depends on the service `name`, it waits only until `name` runs,
+  // and ignores the HEALTHCHECK of that service's image.
   void await_only_start(const std::string& name) { only_started_.insert(name); }
 
  private:
   friend class StackDraft;
 
-  // Returns true if the reader accepts the edit, and otherwise makes a note.
+  // Returns true if the reader of services files accepts the edit. Otherwise adds a note to `from`
+  // and returns false.
   [[nodiscard]] bool is_valid(const DraftEdit& edit, const ForeignValue& from);
   bool change(const DraftEdit& edit, const ForeignValue& from);
 
   YamlNode node_;
   bool job_;
   bool is_private_;
-  std::optional<std::size_t> track_;  // In the DraftLog, once there has been an edit.
+  // The number of this service's track in the DraftLog. It is set at the first edit.
+  std::optional<std::size_t> track_;
   std::optional<std::size_t> track_of_variables_;
   std::map<std::string, std::size_t> refusals_;  // The number of refused edits of each key.
-  std::size_t number_ = 0;                       // Its position in the StackDraft.
+  std::size_t number_ = 0;                       // The position of this service in the StackDraft.
   std::vector<std::string> variables_;
-  std::set<std::string> names_;  // The names of `variables_`.
+  std::set<std::string> names_;  // The names of the variables in `variables_`.
   std::vector<std::string> sensitive_;
-  std::map<std::string, bool> awaited_;  // True: it is also used.
+  // The names of the services that this service waits for. The value is true for a service in
+  // `uses`, and false for a service in `depends_on`.
+  std::map<std::string, bool> awaited_;
   std::set<std::string> only_started_;
 };
 
 class StackDraft {
  public:
-  // As Conversion::Cure, for the obstacle with this index in ForeignNotes.
+  // A condition that cancels an obstacle, like Conversion::Cure. `obstacle` is the index of the
+  // obstacle in ForeignNotes::obstacles.
   struct Cure {
     std::size_t obstacle;
     std::string service;
@@ -91,32 +102,36 @@ class StackDraft {
 
   std::string space;
   bool private_network = false;
-  YamlNode project;  // The value of that key, or null.
+  // The value of the `project` key in the services file. A null node if the file has no such key.
+  YamlNode project;
   std::vector<Cure> cures;
 
-  // A label like `name` that no service has yet.
+  // Returns a valid service name that is derived from `name` and that no service has yet.
   [[nodiscard]] std::string free_name(const std::string& name) const;
-  // `id` is its name in the other program.
+  // Adds a service. `id` is the name that the service has in the Compose or Marathon file.
   void add(const std::string& id, ServiceDraft service);
   [[nodiscard]] ServiceDraft* find(const std::string& id);
   [[nodiscard]] const std::vector<std::string>& ids() const { return ids_; }
-  // By `uses` if the address is wanted and there is one, else by `depends_on`. False: left out.
+  // Makes `service` wait for the service `id`: through `uses` if `wants_address` is true and `id`
+  // is not a job, and otherwise through `depends_on`. Returns false and adds a note if `id` is
+  // unknown or the dependency would create a cycle.
   bool let_wait(ServiceDraft& service, const std::string& id, bool wants_address,
                 const ForeignValue& from);
 
   [[nodiscard]] std::string text() const;
 
  private:
-  // The dependencies of one service. Services are known by their numbers here.
+  // The dependencies of one service. Services are identified here by their position in `ids_`.
   struct Waiting {
-    std::bitset<kDraftServicesMax> awaited;  // Directly or not, with the service itself.
-    std::vector<std::size_t> waiters;        // Those that wait directly for the service.
+    // The services that this service waits for, directly or indirectly, and this service itself.
+    std::bitset<kDraftServicesMax> awaited;
+    std::vector<std::size_t> waiters;  // The services that wait directly for this service.
   };
 
   std::vector<Waiting> waiting_;
   std::vector<std::string> ids_;
-  std::map<std::string, std::string> names_;      // By id.
-  std::map<std::string, ServiceDraft> services_;  // By name.
+  std::map<std::string, std::string> names_;      // The name of each service, keyed by its id.
+  std::map<std::string, ServiceDraft> services_;  // The services, keyed by name.
 };
 
 }  // namespace meseta::convert
