@@ -1,4 +1,4 @@
-// The agents of a scenario.
+// This file builds the agents of a scenario from its `cluster` section and its traces.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -56,7 +56,8 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
           .purchase_price = purchase_price};
 }
 
-// Whether `name` is that of a numbered agent, such as `rack-0007`.
+// Returns true if `name` is the automatically numbered name of an agent in one of `classes`, such
+// as `rack-0007`.
 bool is_numbered_agent(const std::string& name,
                        const std::map<std::string_view, const AgentClass*>& classes) {
   const auto found = classes.find(std::string_view(name).substr(0, name.rfind('-')));
@@ -66,7 +67,9 @@ bool is_numbered_agent(const std::string& name,
   return index && *index >= found->second->agent_names.size();
 }
 
-// Tasks and faults refer to agents by name. The classes of the file are the first of `cluster`.
+// Checks that the agent names in the scenario file are unique and not empty, because tasks and
+// faults refer to agents by name. `cluster` must begin with the classes of `from`, in the same
+// order.
 void check_agent_names(const scenario::Scenario& from, const std::vector<AgentClass>& cluster,
                        const Building& building) {
   std::map<std::string_view, const AgentClass*> classes;
@@ -91,14 +94,16 @@ std::string mem_text(std::int64_t mib) {
   return mib % 1024 == 0 ? std::to_string(mib / 1024) + "g" : std::to_string(mib) + "m";
 }
 
-// With three decimals or none: `1.500`. Faults refer to classes by name, so this form is fixed.
+// Formats a number of CPUs with either three decimals, as in `1.500`, or none. The text becomes
+// part of a class name that faults refer to, so the format must not change.
 std::string cpus_text(std::int64_t milli) {
   std::string text = std::to_string(milli / 1000);
   if (milli % 1000 == 0) return text;
   return text + "." + std::to_string(1000 + milli % 1000).substr(1);
 }
 
-// `G2-96c-384g-8gpu`, `cpu-32c-256g`, `cpu-1.500c-2g`.
+// Returns an empty class for agents with the resources of `node`. The class is named after these
+// resources, as in `G2-96c-384g-8gpu`, `cpu-32c-256g` or `cpu-1.500c-2g`.
 AgentClass class_of_shape(const TraceNode& node) {
   const std::string cpus = cpus_text(node.cpus_milli);
   AgentClass made;
@@ -113,7 +118,8 @@ AgentClass class_of_shape(const TraceNode& node) {
   return made;
 }
 
-// Nodes of the same shape become one class. The classes are ordered by shape, their nodes as in the
+// Groups the nodes of a trace into classes, one for each combination of GPU model and resources.
+// The classes are sorted by that combination. Within a class, the nodes keep the order of the
 // trace.
 std::vector<AgentClass> classes_of_nodes(const std::vector<TraceNode>& nodes) {
   using Shape = std::tuple<std::string, std::uint32_t, std::int64_t, std::int64_t>;

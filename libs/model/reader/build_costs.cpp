@@ -1,4 +1,5 @@
-// The costs of a scenario, with those of its profile.
+// This file builds the `costs` section of a scenario, including the cost profile that the section
+// selects.
 #include <google/protobuf/descriptor.h>
 
 #include <algorithm>
@@ -61,7 +62,8 @@ CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Build
   CostSpec made = own_costs(from);
   made.master = build_profile(from, files, building);
   if (made.master.empty() || made.receive > Duration{} || !made.handle.empty()) return made;
-  // A real master stops reading, and breaks no session.
+  // A real master under load stops reading from its connections instead of breaking sessions. So if
+  // the costs come only from a profile, the inboxes are practically unlimited by default.
   if (!building.places.given(from, "inbox_max")) made.inbox_max = kLongestInbox;
   if (!building.places.given(from, "inbox_per_session_max"))
     made.inbox_per_session_max = kLongestInbox;

@@ -1,11 +1,13 @@
-// build_custom_policy() checks that a framework's custom policy suits its parameters and its load.
+// build_custom_policy() checks that a framework's custom policy accepts the given parameters and
+// suits the framework's load (its service, batch or trace).
 #pragma once
 
 #include "model/reader/builders.hpp"
 
 namespace meseta {
 
-// Sets `policy` and `parameters`. The load must be set.
+// Sets `made.policy` and `made.parameters`. The load of `made` (its service, batch or trace) must
+// already be set.
 void build_custom_policy(const scenario::Framework& from, const Building& building,
                          FrameworkSpec& made);
 

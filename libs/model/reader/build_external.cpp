@@ -1,4 +1,4 @@
-// The section `external` of a scenario.
+// This file builds the `external` section of a scenario.
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -88,7 +88,7 @@ TaskRule build_task_rule(const scenario::TaskRule& from, const Building& buildin
   return made;
 }
 
-// Whether `earlier` certainly matches all tasks that `later` does.
+// Returns true if the rule `earlier` is certain to match every task that the rule `later` matches.
 bool hides_rule(const TaskRule& earlier, const TaskRule& later) {
   const auto covers = [&](std::string TaskRule::*pattern) {
     return (earlier.*pattern).empty() || earlier.*pattern == later.*pattern;
@@ -96,7 +96,8 @@ bool hides_rule(const TaskRule& earlier, const TaskRule& later) {
   return covers(&TaskRule::name) && covers(&TaskRule::label) && covers(&TaskRule::command);
 }
 
-// `kind` is null for a fault of the cluster.
+// Returns the list of triggers that a fault of this `kind` can follow, for an error message. `kind`
+// is null for a cluster fault, which can follow any trigger.
 std::string triggers_in_words(const ExternalKind* kind) {
   std::string words;
   for (const std::string_view name : trigger_names()) {
@@ -130,7 +131,9 @@ FaultTrigger build_trigger(const scenario::ExternalFault& from, const ExternalKi
   return {.on = *on, .number = from.number(), .delay = nanoseconds(from.delay())};
 }
 
-// It has the rules of an item of `faults`, so it is checked as one.
+// Sets `made.cluster` for an external fault whose kind is a cluster fault. Such a fault has the
+// same rules as an item of the scenario's `faults`, so it is converted to such an item and checked
+// by build_fault().
 void build_cluster_part(const scenario::ExternalFault& from, const Scenario& within,
                         const Building& building, ExternalFault& made) {
   made.of_its_agent = from.agents() == kItsAgent && !within.cluster.empty();

@@ -1,4 +1,4 @@
-// The faults of a scenario.
+// This file builds the `faults` section of a scenario.
 #include <algorithm>
 #include <set>
 #include <string>
@@ -22,7 +22,9 @@ std::vector<std::string> domains_of(const std::vector<AgentClass>& cluster) {
   return {domains.begin(), domains.end()};
 }
 
-// The classes, and their agents with the number in `unknown`: `rack-0001` for `rak-0001`.
+// Returns the names that an error message can suggest for the name `unknown`: the name of each
+// class, and the name of each agent that has the same number as `unknown`. For example, `rak-0001`
+// yields `rack` and `rack-0001`.
 std::vector<std::string> names_like(const std::string& unknown,
                                     const std::vector<AgentClass>& cluster) {
   const std::size_t dash = unknown.rfind('-');

@@ -1,4 +1,4 @@
-// The frameworks of a scenario, and what they run.
+// This file builds the frameworks of a scenario, and the tasks that they run.
 #include <algorithm>
 #include <set>
 
@@ -89,7 +89,7 @@ ServiceLoad build_service(const scenario::Service& from, const Building& buildin
                    .fail_per_million = from.fail()};
   if (from.has_lifetime()) {
     made.lifetime = build_distribution(from.lifetime(), building);
-    // Otherwise tasks could end and be replaced forever at one instant.
+    // With a lifetime of zero, tasks could end and be replaced forever without time advancing.
     if (always_zero(*made.lifetime)) {
       building.refuse(from, "lifetime", "lifetime is always 0s; expected a longer one");
     }
@@ -124,7 +124,8 @@ TraceLoad::Start build_start(scenario::TracePart::Start start, bool parallel) {
   }
 }
 
-// Only the built-in policy for single tasks puts a task on its recorded agent.
+// Warns if the trace records on which agents its jobs ran, but the framework will ignore that. Only
+// the built-in policy with `start: apart` places a task on its recorded agent.
 void warn_of_recorded_agents(const scenario::Framework& from, const TraceLoad& load,
                              const TraceSpec& trace, const Building& building) {
   if (load.start == TraceLoad::Start::Apart && from.policy().empty()) return;
@@ -172,7 +173,8 @@ void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>&
   if (!building.findings.any()) build_custom_policy(from, building, made);
 }
 
-// Without `duration` a run ends with the last task.
+// Refuses a framework whose tasks never all end. Call this only for a scenario without `duration`,
+// whose run ends when its last task ends.
 void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
                 const std::vector<LoadedTrace>& traces, const Building& building) {
   const char* why = nullptr;

@@ -1,4 +1,4 @@
-// The network and the policy of a scenario.
+// This file builds the `network` and `policy` sections of a scenario.
 #include <google/protobuf/descriptor.h>
 
 #include <algorithm>
@@ -48,7 +48,8 @@ void check_role(const scenario::Policy& from, const google::protobuf::Message& a
                       known_names(role, {roles.begin(), roles.end()}, "any"));
 }
 
-// The engine's errors mostly say what they expect.
+// Appends "; expected ..." to `error` unless the error already says what was expected, as most
+// errors of the engine do.
 std::string with_expected(const std::string& error, const std::string& expected) {
   return error.find("; expected ") == std::string::npos ? error + "; expected " + expected : error;
 }
@@ -63,7 +64,7 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
             with_expected(most.error().message, "resources such as cpus:4;mem:8192"));
   }
   const auto smallest = parse_smallest_offers(from.min_allocatable_resources());
-  if (!smallest) return;  // Its own field reports that.
+  if (!smallest) return;  // This error is reported for the field `min_allocatable_resources`.
   const auto fits = [&](const Quantities& wanted) { return most->cap(wanted) == wanted; };
   if (std::any_of(smallest->begin(), smallest->end(), fits)) return;
   building.refuse(from, "max_offer",
@@ -73,8 +74,9 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
                       " (min_allocatable_resources)");
 }
 
-// Read one by one, because a limit of 0 counts. Names that are given twice are an error of the
-// quota.
+// Parses a list of amounts such as `cpus:10;mem:0`. Each amount is parsed separately, because
+// Quantities would drop an amount of 0, and a limit of 0 matters. A name that appears twice is kept
+// here, and is refused when the quota is validated.
 std::vector<Quantities::Amount> build_quota_amounts(const google::protobuf::Message& from,
                                                     std::string_view field, std::string_view text,
                                                     const Building& building) {
@@ -126,8 +128,9 @@ void build_teams(const scenario::Policy& from, PolicySpec& made, const Building&
     building.refuse(from, "teams", with_expected(valid.error().message, "valid limits"));
 }
 
-// Reads the value of a Mesos flag. Its errors name columns of the JSON, which the file may not
-// have.
+// Parses `text`, which has the format of a Mesos flag, into `made`. The parser's errors mention
+// columns of the JSON text, which may not match the scenario file, so the column is removed from
+// the message.
 template <class Form>
 void build_form(const scenario::Policy& from, const char* field, const std::string& text,
                 Result<Form> (*parse)(std::string_view), Form& made, const Building& building) {

@@ -1,14 +1,15 @@
-// The keys that `meseta convert` writes so that the data of a Compose project can be found again.
+// These functions read the keys `project` and `compose_volumes`. `meseta convert` writes these keys
+// so that the data of a Compose project can be found again.
 #pragma once
 
 #include "model/reader/build_services.hpp"
 
 namespace meseta {
 
-// `stack` must have its namespace.
+// Reads the `project` key into `stack`. `stack.space` must already be set.
 void build_project(const scenario::Scenario& from, const Building& building,
                    services::Stack& stack);
-// Sets `compose_volumes` and `keeps_size`. `spec` must have its task.
+// Sets `spec.compose_volumes` and `spec.keeps_size`. `spec.task` must already be set.
 void build_compose_volumes(const scenario::ServiceOrJob& from, bool has_project,
                            const Building& building, services::ServiceSpec& spec);
 

@@ -1,4 +1,4 @@
-// build_rules.hpp makes the placement rules of a scenario from the protobuf messages.
+// These functions build the placement rules of a scenario from its protobuf messages.
 #pragma once
 
 #include "model/reader/builders.hpp"
@@ -8,7 +8,8 @@ namespace meseta {
 [[nodiscard]] placement::AgentTerms build_agent_terms(const scenario::AgentClass& from,
                                                       const Building& building);
 
-// Adds rules and budgets. `made` must have its frameworks and traces, whose references it checks.
+// Adds the placement rules and the disruption budgets to `made`. The frameworks and traces of
+// `made` must already be set, because this function checks that the rule sets that they name exist.
 void build_rules(const scenario::Scenario& from, const Building& building, Scenario& made);
 
 }  // namespace meseta

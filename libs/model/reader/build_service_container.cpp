@@ -31,7 +31,8 @@ constexpr std::string_view kCapabilityNames =
     "SETPCAP SETUID SYSLOG SYS_ADMIN SYS_BOOT SYS_CHROOT SYS_MODULE SYS_NICE SYS_PACCT SYS_PTRACE "
     "SYS_RAWIO SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG WAKE_ALARM ";
 
-// In upper case. Empty unless it is among `names`.
+// Returns `name` in upper case and without a `CAP_` prefix if it is in the space-separated list
+// `names`. Otherwise returns an empty string.
 std::string known_name(std::string name, std::string_view names) {
   for (char& c : name) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
   if (name.starts_with("CAP_")) name.erase(0, 4);
@@ -40,7 +41,8 @@ std::string known_name(std::string name, std::string_view names) {
   return is_known ? name : "";
 }
 
-// Returns the usual name of a signal of Linux without `SIG`, or an empty text for an unknown one.
+// Returns the standard name, without `SIG`, of the Linux signal that is given by its name or
+// number. Returns an empty string for an unknown signal.
 std::string stop_signal_name(std::string name) {
   constexpr auto kNames = std::to_array<std::string_view>(
       {"HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1", "SEGV",
@@ -55,7 +57,7 @@ std::string stop_signal_name(std::string name) {
     if (name == usual || name == std::to_string(number)) return std::string(usual);
   }
   for (std::size_t number = kRealTimeMin; number <= kRealTimeMax; ++number) {
-    // Docker counts from the nearer end.
+    // Docker names a real-time signal by its distance from RTMIN or RTMAX, whichever is nearer.
     const bool is_low = number - kRealTimeMin <= kRealTimeMax - number;
     const std::size_t distance = is_low ? number - kRealTimeMin : kRealTimeMax - number;
     std::string usual = is_low ? "RTMIN" : "RTMAX";
@@ -67,14 +69,15 @@ std::string stop_signal_name(std::string name) {
 
 bool is_control_character(unsigned char c) { return std::iscntrl(c) != 0; }
 
-// Without a network, a task has Docker's bridge only if it certainly runs in Docker.
+// Returns true if the task is certain to have its own network namespace. A task on the bridge
+// network counts only if its containerizer is explicitly Docker.
 bool has_own_network(const services::TaskSpec& task) {
   const bool is_bridged = task.network == "bridge" || (task.network.empty() && !task.ports.empty());
   return task.private_network || services::names_network(task) ||
          (is_bridged && task.containerizer == services::TaskSpec::Containerizer::Docker);
 }
 
-// The second is empty if there is no colon.
+// Splits `text` at its first colon. The second part is empty if there is no colon.
 std::pair<std::string, std::string> around_colon(const std::string& text) {
   const std::size_t colon = text.find(':');
   return {text.substr(0, colon), colon == std::string::npos ? "" : text.substr(colon + 1)};
@@ -118,7 +121,8 @@ class ContainerSettingsBuilder {
         "an item of " + std::string(key) + " is " + quote_input(text) + "; expected " + expected);
   }
 
-  // Empty: it is refused.
+  // Returns the normalized mount target `text`, and records that it is in use. If the path is
+  // invalid or already in use, reports an error and returns an empty string.
   std::string take_target(const char* key, int index, const std::string& text) {
     std::string path = container_path(text);
     if (!path.empty() && targets_.insert(path).second) return path;
@@ -248,7 +252,7 @@ class ContainerSettingsBuilder {
   }
 
   void set_hostname() {
-    constexpr std::size_t kBytesMax = 64;  // The limit of Linux.
+    constexpr std::size_t kBytesMax = 64;  // Linux limits host names to this length.
     const auto is_plain = [](unsigned char c) {
       return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
     };
@@ -304,7 +308,9 @@ class ContainerSettingsBuilder {
     for (const scenario::Variable& one : from_.subpaths()) {
       const std::string path = container_path(one.name());
       const std::string& text = one.value();
-      // The added name tells the whole folder, such as `.`, from a path that is refused.
+      // container_path() returns an empty string both for `/` and for an invalid path. Appending a
+      // dummy name distinguishes a subpath that means the whole folder, such as `.`, from an
+      // invalid subpath.
       const std::string part = container_path("/" + text + "/part");
       if (std::ranges::count(to_.data_folders, path, &services::Volume::inner) == 0 ||
           !paths.insert(path).second) {

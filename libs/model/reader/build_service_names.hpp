@@ -6,7 +6,7 @@
 
 namespace meseta {
 
-// `task` must have its image.
+// Reads the name resolution keys into `task.container`. `task.image` must already be set.
 void build_service_names(const scenario::ServiceOrJob& from, bool has_namespace,
                          const Building& building, services::TaskSpec& task);
 

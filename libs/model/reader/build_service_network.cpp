@@ -30,7 +30,9 @@ std::vector<services::PublishedPort> build_published(const scenario::ServiceOrJo
   return made;
 }
 
-// Only the one that is checked, as a change of the ports replaces the instances.
+// If a service has an HTTP or TCP health check but no `ports`, adds the published port that the
+// check uses to the task's ports. The other published ports are not added, because any change to a
+// task's ports replaces its instances.
 void add_checked_port(const scenario::ServiceOrJob& from, const Building& building,
                       services::ServiceSpec& spec) {
   const CheckKind kind = spec.task.health.kind;
@@ -61,7 +63,8 @@ void build_private_ports(const scenario::ServiceOrJob& from, const Building& bui
   add_checked_port(from, building, spec);
 }
 
-// `from` is a service or one of its networks.
+// Validates the `aliases` of `from`, and returns them sorted. `from` is a service or an item of a
+// service's `networks`.
 template <class Message>
 std::vector<std::string> build_aliases(const Message& from, const Building& building) {
   for (int i = 0; i < from.aliases_size(); ++i) {
@@ -88,7 +91,9 @@ std::vector<std::string> build_namespaces(
 
 std::vector<services::JoinedNetwork> build_joined_networks(const scenario::ServiceOrJob& from,
                                                            const Building& building) {
-  constexpr std::size_t kSharingsMax = 100;  // Each takes an element in all routers, per instance.
+  // The limit on the `shared_with` items in all networks of a service. For each instance, each item
+  // adds one entry to every router.
+  constexpr std::size_t kSharingsMax = 100;
   std::vector<services::JoinedNetwork> made;
   std::size_t sharings = 0;
   for (const scenario::JoinedNetwork& one : from.networks()) {

@@ -47,7 +47,9 @@ void check_job_combinations(const scenario::ServiceOrJob& from, const services::
   }
 }
 
-// Follows `uses` and `depends_on`, depth first, and removes what it has seen from `unseen`.
+// Searches depth first along `uses` and `depends_on`, starting at the service `name`, and reports
+// an error for a cycle. Visited services are removed from `unseen`. `path` holds the services on
+// the current search path.
 void check_waiting(const std::string& name,
                    std::map<std::string, const scenario::ServiceOrJob*>& unseen,
                    std::set<std::string>& path, const Building& building) {

@@ -1,5 +1,5 @@
-// The parts of a service that reach beyond one instance are its data, and the services that it uses
-// or names in templates.
+// These functions read and check the parts of a service that reach beyond one instance: its
+// persistent data, and the other services that it uses or names in templates.
 #pragma once
 
 #include <string>
@@ -10,7 +10,8 @@
 namespace meseta {
 
 [[nodiscard]] bool has_own_program(const scenario::ServiceOrJob& from);
-// Each once, so that another order is no new version.
+// Returns the names sorted and without duplicates, so that reordering them in the file does not
+// create a new version of the service.
 [[nodiscard]] std::vector<std::string> sorted_names(
     const google::protobuf::RepeatedPtrField<std::string>& names);
 
@@ -18,15 +19,16 @@ namespace meseta {
                                         const Building& building);
 [[nodiscard]] std::string role_of_data(const scenario::ServiceOrJob& from, const std::string& space,
                                        const Building& building);
-// `task` must have its files and data.
+// Adds the templates of `from` to `task`. `task.files` and `task.data` must already be set.
 void add_templates(const scenario::ServiceOrJob& from, const Building& building,
                    services::TaskSpec& task);
 
-// Refuses keys that exclude each other.
+// Reports an error for keys of a service or job that cannot be combined.
 void check_combinations(const scenario::ServiceOrJob& from, const services::Terms& terms,
                         const Building& building);
 void check_uses(const scenario::Scenario& from, const Building& building);
-// A simulation has only the services of its file.
+// Warns about each service that `uses` or a template names but that the file does not define. A
+// simulation has only the services of its own file.
 void warn_of_absent_services(const scenario::Scenario& from, const Building& building);
 
 }  // namespace meseta

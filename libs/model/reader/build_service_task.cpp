@@ -1,4 +1,4 @@
-// What an instance of a service or a run of a job is made of.
+// This file builds the task of a service or a job: everything that describes one instance or run.
 #include <algorithm>
 #include <array>
 #include <set>
@@ -18,7 +18,8 @@ namespace {
 
 using services::TaskSpec;
 
-// Resources drop an amount of 0, so only the text shows that it was named.
+// Returns true if the resources in `text` mention the resource `name`. This searches the text,
+// because parsing it into Resources would drop an amount of 0.
 bool names_resource(std::string text, std::string_view name) {
   const auto separates = [](char c) {
     return std::string_view(";:(\"\t\r\n").find(c) != std::string_view::npos;
@@ -35,7 +36,9 @@ Resources unnamed_defaults(const Program& from) {
       [&](const Resource& one) { return !names_resource(from.resources(), one.name.view()); });
 }
 
-// In canonical form, so that another way to write them is no new version.
+// Returns the resources of `from`, with defaults for those that it does not mention. The result is
+// in canonical form, so that writing the same resources differently does not create a new version
+// of the service.
 template <class Program>
 std::string build_amounts(const Program& from, const Building& building) {
   const Resources resources = parse_resources(from.resources()).value_or(Resources());
@@ -147,7 +150,8 @@ std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
   return made;
 }
 
-// A time that the file does not name is that of the image.
+// Builds the health settings for `image: true` or `disable: true`. A setting that the file does not
+// specify is left at 0, which means that the value from the image's HEALTHCHECK applies.
 services::Health build_image_health(const scenario::ServiceOrJob& service,
                                     const Building& building) {
   using OfImage = services::Health::OfImage;
@@ -204,7 +208,7 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
            (from.port().empty() || from.port() == one.name() ||
             from.port() == std::to_string(one.port()));
   });
-  // The private network gives a service without `ports` those that it publishes.
+  // If the service has `publish` but no `ports`, build_service_network() chooses the port to check.
   if (ports.empty() && !service.publish().empty()) return made;
   if (port == ports.end()) {
     building.refuse(from, "port",

@@ -1,4 +1,5 @@
-// The services and jobs of a scenario, and the changes that a simulation makes to them.
+// This file builds the services and jobs of a scenario, and the `changes` that a simulation applies
+// to them.
 #include "model/reader/build_services.hpp"
 
 #include <algorithm>
@@ -33,7 +34,8 @@ std::vector<std::string> defined_names(const Definitions& definitions) {
   return names;
 }
 
-// A mistyped name would leave a password unencrypted.
+// Reads the `sensitive` key. An unknown name is an error, because a mistyped name would leave a
+// password unencrypted.
 void build_sensitive(const Definition& from, const Building& building, services::TaskSpec& task) {
   std::set<std::string> known{services::SensitiveParts::kCommands};
   for (const services::NamedText& variable : task.environment) known.insert(variable.name);
@@ -59,8 +61,9 @@ void refuse_keys_of_the_other(const Definition& from, bool job, const Building& 
   }
 }
 
-// Crontabs have these forms too. They are replaced here, as a scheduler of an earlier release would
-// never run a job that has one.
+// Replaces some crontab forms by their equivalents: `@midnight`, `@annually`, `*/60` for minutes
+// and `*/24` for hours. The replacement happens here because a scheduler of an earlier release
+// would never run a job whose schedule has such a form.
 std::string usual_schedule(std::string text) {
   if (text == "@midnight") return "@daily";
   if (text == "@annually") return "@yearly";
@@ -147,7 +150,9 @@ void check_availability(const Definition& from, const services::ServiceSpec& spe
   }
 }
 
-// Removes all that depend on nothing that is left. What remains is part of a cycle, or behind one.
+// Checks that `depends_on` names valid services or jobs and has no cycle. To find where to report a
+// cycle, it repeatedly removes from `left` all entries that depend on no remaining entry. The
+// entries that remain are in a cycle or depend on a cycle.
 void check_dependencies(Definitions left, const services::Stack& stack, const Building& building) {
   services::State state;
   for (const auto& entry : left) state.services.push_back({.name = entry.first});
@@ -229,7 +234,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
     const std::string& owner = spec.task.container.data_of;
     if (owner.empty() || building.findings.any()) continue;
     const auto found = std::ranges::find(stack.services, owner, &services::ServiceSpec::name);
-    // A later file can use the data of a service that is up.
+    // The owner of the data need not be in this file. It can be a service that is already deployed.
     if (found == stack.services.end()) continue;
     if (const auto valid = services::check_sharing(spec.name, spec.task, owner, found->task);
         !valid)
@@ -299,7 +304,9 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   return made;
 }
 
-// Tries each change, except those that are possible only in some runs.
+// Appends the scenario's `changes` to `changes` in order of time, and validates each change by
+// applying it to a trial state. Rollbacks, promotions, and the deletion or transfer of data are not
+// tried, because whether they are possible depends on the run.
 void add_changes(const scenario::Scenario& from, const Definitions& definitions,
                  const Building& building, std::vector<services::Change>& changes) {
   std::vector<const scenario::Change*> ordered;
@@ -331,7 +338,8 @@ void add_usual_ports(std::vector<AgentClass>& cluster) {
   }
 }
 
-// Agents that name no disk, and those of the default cluster, have room for all data.
+// Gives enough disk space for the data of all services to the agents of the default cluster, and to
+// agents whose resources do not mention `disk`.
 void add_disk_for_data(const scenario::Scenario& from, const Building& building,
                        std::vector<AgentClass>& cluster) {
   constexpr std::uint64_t kUsualDisk = 1U << 20U;

@@ -1,4 +1,4 @@
-// build_services.hpp makes the framework of a scenario that runs its `services` and `jobs`.
+// These functions build the framework that runs the `services` and `jobs` of a scenario.
 #pragma once
 
 #include <optional>
@@ -7,7 +7,9 @@
 
 namespace meseta {
 
-// Nothing if the scenario has neither. Agents without ports get those of a real agent.
+// Returns the framework that runs the scenario's services and jobs, or nullopt if it has neither.
+// Also gives the agents in `within` the default port range of a real agent if they have no ports,
+// and disk space for the services' data.
 [[nodiscard]] std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
                                                           const Building& building,
                                                           Scenario& within);
@@ -19,7 +21,8 @@ namespace meseta {
                                                 const scenario::ServiceOrJob& of,
                                                 const Building& building);
 
-// A label of DNS: up to 63 lower-case letters, digits and `-`.
+// Returns true if `name` has only the characters of a DNS label (lower-case letters, digits and
+// `-`) and does not end with `-`. It does not check the length, which the schema limits to 63.
 [[nodiscard]] bool is_label(std::string_view name);
 
 }  // namespace meseta

@@ -72,7 +72,9 @@ void build_slurm_qos(const scenario::Slurm& from, const Building& building, Slur
   }
 }
 
-// Ordered by their beginnings, each with sorted nodes. A smaller `count` can leave out such a node.
+// Adds the reservations to `to`, ordered by start time, each with its nodes sorted. A reservation
+// may name a node that is listed in a class's `names` but does not exist because the class's
+// `count` is smaller.
 void build_slurm_reservations(const scenario::Scenario& from, const Scenario& within,
                               const Building& building, SlurmPolicy& to) {
   std::set<std::string> named;
@@ -97,7 +99,8 @@ void build_slurm_reservations(const scenario::Scenario& from, const Scenario& wi
   }
 }
 
-// Null if Slurm's scheduler would obey all of the scenario.
+// Returns a description of the first part of the scenario that the Slurm scheduler does not
+// support, for an error message. Returns null if it supports the whole scenario.
 const char* what_slurm_cannot_obey(const Scenario& made) {
   if (made.frameworks.size() != 1 || made.frameworks[0].count != 1)
     return "no framework or several; expected one";

@@ -1,11 +1,11 @@
-// build_slurm() is the builder of the section `slurm` of a scenario.
+// build_slurm() builds the `slurm` section of a scenario.
 #pragma once
 
 #include "model/reader/builders.hpp"
 
 namespace meseta {
 
-// `made` must have its cluster, frameworks, traces and rules.
+// Sets `made.slurm`. The cluster, frameworks, traces and rules of `made` must already be set.
 void build_slurm(const scenario::Scenario& from, const Building& building, Scenario& made);
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// The stages of a framework, as a trace.
+// This file converts the `stages` of a framework into a trace that has one job for each stage.
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -13,7 +13,8 @@ namespace meseta {
 
 namespace {
 
-// The durations are drawn for each run.
+// Returns the trace job for one stage. Its duration is only a placeholder, because each run draws
+// the real durations from the stage's distribution.
 TraceJob job_of_stage(const scenario::Stage& from, const Building& building) {
   TaskShape shape = build_task(from.task(), building);
   TraceJob job{.name = job_name_of(from.name()),

@@ -1,4 +1,5 @@
-// What a framework accepts: its capabilities and the agents it wants.
+// This file builds the settings that determine which offers a framework accepts: its capabilities
+// and its constraints on agents.
 #include <optional>
 #include <string>
 #include <utility>
@@ -100,7 +101,8 @@ std::vector<ConstraintGroup> build_constraints(const scenario::Framework& from,
     }
   }
   if (made.empty() || building.findings.any()) return made;
-  // The master compiles them too, and would refuse the framework.
+  // Compile the constraints as the master will, because the master would refuse a framework with
+  // invalid constraints.
   Re2Matchers matchers;
   const auto compiled = ConstraintFilter::compile({.roles = {{Text(from.role()), made}}}, matchers);
   if (!compiled) building.refuse(from, "offer_constraints", compiled.error().message);

@@ -1,4 +1,4 @@
-// The part of a trace that a framework runs.
+// This file selects the jobs of a trace that a framework runs.
 #include <algorithm>
 #include <iterator>
 #include <numeric>
@@ -17,7 +17,8 @@ namespace {
 
 using JobIndices = std::vector<std::uint32_t>;
 
-// Null after an error.
+// Returns the label of `trace` that is named `field`. If there is no such label, reports an error
+// and returns null.
 const TraceLabel* label_of(const scenario::TracePart::Select& from, const std::string& field,
                            const LoadedTrace& trace, const Building& building) {
   std::string fields;
@@ -33,7 +34,8 @@ const TraceLabel* label_of(const scenario::TracePart::Select& from, const std::s
   return nullptr;
 }
 
-// The jobs that have this value, of those in `among` if that is given.
+// Returns the indices of the jobs whose `label` has this `value`. If `among` is set, only jobs in
+// `among` are returned.
 JobIndices jobs_with(const TraceLabel& label, const std::string& value,
                      const std::optional<JobIndices>& among) {
   const auto found = label.jobs.find(value);
@@ -52,7 +54,8 @@ std::string why_no_job(const TraceLabel& label, const std::string& value) {
   std::vector<std::string> values;
   values.reserve(label.jobs.size());
   for (const auto& [known, jobs] : label.jobs) {
-    // Values come from a file and go to a terminal.
+    // Replace control characters, because the values come from a file and are printed to a
+    // terminal.
     std::string& shown = values.emplace_back(known);
     std::replace_if(shown.begin(), shown.end(), is_blank_or_control, ' ');
   }
@@ -61,7 +64,8 @@ std::string why_no_job(const TraceLabel& label, const std::string& value) {
       label.field == "qos" ? "a list of pods with this column" : "jobs that have this field");
 }
 
-// A selection of nothing is an error: probably a value is misspelled.
+// Returns the indices of the jobs that match all fields of `select`. It is an error if no job
+// matches, because a value is then probably misspelled.
 JobIndices selected_jobs(const scenario::TracePart::Select& from, const LoadedTrace& trace,
                          const Building& building) {
   std::vector<const google::protobuf::FieldDescriptor*> given;

@@ -28,7 +28,7 @@ std::vector<std::string> types_with_costs() {
   return types;
 }
 
-// Refuses all but a map with some of these keys.
+// Reports an error unless `node` is a map whose keys are all in `keys`.
 void expect_profile_map(const YamlNode& node, const std::string& name,
                         const std::vector<std::string>& keys, Findings& findings) {
   if (node.kind != YamlNode::Kind::Map) {

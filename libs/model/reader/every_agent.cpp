@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// Only the kinds with `every_agent`, as an imported cluster has many others.
+// Finds the agents that each rule set allows, and records which agents are new. It indexes only the
+// rule sets with `every_agent`, because an imported cluster has many other rule sets.
 struct AgentTasks {
   explicit AgentTasks(const Scenario& scenario, std::vector<placement::Rules> rules)
       : few{.cluster = scenario.cluster, .rules = std::move(rules)},
@@ -43,7 +44,8 @@ struct AgentTasks {
   Lookup<Text, bool> is_new;
 };
 
-// They come first, as they are submitted at the start.
+// Inserts `jobs` at the front of the trace and of `load`, and adjusts all job indices. The jobs
+// belong at the front because they are submitted at time 0.
 void prepend_jobs(const std::vector<TraceJob>& jobs, TraceLoad& load, Scenario& scenario) {
   const auto shift = static_cast<std::uint32_t>(jobs.size());
   std::vector<TraceJob>& all = scenario.traces[load.trace].jobs;

@@ -1,8 +1,10 @@
-// follow_agents() makes the tasks with `every_agent` follow a change of the cluster's size.
+// follow_agents() adapts the tasks whose placement rules have `every_agent` (one task on each
+// agent) to a change in the size of the cluster.
 //
-// A recorded task whose agent is gone is left out. An agent is new if it has neither a name nor a
-// recorded task; it gets a copy of the first task of each such kind that it suits. A service has at
-// most as many instances as agents suit it.
+// A recorded task whose agent does not exist is removed. An agent counts as new if it has neither
+// an explicit name nor a recorded task. For each rule set with `every_agent` that allows a new
+// agent, the agent gets a copy of the first task with that rule set. A service is limited to as
+// many instances as there are agents that its rules allow.
 #pragma once
 
 #include "model/scenario/scenario.hpp"

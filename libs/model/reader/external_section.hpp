@@ -1,5 +1,5 @@
-// The section `external` is what a scenario says about external frameworks. How is one of its
-// faults read and written outside of a file?
+// The `external` section of a scenario describes external frameworks. These functions read and
+// write a single fault of that section outside of a scenario file.
 #pragma once
 
 #include <optional>
@@ -13,20 +13,23 @@
 
 namespace meseta {
 
-// The reader accepts only those patterns of a TaskRule that compile with these limits.
+// The limits for the regular expressions in a TaskRule. The scenario reader refuses a pattern that
+// does not compile within these limits.
 inline constexpr Re2Matchers::Options kTaskPatternLimits{.memory_bytes_max = 256 << 10,
                                                          .program_size_max = 5'000};
 
-// Reads an item of `external.faults`, in YAML or JSON. It needs neither `at` nor `after`, and then
-// has the time 0. Errors have no place.
+// Parses one item of `external.faults` from YAML or JSON. If the item has neither `at` nor `after`,
+// the fault happens at time 0. Error messages contain no file position.
 [[nodiscard]] Result<ExternalFault> read_external_fault(std::string_view text,
                                                         const Scenario& within);
 
-// The item of `faults`, or of `external.faults`, that is read as this fault.
+// These functions return the YAML form of a fault, as an item of `faults` or of `external.faults`
+// respectively.
 [[nodiscard]] YamlNode yaml_of_fault(const FaultSpec& fault);
 [[nodiscard]] YamlNode yaml_of_fault(const ExternalFault& fault);
 
-// The warning of a command that runs no external framework, if the scenario has the section.
+// Returns a warning that the `external` section is ignored, or nullopt if the scenario has no such
+// section. It is for commands that run no external framework.
 [[nodiscard]] std::optional<std::string> unused_external(const Scenario& scenario);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// A ForeignFormat is the kind of file in which another program describes services.
+// A ForeignFormat identifies the file format of another program that describes services, such as
+// Compose.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +12,13 @@ namespace meseta {
 
 enum class ForeignFormat : std::uint8_t { None, Compose, Marathon, Kubernetes };
 
-// None for each valid scenario.
+// Guesses the format of a parsed file from its keys. Returns None for every valid scenario.
 [[nodiscard]] ForeignFormat format_of(const YamlNode& root);
-// For a text that has no tree, such as one of several documents.
+// Guesses the format of a text that cannot be parsed into one YAML tree, such as a file with
+// several YAML documents.
 [[nodiscard]] ForeignFormat format_of_text(std::string_view text);
 
-// The error says what to do with such a file.
+// Fails unless `format` is None. The error tells the user what to do with a file of that format.
 [[nodiscard]] Result<void> check_own_format(ForeignFormat format, const std::string& file);
 
 }  // namespace meseta

@@ -27,7 +27,8 @@ std::optional<std::string> fault_in_full(const std::vector<FaultSpec>& faults) {
   return std::nullopt;
 }
 
-// Such a policy can launch executors and groups, and have checks and volumes.
+// Returns true if the framework has a custom policy that makes its own scheduler calls. Such a
+// policy can launch executors and task groups and use checks and volumes, so it needs full detail.
 bool makes_own_calls(const FrameworkSpec& framework) {
   if (framework.policy.empty()) return false;
   std::map<std::string, std::string> given;

@@ -1,4 +1,4 @@
-// needs_full_detail() is the reason why a scenario cannot have `detail: placement`.
+// needs_full_detail() finds out whether a scenario can be simulated with `detail: placement`.
 #pragma once
 
 #include <optional>
@@ -8,11 +8,12 @@
 
 namespace meseta {
 
-// The first part of the scenario whose effect the lesser detail would lose, with its path.
+// Returns a description of the first part of the scenario whose effect `detail: placement` would
+// not simulate, including the path of that part. Returns nullopt if there is no such part.
 [[nodiscard]] std::optional<std::string> needs_full_detail(const Scenario& scenario);
 
-// Returns true if the inbox of a master has a lower limit for each session. `detail: placement`
-// does not apply this limit, and warns if a run may have reached it.
+// Returns true if the master's inbox has a limit per session that is lower than its total limit.
+// `detail: placement` does not apply the limit per session, and warns if a run may have reached it.
 [[nodiscard]] bool limits_sessions(const CostSpec& costs);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// The traces of a scenario: checks their fields, reads their files and checks their size.
+// This file loads the traces of a scenario: it checks their fields, reads their files and checks
+// their size.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -16,7 +17,8 @@ namespace meseta {
 
 namespace {
 
-// Each is in memory during a run.
+// The maximum number of jobs that scaling or a model may enlarge a trace to. All these jobs are
+// kept in memory during a run.
 constexpr std::uint64_t kDrawnJobsMax = 10'000'000;
 
 void check_trace_fields(const scenario::Trace& from, const Building& building) {

@@ -21,7 +21,7 @@ using google::protobuf::Message;
 
 constexpr std::size_t kItemsMax = 10'000;
 
-// Since protobuf 30, names are views.
+// Returns the field's name as a string. Since protobuf 30, name() returns a string_view.
 std::string key_of(const FieldDescriptor& field) { return std::string(field.name()); }
 
 std::vector<std::string> keys_of(const Descriptor& type) {
@@ -37,8 +37,9 @@ std::string joined(const std::vector<std::string>& keys) {
   return text;
 }
 
-// `policy.masters` for `masters` among the keys of the scenario, or `instances` for `replicas`.
-// Empty if nothing is known of the key.
+// Returns the key that the user probably meant by the unknown `key`, or an empty string if there is
+// no suggestion. For example, it returns `policy.masters` for a top-level `masters`, and
+// `instances` for `replicas`.
 std::string key_meant(const Descriptor& type, const std::string& key) {
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& part = *type.field(i);
@@ -54,7 +55,7 @@ class MessageReader {
  public:
   MessageReader(Places& places, Findings& findings) : places_(places), findings_(findings) {}
 
-  // `name` is the name of the message in errors.
+  // Fills `message` from `node`. Error messages call the message `name`.
   void read(const YamlNode& node, Message& message, const std::string& name) {
     places_.set(message, node.place);
     const Descriptor& type = *message.GetDescriptor();
@@ -109,7 +110,8 @@ class MessageReader {
     }
   }
 
-  // A key without a value: all that belongs to it may be commented out.
+  // Handles a key that has no value. A list or a map then counts as empty, because the user may
+  // have commented out all of its content.
   void read_nothing(const YamlNode& node, Message& message, const FieldDescriptor& field) {
     const bool list = field.is_repeated();
     const bool map = field.message_type() != nullptr || rule_of(field).form() == scenario::JSON;
@@ -152,7 +154,8 @@ class MessageReader {
     }
   }
 
-  // Each entry of the map is an item, whose two fields are the key and the value.
+  // Reads a repeated field that is written as a YAML map. Each entry becomes one item, whose first
+  // field is the entry's key and whose second field is its value.
   void read_keyed(const YamlNode& node, Message& message, const FieldDescriptor& field) {
     const std::size_t items_max = rule_of(field).items_max();
     if (node.kind != YamlNode::Kind::Map || node.entries.size() > items_max) {
@@ -170,7 +173,8 @@ class MessageReader {
     }
   }
 
-  // Sets defaults and reports missing fields. `node` is the map, if the message was one.
+  // Sets the defaults of the fields that the file does not set, and reports missing required
+  // fields. `node` is the message's YAML map, or null if the message was written as a scalar.
   void read_absent(const YamlNode* node, Message& message, const std::string& name) {
     const Descriptor& type = *message.GetDescriptor();
     for (int i = 0; i < type.field_count() && !findings_.any(); ++i) {

@@ -1,7 +1,9 @@
-// read_message() makes the protobuf messages of a scenario from its YAML tree. It follows the rules
-// in scenario.proto: type, form, bounds and default of each field. It knows no field by name.
+// read_message() fills the protobuf messages of a scenario from its YAML tree. It is driven by the
+// rules in scenario.proto, which give the type, form, bounds and default of each field. It has no
+// code for any specific field.
 //
-// The builders then check what the schema cannot express. They ask Places where a value was given.
+// The builders (builders.hpp) then check what the schema cannot express. They use Places to find
+// where in the file a value was set.
 #pragma once
 
 #include <google/protobuf/message.h>
@@ -17,19 +19,21 @@
 
 namespace meseta {
 
-// Places has the line and column of each message and field. It identifies messages by their
-// address, so they must not move after they were read.
+// Places stores the line and column at which each message and field appears in the file. It
+// identifies messages by their address, so a message must not move after it has been read.
 class Places {
  public:
   using Message = google::protobuf::Message;
 
-  // Place of the message.
+  // Returns the position of the message in the file.
   [[nodiscard]] TextPlace of(const Message& message) const;
-  // Place of a field's value, or of the message if the field was not given.
+  // Returns the position of the field's value, or the position of the message if the file does not
+  // set the field.
   [[nodiscard]] TextPlace of(const Message& message, std::string_view field) const;
-  // Place of an item of a repeated field.
+  // Returns the position of the item at `index` in a repeated field.
   [[nodiscard]] TextPlace of_item(const Message& message, std::string_view field, int index) const;
-  // `field` can also be a field with the word of its rule: `instances: all`.
+  // Returns true if the file sets the field. If a field accepts a special word instead of a number,
+  // `field` can include that word to ask whether it was used, as in `instances: all`.
   [[nodiscard]] bool given(const Message& message, std::string_view field) const;
 
   void set(const Message& message, TextPlace place);
@@ -39,18 +43,21 @@ class Places {
  private:
   struct Key {
     const Message* message;
-    std::string field;  // Empty: the message itself.
-    int index;          // -1: the field itself.
+    std::string field;  // The name of the field. Empty if the key stands for the message itself.
+    // The index of an item in a repeated field, or -1 if the key stands for the whole field.
+    int index;
     friend auto operator<=>(const Key&, const Key&) = default;
   };
 
-  std::map<Key, TextPlace> places_;  // Not iterated, because the order of addresses changes.
+  // Never iterate over this map: it is ordered by addresses, which differ between runs.
+  std::map<Key, TextPlace> places_;
 };
 
-// Fills `message` from `root`. Errors go to `findings`.
+// Fills `message` from the YAML tree `root`, and records the positions in `places`. Errors are
+// reported to `findings`.
 void read_message(const YamlNode& root, google::protobuf::Message& message, Places& places,
                   Findings& findings);
-// The same for a part of a scenario. `name` is its name in errors.
+// Like read_message(), but reads only a part of a scenario. Error messages call that part `name`.
 void read_part(const YamlNode& node, const std::string& name, google::protobuf::Message& message,
                Places& places, Findings& findings);
 

@@ -1,5 +1,6 @@
-// An older import is a file of a `meseta scenario from` that wrote neither `imported_from` nor
-// `losses`. Only a comment tells it from a scenario that a person wrote.
+// An older import is a scenario file from an earlier version of `meseta scenario from`, which wrote
+// neither `imported_from` nor `losses`. Only a comment in the file distinguishes it from a scenario
+// that a person wrote.
 #pragma once
 
 #include <string_view>
@@ -8,7 +9,8 @@
 
 namespace meseta {
 
-// Adds a loss if `yaml`, from which the scenario was read, is such a file.
+// If `yaml`, the text of `scenario`, is an older import, adds an entry to `scenario.losses` that
+// asks the user to import the cluster again.
 void note_older_import(std::string_view yaml, Scenario& scenario);
 
 }  // namespace meseta

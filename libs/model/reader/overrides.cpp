@@ -20,13 +20,13 @@ namespace {
 
 constexpr std::size_t kOverrideBytesMax = 65'536;
 
-// `*` in the pattern stands for any text.
+// Returns true if `name` matches `pattern`, in which `*` stands for any text.
 bool name_matches(std::string_view pattern, std::string_view name) {
   return ::fnmatch(std::string(pattern).c_str(), std::string(name).c_str(), FNM_NOESCAPE) == 0;
 }
 
-// One override. Each step takes the front of its path and returns the node that it leads to, or
-// null after an error.
+// Applies one override to a YAML tree. Each step function removes the first part of the remaining
+// path and returns the node that the part leads to, or null after an error.
 class Override {
  public:
   Override(std::string_view path, std::int32_t index, Findings& findings, std::size_t& work_left)
@@ -34,7 +34,8 @@ class Override {
     place_.override_index = index;
   }
 
-  // Returns the number of places that got the value.
+  // Follows the remaining path from `node` and stores `value` at its end. Returns the number of
+  // nodes that were set, which can be more than one with a wildcard.
   std::size_t set(YamlNode* node, const YamlNode& value) {
     do {
       if (++depth_ > kYamlDepthMax) {
@@ -61,7 +62,8 @@ class Override {
     return nullptr;
   }
 
-  // False after any error.
+  // Subtracts `work` from the remaining work budget, and reports an error if the budget is
+  // exceeded. Returns false if any error has been reported.
   bool spend(std::size_t work) {
     if (work > work_left_)
       refuse("the overrides change too much; expected these values in the file");
@@ -100,7 +102,8 @@ class Override {
     return 0;
   }
 
-  // Takes a dot if another part follows. Only a bracket or the end may come instead.
+  // Removes the dot before the next part of the path. Reports an error and returns false unless the
+  // rest of the path is empty, begins with `[`, or begins with a dot that is followed by more text.
   bool take_separator() {
     if (rest_.empty() || rest_.starts_with('[')) return true;
     if (rest_.size() < 2 || rest_[0] != '.') {
@@ -138,7 +141,8 @@ class Override {
       taken = name->text.size();
     }
     if (found == nullptr) {
-      if (list.items.size() == 1) return &list.items[0];  // The only item needs no name.
+      // If the list has only one item, the path need not name it.
+      if (list.items.size() == 1) return &list.items[0];
       const std::string_view name = front();
       return refuse("there is no item " + quote_input(name) +
                     known_names(name, names(list), indices(list)));
@@ -187,7 +191,8 @@ class Override {
   std::size_t& work_left_;
   std::size_t depth_ = 0;
   TextPlace place_;
-  bool creates_maps_ = true;  // False behind a wildcard.
+  // True if missing maps on the path are created. False for the part of a path after a wildcard.
+  bool creates_maps_ = true;
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// apply_overrides() changes a scenario by `--set path=value`, before it is checked against the
-// schema.
+// apply_overrides() applies the `--set path=value` options to the YAML tree of a scenario, before
+// the tree is checked against the schema. A path can have these forms:
 //
 //     cluster.rack-a.count=20      the item of a list whose `name` is rack-a
 //     frameworks[0].role=web       the first item
@@ -7,8 +7,8 @@
 //     cluster.rack-*.count=20      all items whose names match
 //     goals=["tasks.lost == 0"]    a whole list
 //
-// Names can contain dots: the longest name that fits is used. Missing maps on the path are created,
-// missing items of lists are not. A wildcard passes over items that lack a map of the path.
+// Names can contain dots, so the longest name that matches is used. Missing maps on the path are
+// created, but missing list items are not. A wildcard skips the items that lack a map on the path.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -17,8 +17,8 @@
 
 namespace meseta {
 
-// Applies all overrides of `sources`, in order. `work_max` bounds the bytes that are compared and
-// copied.
+// Applies all overrides in `sources` to `root`, in order. Fails if that would compare and copy more
+// than `work_max` bytes.
 [[nodiscard]] Result<void> apply_overrides(YamlNode& root, const Sources& sources,
                                            std::size_t work_max = SIZE_MAX);
 

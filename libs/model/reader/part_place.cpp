@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// Takes one step from the front of `part` and returns the node there. Null if there is none.
+// Removes the first key or index from the path `part`, and returns the matching child of `node`, or
+// null if there is no such child. Sets `place` to the position of the child.
 const YamlNode* step_down(const YamlNode& node, std::string_view& part, TextPlace& place) {
   const bool indexed = part.starts_with('[');
   const std::size_t end = std::min(part.find_first_of(".[", 1), part.size());
@@ -27,7 +28,7 @@ const YamlNode* step_down(const YamlNode& node, std::string_view& part, TextPlac
   const auto entry = std::find_if(node.entries.begin(), node.entries.end(),
                                   [step](const YamlEntry& one) { return one.key == step; });
   if (entry == node.entries.end()) return nullptr;
-  // An error points to the key, unless its value was replaced by an override.
+  // Use the position of the key, unless an override replaced the value.
   place = entry->value.place.overridden() ? entry->value.place : entry->place;
   return &entry->value;
 }

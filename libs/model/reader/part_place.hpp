@@ -1,5 +1,5 @@
-// place_of_part() is the place of a part of a scenario, for errors that are found after it was
-// read.
+// place_of_part() finds where a part of a scenario is in its file. It is for errors that are
+// detected after the scenario has been read.
 #pragma once
 
 #include <string>
@@ -8,8 +8,9 @@
 
 namespace meseta {
 
-// `part` is a path such as `faults` or `cluster[0].resources`. If the file does not have it, the
-// place is that of the part around it. The result is `FILE:LINE:COLUMN` or `--set path=value`.
+// Returns the position of `part`, as `FILE:LINE:COLUMN` or `--set path=value`. `part` is a path
+// such as `faults` or `cluster[0].resources`. If the file does not contain that part, returns the
+// position of the nearest part that encloses it.
 [[nodiscard]] std::string place_of_part(const std::string& file,
                                         const std::vector<std::string>& overrides,
                                         std::string_view part);

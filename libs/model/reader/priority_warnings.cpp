@@ -12,7 +12,9 @@ namespace meseta {
 
 namespace {
 
-// What the scheduler of services and a policy with its own tasks ask for is not known here.
+// Returns true if the framework may send demands that cause preemption. The services scheduler and
+// custom policies with their own tasks are assumed to do so, because their demands are not known
+// here.
 bool may_demand(const FrameworkSpec& framework) {
   return framework.count > 0 &&
          (can_preempt(framework) || (!framework.service && !framework.batch && !framework.trace));
@@ -43,7 +45,9 @@ void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpe
   look(recorded, from, "trace");
 }
 
-// Such a framework asks for all its jobs at once, and gives most of the room back.
+// Returns true if the framework starts parallel jobs, cannot preempt, and has a role with a quota
+// limit. Such a framework requests resources for all its jobs at once, and then returns most of
+// them.
 bool asks_for_too_much(const FrameworkSpec& framework, const PolicySpec& policy) {
   if (!framework.trace || framework.trace->start == TraceLoad::Start::Apart ||
       can_preempt(framework))

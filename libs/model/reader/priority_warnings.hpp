@@ -1,11 +1,13 @@
-// warn_of_priorities() is the check for priorities, loans and preemption that have no effect.
+// warn_of_priorities() warns about priorities, quota loans and preemption settings that have no
+// effect in a scenario.
 #pragma once
 
 #include "model/reader/builders.hpp"
 
 namespace meseta {
 
-// `made` must be complete and valid.
+// Warns about priorities, loans and preemption that have no effect. `made` must be complete and
+// valid.
 void warn_of_priorities(const scenario::Scenario& from, const Scenario& made,
                         const Building& building);
 

@@ -96,7 +96,8 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   return made;
 }
 
-// Parts that are not given have their defaults, too.
+// Adds an empty map for each missing section `network`, `costs` and `policy`, so that the fields in
+// these sections get their defaults.
 void add_missing_parts(YamlNode& root) {
   for (const char* const key : {"network", "costs", "policy"}) {
     if (root.find(key) != nullptr) continue;

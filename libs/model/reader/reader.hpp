@@ -4,11 +4,11 @@
 //     text -> tree (yaml) -> overrides -> messages, by the schema (message_reader)
 //          -> checked structs (builders), with the traces
 //
-// It returns the first error, for the user: `FILE:LINE:COLUMN: what is wrong; what is expected`.
-// The place can also be `--set path=value` or the row of a trace.
+// On failure, it returns the first error in a form for the user: `FILE:LINE:COLUMN: what is wrong;
+// what is expected`. The position can also be `--set path=value` or a row of a trace file.
 //
-// `warnings` gets one text for each thing that is valid but probably not what the user wants. They
-// have the same form.
+// `warnings` receives one message for each setting that is valid but probably not what the user
+// wants. Warnings have the same form as errors.
 #pragma once
 
 #include <string>
@@ -21,24 +21,29 @@
 
 namespace meseta {
 
-// Reads the file and its traces. `overrides` have the form `path=value`. Paths in the file are
-// relative to the file, paths in overrides are relative to the current folder.
+// Reads the scenario file and its traces. `overrides` have the form `path=value`. File paths in the
+// scenario are relative to the scenario file, and file paths in overrides are relative to the
+// current folder.
 [[nodiscard]] Result<Scenario> read_scenario(const std::string& path,
                                              const std::vector<std::string>& overrides,
                                              std::vector<std::string>* warnings = nullptr);
 
-// The same, with the parts of a file that no single run depends on.
+// A scenario, together with the information from its file that does not affect a single run.
 struct ScenarioFile {
   Scenario scenario;
-  std::vector<std::string> compare_with;  // Other values of PolicySpec::allocator.
+  // The allocators to compare with the scenario's own allocator, as values for
+  // PolicySpec::allocator.
+  std::vector<std::string> compare_with;
   std::vector<std::string> warnings;
   std::vector<std::string> inputs;  // The paths of all files that were read.
-  bool detail_given = false;        // False if Scenario::detail is only the default.
+  // True if the file or an override sets `detail`. False if Scenario::detail has its default value.
+  bool detail_given = false;
 };
 [[nodiscard]] Result<ScenarioFile> read_scenario_file(const std::string& path,
                                                       const std::vector<std::string>& overrides);
 
-// Reads a text. `file_name` is its name in errors. Traces are read from `files`.
+// Parses a scenario from the text `yaml`. Error messages call the text `file_name`. Traces are read
+// through `files`.
 [[nodiscard]] Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_name,
                                               const std::vector<std::string>& overrides,
                                               FileReader& files,

@@ -24,13 +24,14 @@ std::optional<std::uint64_t> as_number(const std::string& text) {
 constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr std::int64_t kMillisecond = 1'000'000;
 
-// In whole seconds or milliseconds, so that it is readable.
+// Formats a duration, rounded down to whole seconds or milliseconds so that it is easy to read.
 std::string rounded(std::int64_t ns) {
   const std::int64_t unit = ns >= kSecond ? kSecond : kMillisecond;
   return print_duration(ns / unit * unit);
 }
 
-// Smaller values to try, the smallest first.
+// Returns smaller values to try in place of the number or duration in `node`, with the smallest
+// value first.
 std::vector<std::string> smaller(const YamlNode& node) {
   if (node.quoted) return {};
   if (const auto number = as_number(node.text)) {
@@ -56,7 +57,8 @@ class Reducer {
   }
 
  private:
-  // Applies `change` to the node. Undoes it if the scenario loses the effect.
+  // Applies `change` to `node`, and returns true if the scenario still has the effect. Otherwise
+  // undoes the change and returns false.
   template <class Change>
   bool try_change(YamlNode& node, Change change) {
     if (stop_()) return false;
@@ -67,7 +69,8 @@ class Reducer {
     return false;
   }
 
-  // Removes half of the parts at a time, then a quarter, and so on down to one.
+  // Tries to remove the node's items or entries in chunks: first half of them at a time, then a
+  // quarter, and so on down to single elements.
   template <class Parts>
   void drop_chunks(YamlNode& node, Parts parts) {
     for (std::size_t chunk = std::max<std::size_t>((node.*parts).size() / 2, 1); chunk > 0;

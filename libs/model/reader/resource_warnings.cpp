@@ -29,7 +29,8 @@ Names names_in(const std::string& resources) {
   return names;
 }
 
-// `mem` for `memory`: closest() finds only words of a similar length.
+// Returns the candidate that is most similar to `name`, or an empty string. Prefixes, such as `mem`
+// for `memory`, are tried first, because closest() only finds words of a similar length.
 std::string similar(const std::string& name, const std::vector<std::string>& candidates) {
   const auto longer = std::find_if(candidates.begin(), candidates.end(), [&](const auto& other) {
     return name.starts_with(other) || other.starts_with(name);
@@ -51,7 +52,8 @@ class ResourceChecker {
     }
   }
 
-  // A resource that no task needs, and whose name is similar to one that these agents lack.
+  // Warns about each resource of an agent class that no task needs and whose name is similar to a
+  // standard resource that the class lacks.
   void check_agents() {
     for (const scenario::AgentClass& agents : from_.cluster()) {
       const Names own = names_in(agents.resources());
@@ -78,7 +80,8 @@ class ResourceChecker {
   }
 
  private:
-  // None for jobs of a trace.
+  // Returns the task descriptions of the framework. The result is empty for a framework that runs a
+  // trace.
   static std::vector<const scenario::Task*> tasks_in(const scenario::Framework& framework) {
     if (framework.has_service()) return {&framework.service().task()};
     if (framework.has_batch()) return {&framework.batch().task()};
@@ -105,7 +108,8 @@ void warn_of_resources(const scenario::Scenario& from, const Scenario& made,
   const bool custom =
       std::any_of(made.frameworks.begin(), made.frameworks.end(),
                   [](const auto& one) { return !one.service && !one.batch && !one.trace; });
-  if (custom) return;  // Their tasks are not known here.
+  // The tasks of a framework with a custom policy or with services are not known here.
+  if (custom) return;
   ResourceChecker checker(from, made, building);
   checker.check_agents();
   checker.check_tasks();

@@ -1,12 +1,13 @@
-// warn_of_resources() finds names of resources that are probably misspelt. Any name is allowed, so
-// `cpu` instead of `cpus` is no error, but nothing would run.
+// warn_of_resources() finds resource names that are probably misspelled. Any name is allowed, so
+// `cpu` instead of `cpus` is not an error, but no task would run.
 #pragma once
 
 #include "model/reader/builders.hpp"
 
 namespace meseta {
 
-// One warning for each name, at its first place. `made` has the cluster and the frameworks.
+// Adds one warning for each resource name that is probably misspelled, at its first occurrence. The
+// cluster and frameworks of `made` must already be set.
 void warn_of_resources(const scenario::Scenario& from, const Scenario& made,
                        const Building& building);
 

@@ -61,7 +61,8 @@ void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
   }
 }
 
-// An anti-affinity per a property that no agent has forbids nothing.
+// Warns about rules whose `per` names a property that no agent has. For example, such an
+// anti-affinity rule forbids nothing.
 void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& made,
                             const Building& building) {
   const placement::RuleIndex rule_index = rule_index_of(layout_of({.cluster = made.cluster}));

@@ -1,5 +1,5 @@
-// check_use_of_rules() names the placement rules that a run would not follow, or that look
-// mistyped.
+// check_use_of_rules() reports the placement rules that a run would not follow, and the rules that
+// look mistyped.
 #pragma once
 
 #include "model/reader/builders.hpp"

@@ -22,9 +22,11 @@ using google::protobuf::Message;
 constexpr std::size_t kLineMax = 255;
 constexpr std::size_t kPathMax = 4096;
 constexpr std::size_t kLongTextMax = 32'768;
-constexpr std::size_t kLongItemMax = 131'071;  // The longest argument that Linux gives a program.
+// The maximum length of one argument that Linux passes to a program.
+constexpr std::size_t kLongItemMax = 131'071;
 
-// Enumerators are written in lower case. Number 0 means that the field was not given.
+// Returns the word that a scenario file uses for the enumerator at `index`: its name in lower case.
+// Index 0 has no word in a file, because it means that the field was not set.
 std::string word_of(const EnumDescriptor& type, int index) {
   std::string word(type.value(index)->name());
   for (char& c : word) c = static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
@@ -81,7 +83,9 @@ std::string text_in_words(scenario::Form form) {
   }
 }
 
-// In the unit of the form: nanoseconds, millionths, thousandths or an integer.
+// Parses a number of the given form, or returns nullopt if the text is invalid. The result is in
+// nanoseconds for a duration, millionths for a probability, thousandths for a decimal, and
+// megabytes for a size.
 std::optional<std::int64_t> parse_number(std::string_view text, scenario::Form form) {
   switch (form) {
     case scenario::DURATION:
@@ -149,7 +153,8 @@ class ScalarReader {
                                       (advice.empty() ? expected(field_) : advice));
   }
 
-  // How to write the value, if only its form is wrong.
+  // Returns advice for a value that is only written in the wrong way, for example without a unit or
+  // in quotes. Otherwise returns an empty string.
   [[nodiscard]] std::string advice_on_writing() const {
     const std::string& text = node_.text;
     if (node_.kind != YamlNode::Kind::Scalar || text.empty()) return {};
@@ -163,7 +168,8 @@ class ScalarReader {
     const auto type = field_.cpp_type();
     const bool may_be_quoted = form != scenario::PLAIN || type == FieldDescriptor::CPPTYPE_STRING ||
                                type == FieldDescriptor::CPPTYPE_ENUM;
-    if (text.find(':') != std::string::npos) return {};  // No number, with or without quotes.
+    // A text with a colon is not a number, so removing its quotes would not help.
+    if (text.find(':') != std::string::npos) return {};
     return node_.quoted && !may_be_quoted ? expected(field_) + ", without quotes" : "";
   }
 
@@ -242,7 +248,8 @@ class ScalarReader {
     }
   }
 
-  // The engine's parsers say what is wrong, and in which column of the text.
+  // Returns true if `result`, which comes from one of the engine's parsers, is a success. Otherwise
+  // reports the parser's error, at the column in the file that the error refers to.
   bool accepted(const Result<void>& result) {
     if (result) return true;
     auto [column, message] = split_column(result.error().message);

@@ -1,5 +1,5 @@
-// read_scalar() sets one field of a message from one value of the YAML tree, and checks it against
-// the rule of the field.
+// read_scalar() sets one field of a protobuf message from one value of the YAML tree, and checks
+// the value against the field's rule in scenario.proto.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -15,10 +15,12 @@ namespace meseta {
 
 const scenario::Rule& rule_of(const google::protobuf::FieldDescriptor& field);
 
-// What the field accepts, for errors: "an integer from 1 to 9".
+// Returns a description of the values that the field accepts, such as "an integer from 1 to 9", for
+// error messages.
 std::string expected(const google::protobuf::FieldDescriptor& field);
 
-// Sets the field, or adds a value if it is repeated. `name` is its name in errors.
+// Sets the field to the value of `node`, or appends the value if the field is repeated. Error
+// messages call the field `name`.
 void read_scalar(const YamlNode& node, google::protobuf::Message& message,
                  const google::protobuf::FieldDescriptor& field, const std::string& name,
                  Findings& findings);

@@ -29,12 +29,15 @@ void move_to_start(YamlNode& node) {
 void add_default(YamlNode& root, const std::string& key, const std::string& value) {
   if (root.find(key) != nullptr) return;
   auto added = parse_yaml(key + ": " + value, {});
-  if (!added) return;  // Too large, for a list of services that is refused later.
+  // The value is too large to parse. That happens only with so many services that the file is
+  // refused later.
+  if (!added) return;
   move_to_start(*added);
   root.entries.push_back(std::move(added->entries.front()));
 }
 
-// Before the overrides, which can change it.
+// Adds the default name, duration and cluster. Call this before the overrides are applied, so that
+// they can change these defaults.
 void add_default_cluster(YamlNode& root) {
   std::string racks;
   for (int number = 1; number <= kRacks; ++number) {
@@ -47,7 +50,8 @@ void add_default_cluster(YamlNode& root) {
   if (root.find("traces") == nullptr) add_default(root, "cluster", "[" + racks + "]");
 }
 
-// Empty unless it is valid. Errors are reported when the tree is read.
+// Returns the `name` of the item, or an empty string if it is missing or invalid. The error is
+// reported later, when the tree is checked against the schema.
 std::string name_in(const YamlNode& item) {
   const YamlNode* const name = item.find("name");
   return name != nullptr && is_name(name->text) ? name->text : "";
@@ -74,7 +78,8 @@ void add_default_events(YamlNode& root) {
       add(quarter, "update");
       if (!has_canary(service)) continue;
       add(quarter + quarter / 2, "promote");
-      add(3 * quarter + quarter / 2, "promote");  // If it was not healthy the first time.
+      // Promote again, in case the canary was not yet healthy at the first promotion.
+      add(3 * quarter + quarter / 2, "promote");
     }
   }
   add_default(root, "changes", "[" + updates + "]");
@@ -104,7 +109,8 @@ Result<YamlNode> overridden_tree(std::string_view yaml, const Sources& sources,
   TRY(expand_short_lists(*root, sources));
   TRY(apply_overrides(*root, sources, work_max));
   TRY(expand_short_forms(*root, sources));
-  // With its last item commented out, the key must not remove the listings of all files.
+  // Treat a `listings` key without a value as missing. Otherwise, commenting out its last item
+  // would make it an empty list, which removes the listings of all files.
   std::erase_if(root->entries, [](const YamlEntry& entry) {
     return entry.key == "listings" && entry.value.kind == YamlNode::Kind::Null;
   });

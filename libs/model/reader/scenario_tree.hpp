@@ -1,8 +1,9 @@
-// The tree of a scenario is its file with the overrides, and with what a services file leaves out.
+// scenario_tree() parses a scenario file into a YAML tree, applies the overrides, and adds defaults
+// for what a services file leaves out.
 //
-// A file with `services` or `jobs` needs nothing else to be simulated. Unless it says otherwise,
-// they run on three racks. Each service is updated after a quarter of the time, its canaries are
-// promoted, and the last rack is lost during the third quarter.
+// A file with `services` or `jobs` can be simulated without any other section. By default, the
+// services and jobs run on three racks. Each service is updated after a quarter of the run's
+// duration, its canaries are promoted, and the last rack is lost during the third quarter.
 #pragma once
 
 #include <string_view>
@@ -12,7 +13,8 @@
 namespace meseta {
 
 [[nodiscard]] Result<YamlNode> scenario_tree(std::string_view yaml, const Sources& sources);
-// Without the default changes and faults. `work_max` is that of apply_overrides().
+// Like scenario_tree(), but does not add the default changes and faults. `work_max` is passed to
+// apply_overrides().
 [[nodiscard]] Result<YamlNode> stack_tree(std::string_view yaml, const Sources& sources,
                                           std::size_t work_max);
 

@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-// The limits of a file that is not trusted.
+// These limits apply to a services file that is not trusted.
 constexpr std::size_t kSentBytesMax = 1U << 20U;
 constexpr std::size_t kSentOverrideWorkMax = 32U << 20U;
 constexpr std::size_t kSentResourcesBytesMax = 512;
@@ -24,7 +24,8 @@ Result<void> check_sent_size(const ServicesFile& file) {
                 " bytes; expected at most " + std::to_string(kSentBytesMax) + ", or several files");
 }
 
-// Resources and regular expressions take much longer to read than other texts of their size.
+// Limits the size of the resources and regular expressions in an untrusted file, because they take
+// much longer to parse than other texts of the same size.
 void check_costly_texts(const YamlNode& map, std::size_t& pattern_bytes, Findings& findings) {
   for (const YamlEntry& entry : map.entries) {
     if (entry.key == "resources" && entry.value.text.size() > kSentResourcesBytesMax) {
@@ -70,7 +71,8 @@ Result<services::Stack> parse_stack(const ServicesFile& file, std::vector<std::s
   auto root = stack_tree(file.text, sources, file.trusted ? SIZE_MAX : kSentOverrideWorkMax);
   TRY(root);
   for (const YamlEntry& entry : root->entries) {
-    // Only a value that the tree has by default is at the very start of the file.
+    // Report only keys that the user wrote. The defaults that stack_tree() adds can be recognized
+    // by their position, which is the very start of the file.
     if (is_of_simulations(entry) && entry.value.place != TextPlace()) ignored.push_back(entry.key);
   }
   std::erase_if(root->entries, is_of_simulations);
@@ -79,7 +81,8 @@ Result<services::Stack> parse_stack(const ServicesFile& file, std::vector<std::s
   if (!file.trusted) check_costly_texts(*root, pattern_bytes, findings);
   Places places;
   scenario::Scenario message;
-  places.set(message, "name", {});  // Only a simulation needs one.
+  // Mark the required key `name` as set, because only a simulation needs a name.
+  places.set(message, "name", {});
   if (!findings.any()) read_message(*root, message, places, findings);
   if (findings.any()) return tl::unexpected(*findings.error());
   if (message.services().empty() && message.jobs().empty() && !file.listings_suffice) {

@@ -1,8 +1,10 @@
-// A ServicesFile is the text of a services file, with what the command line adds to it.
+// A ServicesFile holds the text of a services file, together with the command-line options that
+// affect it.
 //
-// parse_stack() is safe for a text from anybody: it opens no file except the system's time zones,
-// loads no module and no trace, and its time and memory are bounded. The parts that only a
-// simulation uses are not read. Files that the text names are left in NamedText::source.
+// parse_stack() is safe for untrusted input: it opens no file except the system's time zone files,
+// loads no module and no trace, and uses bounded time and memory. It ignores the sections that only
+// a simulation uses. It does not read the files that the text refers to, and only stores their
+// paths in NamedText::source.
 #pragma once
 
 #include <string>
@@ -14,21 +16,27 @@
 namespace meseta {
 
 struct ServicesFile {
-  std::string name;  // For errors.
+  std::string name;  // The name of the file in error messages.
   std::string text;
-  std::vector<std::string> overrides;  // `path=value`
-  std::string space;                   // Replaces the file's `namespace`, unless it is empty.
-  std::string default_space;           // For a file that has no namespace otherwise.
-  bool trusted = false;           // It is the user's own, and has only the limits of any scenario.
-  bool listings_suffice = false;  // It need not have services or jobs.
+  std::vector<std::string> overrides;  // The `--set` options, each of the form `path=value`.
+  std::string space;  // If it is not empty, this namespace replaces the `namespace` in the file.
+  // The namespace to use if neither the file nor `space` specifies a namespace.
+  std::string default_space;
+  // True if the file is the user's own. It is then subject only to the limits of any scenario, and
+  // not to the stricter limits for untrusted input.
+  bool trusted = false;
+  // True if the file is valid even if it has no services and no jobs.
+  bool listings_suffice = false;
 };
 
 [[nodiscard]] Result<services::Stack> parse_stack(const ServicesFile& file);
-// This form also lists the keys of the file that only simulations use.
+// Parses the services file, and appends to `ignored` the top-level keys that were skipped because
+// only simulations use them.
 [[nodiscard]] Result<services::Stack> parse_stack(const ServicesFile& file,
                                                   std::vector<std::string>& ignored);
 
-// Up to 63 lower-case letters, digits and `-`, which is neither the first nor the last.
+// Fails unless `name` is a valid namespace: up to 63 lower-case letters, digits and `-`, with no
+// `-` at the start or the end.
 [[nodiscard]] Result<void> check_namespace(const std::string& name);
 
 }  // namespace meseta

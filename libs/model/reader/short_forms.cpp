@@ -74,7 +74,8 @@ void expand_published(YamlNode& item, Findings& findings) {
   item = std::move(port);
 }
 
-// All but `mem` and `disk` with a unit stays as it is.
+// Converts a memory or disk amount that has a unit to megabytes, for example `mem:1GB` to
+// `mem:1024`. Returns any other amount unchanged.
 std::string in_megabytes(const std::string& amount) {
   const std::size_t colon = amount.find(':');
   if (colon == std::string::npos) return amount;
@@ -167,7 +168,9 @@ struct ShortFormWalk {
 }  // namespace
 
 Result<void> expand_short_lists(YamlNode& root, const Sources& sources) {
-  drop_extensions(root);  // Not later: an override of one would change no alias, and is refused.
+  // Remove the `x-` keys before the overrides are applied, so that an override of such a key is
+  // refused. It would have no effect, because the YAML aliases of the key are already expanded.
+  drop_extensions(root);
   return ShortFormWalk{true, Findings(sources)}.expand(root);
 }
 

@@ -1,5 +1,6 @@
-// Short forms are other ways to write a service, known from other programs. They are replaced in
-// the tree by what the schema has, so both ways give the same version.
+// Short forms are alternative ways to write the keys of a service, familiar from other programs.
+// These functions replace each short form (left) in the YAML tree by the form of the schema
+// (right), so both forms produce the same version of the service.
 //
 //     environment: [A=b]               environment: {A: b}
 //     ports: ["8080:80/udp"]           ports: [{host: 8080, port: 80, protocol: udp}]
@@ -12,7 +13,8 @@
 
 namespace meseta {
 
-// Only `environment` and `ports`, so that the path of an override can lead into them.
+// Expands only the short forms of `environment`, `ports` and `publish`. Call this before the
+// overrides are applied, so that their paths can refer to the expanded values.
 [[nodiscard]] Result<void> expand_short_lists(YamlNode& root, const Sources& sources);
 [[nodiscard]] Result<void> expand_short_forms(YamlNode& root, const Sources& sources);
 

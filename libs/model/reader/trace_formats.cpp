@@ -22,7 +22,8 @@ namespace meseta {
 
 namespace {
 
-// Reads the file that a field names. Empty without one, and after an error.
+// Reads and parses the file that the trace's `field` specifies. Returns an empty result if the
+// field is not set, or after an error.
 template <class Parse, class... Options>
 auto parsed_file(const TraceSource& source, std::string_view field, Parse parse,
                  const Options&... options) {
@@ -45,7 +46,8 @@ auto parsed_file(const TraceSource& source, std::string_view field, Parse parse,
   return Parsed{};
 }
 
-// The same for a reader that takes a list for its warnings.
+// Like parsed_file(), but for a parser whose last parameter is a list for warnings. The warnings
+// are added to the scenario's findings.
 template <class Parse, class... Options>
 auto parsed_table(const TraceSource& source, std::string_view field, Parse parse,
                   const Options&... options) {
@@ -55,7 +57,7 @@ auto parsed_table(const TraceSource& source, std::string_view field, Parse parse
   return rows;
 }
 
-// How the values of a label become priorities.
+// Describes how to convert the values of a job label, such as `qos`, into priorities.
 struct PriorityLabel {
   std::string_view name;
   std::optional<Priority> (*read)(std::string_view value);
@@ -108,7 +110,8 @@ Recording openb_jobs(const TraceSource& source) {
   return made;
 }
 
-// `which` completes the words "jobs that".
+// Removes the jobs for which `is_dropped` returns true, and adds a warning. `which` describes these
+// jobs in messages, after the words "jobs that".
 void drop_swf_jobs(const TraceSource& source, SwfLog& log, bool (*is_dropped)(const SwfJob&),
                    const std::string& which) {
   const auto first = std::find_if(log.jobs.begin(), log.jobs.end(), is_dropped);
@@ -156,7 +159,9 @@ Recording listed_jobs(const TraceSource& source) {
       source, "jobs", source.from.priorities() ? read_task_list_with_priorities : read_task_list);
   Recording made = Recording::with_labels({"framework"});
   made.warnings = std::move(list.warnings);
-  made.jobs = std::move(list.jobs);  // A second list would double the memory of a large trace.
+  // Move the jobs instead of adding them one by one, because a second list would double the memory
+  // for a large trace.
+  made.jobs = std::move(list.jobs);
   for (std::uint32_t i = 0; i < made.jobs.size(); ++i) {
     if (!list.frameworks[i].empty()) made.labels[0].jobs[list.frameworks[i]].push_back(i);
   }

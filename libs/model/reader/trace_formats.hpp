@@ -1,5 +1,5 @@
-// TraceFormat is a row in the table of formats: which fields of a trace it uses, and how its files
-// become nodes and jobs.
+// A TraceFormat describes one file format of traces: which fields of a scenario's trace entry the
+// format uses, and how its files are converted to nodes and jobs.
 #pragma once
 
 #include <string>
@@ -13,27 +13,32 @@
 
 namespace meseta {
 
-// A trace of the scenario, whose files are being read.
+// A trace entry of a scenario, together with the context for reading its files.
 struct TraceSource {
   const scenario::Trace& from;
   FileReader& files;
   const Building& building;
 
-  // `dir` is relative to the scenario file. If it comes from --set, it is relative to the current
-  // folder.
+  // Returns the path of `file` in the trace's `dir`. `dir` is relative to the scenario file, or to
+  // the current folder if it was set with --set.
   [[nodiscard]] std::string path_of(const std::string& file) const;
 };
 
 struct TraceFormat {
   scenario::Trace::Format id;
   std::string name;
-  std::string files;                     // The fields that name its files, for errors.
-  std::vector<std::string_view> fields;  // All that only some formats have.
-  bool parallel = false;                 // The tasks of a job start together.
-  // Both are empty if the trace has no such file, and after an error.
-  std::vector<TraceNode> (*nodes)(const TraceSource&) = nullptr;  // Null: the format has none.
+  std::string files;  // The fields that specify the format's files, as a phrase for error messages.
+  // The fields of a trace entry that this format accepts, apart from the fields that all formats
+  // accept.
+  std::vector<std::string_view> fields;
+  bool parallel = false;  // True if the format has parallel jobs, whose tasks start together.
+  // `nodes` and `jobs` read the nodes and the jobs of a trace. Each returns an empty result if the
+  // trace has no such file, or after an error. `nodes` is null if the format has no file of nodes.
+  std::vector<TraceNode> (*nodes)(const TraceSource&) = nullptr;
   Recording (*jobs)(const TraceSource&) = nullptr;
-  const char* priorities = nullptr;  // Where its files have them, for errors. Null: they have none.
+  // A phrase for error messages that says where the format's files store priorities. Null if the
+  // format has no priorities.
+  const char* priorities = nullptr;
 };
 
 [[nodiscard]] const std::vector<TraceFormat>& trace_formats();

@@ -1,4 +1,4 @@
-// Warnings of traces that do not suit the rest of their scenario.
+// This file warns about traces that do not match the rest of their scenario.
 #include <algorithm>
 
 #include "engine/resources/text_cursor.hpp"

@@ -13,7 +13,8 @@ namespace {
 
 constexpr std::size_t kZoneNameSizeMax = 64;
 
-// Files such as `localtime`, which differ between machines, begin with a small letter.
+// Returns true if `name` has the form of a time zone name. It must begin with a capital letter,
+// which excludes files such as `localtime` that differ between machines.
 bool is_zone_name(const std::string& name) {
   const auto is_capital = [](char letter) { return 'A' <= letter && letter <= 'Z'; };
   const auto is_allowed = [&](char letter) {
@@ -24,7 +25,8 @@ bool is_zone_name(const std::string& name) {
          std::all_of(name.begin(), name.end(), is_allowed);
 }
 
-// The table of a file goes beyond 2038 only where no yearly rule can say when the clocks change.
+// Returns true if the tzdata file lists a clock change after January 2038. A file does so only if
+// no yearly rule can describe when the clocks change.
 bool has_irregular_changes(std::string_view file) {
   const auto number = [&](std::uint64_t at, std::size_t size) {
     std::uint64_t value = 0;

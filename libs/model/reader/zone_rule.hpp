@@ -1,4 +1,5 @@
-// The rule of a time zone is the last line of its file in the system's tzdata (RFC 8536).
+// zone_rule_of() looks up the rule of a time zone, which is the last line of the zone's file in the
+// system's tzdata (RFC 8536).
 #pragma once
 
 #include <string>
@@ -7,7 +8,8 @@
 
 namespace meseta {
 
-// For a name such as `Europe/Madrid`. No name leads out of the folder of tzdata.
+// Returns the rule of the time zone `name`, such as `Europe/Madrid`. The name is validated, so it
+// cannot refer to a file outside the tzdata folder.
 [[nodiscard]] Result<std::string> zone_rule_of(const std::string& name);
 
 }  // namespace meseta
