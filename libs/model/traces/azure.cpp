@@ -26,12 +26,14 @@ struct VmTable {
   static constexpr std::array<std::string_view, 11> kColumns = {
       "id",          "subscription", "deployment", "created", "deleted", "max_cpu",
       "average_cpu", "p95_cpu",      "category",   "cores",   "memory"};
-  // The published ids are hashes of this length, so their beginnings differ.
+  // The published ids are hashes of kHashBytes characters. Their first kNameBytes characters are
+  // enough to distinguish them, and are used as job names.
   static constexpr std::size_t kHashBytes = 64;
   static constexpr std::size_t kNameBytes = 12;
 };
 
-// The size in a column, times `unit` and rounded up. `>limit` is `above`.
+// Describes how to read a size column. The number is multiplied by `unit` and rounded up. The text
+// `bucket`, such as `>24`, stands for the number `above`.
 struct VmSize {
   VmTable::Column column;
   std::string_view bucket;
@@ -75,7 +77,8 @@ Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
   auto csv = Csv::open_by_position(bytes, file, VmTable::kColumns);
   TRY(csv);
   Recording made = Recording::with_labels({"category", "subscription"});
-  // A list that grows needs twice the memory. The second bound is for files of empty rows.
+  // Reserve space for the jobs, because a growing vector needs twice the memory. The bound by file
+  // size protects against a file that has many empty rows.
   const auto rows = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'));
   made.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
   BadRows bad;

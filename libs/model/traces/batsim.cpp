@@ -33,7 +33,8 @@ class BatsimReader {
     if (!jobs.empty()) {
       std::size_t count = 0;
       json_.each_in(jobs, '[', "jobs", [&](const std::string&, std::string_view) { ++count; });
-      // A list that grows needs twice the memory. No job is shorter than 40 bytes.
+      // Reserve space for the jobs, because a growing vector needs twice the memory. A valid job
+      // takes at least 40 bytes of JSON.
       made_.jobs.reserve(std::min(count, jobs.size() / 40));
       json_.each_in(jobs, '[', "jobs", [&](const std::string&, std::string_view job) { add(job); });
     }
@@ -52,17 +53,19 @@ class BatsimReader {
 
   static constexpr int kNestingMax = 32;
   static constexpr std::int64_t kAmountMax = 999'999'999'999'999'999;
-  // Longer than every trace. Times stop growing there.
+  // A time that is longer than any trace. Sums of times are capped at this value to avoid overflow.
   static constexpr Nanoseconds kTooLong = Nanoseconds{1} << 90U;
 
   struct Run {
-    Nanoseconds each = 0;    // On each host.
-    Nanoseconds shared = 0;  // Divided among the hosts.
+    Nanoseconds each = 0;    // The time that each host needs, regardless of the number of hosts.
+    Nanoseconds shared = 0;  // The time for work that is divided among the job's hosts.
     bool fails = false;
   };
   struct Profile {
     std::string_view text;
-    std::optional<Run> run;  // Read when a job uses it: others can have any type.
+    // The parsed profile. It is parsed only when a job uses it, so unused profiles may have
+    // unsupported types.
+    std::optional<Run> run;
   };
 
   static Duration time_of(TraceNumber number) {
@@ -80,7 +83,7 @@ class BatsimReader {
                  .cpus_milli = host_.cpus_milli,
                  .mem_mib = host_.mem_mib};
     if (from["walltime"].given()) {
-      // -1 and very large numbers mean that there is no limit.
+      // A walltime of -1, or a very large walltime, means that there is no limit.
       const TraceNumber limit = json_.number(from, "walltime", -1, kAmountMax);
       if (limit.whole <= kTraceSecondsMax && time_of(limit) > Duration{})
         job.estimate = time_of(limit);
@@ -98,7 +101,8 @@ class BatsimReader {
     made_.add(std::move(job), {profile});
   }
 
-  // `user` is the job or the sequence that names the profile.
+  // Returns the running time and outcome of the profile `name`. `user` is the JSON text of the job
+  // or sequence that refers to the profile, for the position in error messages.
   Run run_of(const std::string& name, std::string_view user, int depth) {
     const auto found = profiles_.find(name);
     if (found == profiles_.end()) {
@@ -114,7 +118,8 @@ class BatsimReader {
     return *profile.run;
   }
 
-  // The types had other names in each version of Batsim.
+  // Parses one profile. Each type is accepted under several names, because the names differ between
+  // versions of Batsim.
   Run read_profile(const std::string& name, std::string_view text, int depth) {
     const JsonPart& from = json_.record(text);
     const std::string_view type = json_.text(from, "type");
@@ -142,7 +147,8 @@ class BatsimReader {
     return run;
   }
 
-  // The time of the host that has the most to do.
+  // Returns the computation time of the profile. If the hosts have different amounts of
+  // computation, the largest amount is used.
   Nanoseconds computation(const std::string& name, const JsonPart& from) {
     if (!host_.megaflops) {
       json_.refuse_record("profile " + quote_input(name) +
@@ -154,7 +160,8 @@ class BatsimReader {
     return Nanoseconds{largest(from, "cpu")} * 1000 / *host_.megaflops;
   }
 
-  // Of a number or an array of numbers. 0 if it is missing.
+  // Returns the value of the member `key`, or its largest element if it is an array. Returns 0 if
+  // the member is missing.
   std::int64_t largest(const JsonPart& from, std::string_view key) {
     if (from[key].kind != JsonPart::Kind::Array) {
       return from[key].given() ? json_.number(from, key, 0, kAmountMax).whole : 0;
@@ -172,7 +179,8 @@ class BatsimReader {
     return most;
   }
 
-  // It ends with the first profile that fails.
+  // Returns the total time of a sequence of profiles. The sequence ends after the first profile
+  // that fails.
   Run sequence(const JsonPart& from, std::string_view text, int depth) {
     const std::string_view count = from["nb"].given() ? "nb" : "repeat";
     const std::int64_t times = from[count].given() ? json_.integer(from, count, 1, INT32_MAX) : 1;

@@ -1,5 +1,6 @@
-// CsvFields reads the fields of a row and keeps the first error. After an error the values are 0 or
-// empty, so a reader asks only once, at the end of the row.
+// CsvFields reads the fields of a CSV row and remembers the first error. An invalid field is
+// returned as 0 or as an empty string, so the caller needs to check error() only once, at the end
+// of the row.
 #pragma once
 
 #include <cstddef>

@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-// `time` * `numerator` / `denominator`.
+// Returns `time` * `numerator` / `denominator`.
 Duration stretched(Duration time, Int128 numerator, Int128 denominator) {
   return {static_cast<std::int64_t>(time.ns * numerator / denominator)};
 }
@@ -16,13 +16,15 @@ Duration stretched(Duration time, Int128 numerator, Int128 denominator) {
 }  // namespace
 
 DailyCycle::DailyCycle(std::span<const Duration> arrivals, Duration length) {
-  // Of each hour, and summed up. Those of an even day are the same.
+  // rates[h] is the sum of the arrival rates of all hours before the hour h. If `even` is true, all
+  // hours have the same rate.
   std::array<Int128, kHours + 1> rates{};
   std::array<std::int64_t, kHours> counts{};
   for (const Duration at : arrivals) ++counts[static_cast<std::size_t>(at % days(1) / hours(1))];
   const bool even = length < kLengthMin || arrivals.empty();
   for (std::size_t hour = 0; hour < kHours; ++hour) {
-    // The last day is not complete, so it has only some of the hours.
+    // The last day of the recording is incomplete, so it may cover this hour only in part, or not
+    // at all.
     const Duration last = length % days(1) - hours(static_cast<std::int64_t>(hour));
     const Duration seen = hours(length / days(1)) + std::clamp(last, Duration{}, hours(1));
     const Int128 rate = even ? 1 : (Int128{counts[hour]} << 64U) / seen.ns;

@@ -1,7 +1,8 @@
-// DailyCycle is how the rate of arrivals depends on the hour of the day.
+// DailyCycle describes how the arrival rate of jobs depends on the hour of the day.
 //
-// It converts between two clocks. The even clock runs fast in busy hours and slowly in quiet ones,
-// so that jobs arrive on it at the same rate all day. Both clocks begin with the first hour.
+// It converts between real time and an artificial clock, called the even clock. The even clock runs
+// fast in busy hours and slowly in quiet hours, so that by this clock jobs arrive at the same rate
+// all day. Both clocks start at zero in the first hour of the trace.
 #pragma once
 
 #include <array>
@@ -15,10 +16,11 @@ namespace meseta {
 
 class DailyCycle {
  public:
-  // In a shorter recording, a cycle cannot be told from chance. Then all hours are the same.
+  // The shortest recording in which a daily cycle can be distinguished from chance. For a shorter
+  // recording, all hours get the same rate.
   static constexpr Duration kLengthMin = days(2);
 
-  // Fitted to arrivals within [0, length].
+  // Estimates the rate of each hour from the arrival times, which must be in [0, length].
   DailyCycle(std::span<const Duration> arrivals, Duration length);
 
   [[nodiscard]] Duration even_time(Duration real) const;
@@ -27,7 +29,8 @@ class DailyCycle {
  private:
   static constexpr std::size_t kHours = 24;
 
-  // When each hour begins on the even clock, and when the day ends.
+  // The time on the even clock at which each hour of the day begins. The last element is the end of
+  // the day.
   std::array<Duration, kHours + 1> begins_;
 };
 

@@ -14,15 +14,18 @@ constexpr Site kAnyDay("trace.model.any_day");
 constexpr Site kDayPart("trace.model.part");
 constexpr Site kLayerDelay("trace.model.delay");
 
-// Two layers can have the same day at the same time. Their jobs must not come in pairs.
+// The maximum random delay of a job in any layer but the first. A scale above 1 overlays several
+// drawn workloads, called layers. Two layers can use the same day at the same time, and without the
+// delay their jobs would arrive in pairs.
 constexpr Duration kLayerDelayMax = minutes(10);
 
-// Two whole days follow it.
+// Returns the hour of the first day at which the fewest tasks run, as the time since the first
+// submission. Only hours that are followed by two whole days of the trace are considered.
 Duration quietest_hour(std::span<const TraceJob> jobs, Duration length) {
   std::array<std::uint64_t, 24> running{};
   for (const TraceJob& job : jobs) {
     const Duration begin = job.submit - jobs.front().submit;
-    // Whole days of a job count the same for all hours.
+    // Ignore the whole days in a job's duration, because they add the same amount to every hour.
     const Duration end = begin + job.duration.value_or(Duration{}) % days(1);
     for (std::int64_t hour = begin / hours(1) + 1; hours(hour) < end; ++hour) {
       running[hour % 24] += job.tasks;
@@ -58,7 +61,8 @@ class DayDrawer {
     const auto whole = static_cast<std::uint32_t>((recorded_ - cut_) / days(1));
     const Duration any = days(
         static_cast<std::int64_t>(choices_.below(whole, kAnyDay, options_.days_entity, pass_)));
-    // Otherwise a short workload would be the same for all seeds.
+    // If the workload is shorter than the trace, take the head from a random day. Otherwise a short
+    // workload would be the same for all seeds.
     add_piece(length_ < recorded_ ? any : Duration{}, cut_);
     const Shuffle order(whole, choices_, kDayOrder,
                         choices_.choose(kDayOrder, options_.days_entity, pass_));
@@ -102,10 +106,14 @@ class DayDrawer {
   Duration length_;
   Duration cut_;
   std::vector<Duration> times_;
-  std::int64_t left_milli_ = 0;    // Of the scale, for this layer and those after it.
-  std::int64_t owed_milli_ = 500;  // Parts of a job. It begins with a half, to round.
+  // The part of the scale, in thousandths, that the current layer and the later layers still have
+  // to draw.
+  std::int64_t left_milli_ = 0;
+  // The fraction of a job, in thousandths, that is carried over to the next piece. It starts at one
+  // half, so that the number of jobs is rounded to the nearest integer.
+  std::int64_t owed_milli_ = 500;
   std::uint64_t pass_ = 0;
-  Duration at_;  // How far this layer is.
+  Duration at_;  // The time up to which the current layer has been filled.
   std::vector<DrawnArrival> made_;
 };
 

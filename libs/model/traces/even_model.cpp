@@ -1,8 +1,9 @@
-// The part of WorkloadModel that draws the jobs of histories whose scenario has an encoding
-// below 13.
+// This file has the part of WorkloadModel that is only used to replay history files whose scenario
+// has an encoding version below 13.
 //
-// Runs of jobs keep their gaps on the even clock of DailyCycle. The durations of each size are
-// split into up to ten classes, and a job draws a new one from its class.
+// Runs of consecutive jobs keep the gaps between their arrivals, measured on the even clock of
+// DailyCycle. The jobs of each size are split by duration into up to ten classes, and each drawn
+// job gets a new duration from its class.
 #include <algorithm>
 #include <string>
 #include <tuple>
@@ -28,7 +29,7 @@ auto job_size(const TraceJob& job) {
                   job.models, job.priority);
 }
 
-// Jobs that never end are the longest.
+// Returns the duration by which the job is sorted. A job that never ends counts as the longest.
 Duration ranked_duration(const TraceJob& job) { return job.duration.value_or(Duration{INT64_MAX}); }
 
 class DurationClasses {
@@ -54,7 +55,8 @@ class DurationClasses {
     }
   }
 
-  // The job with this number in the workload, without its time of submission.
+  // Returns a random job from the class of the job `recorded`, with a slightly varied duration.
+  // `number` is the position of the new job in the workload. The caller sets the submission time.
   [[nodiscard]] TraceJob draw(std::uint32_t recorded, std::uint64_t number, std::uint64_t entity,
                               const Choices& choices) const {
     const std::span like = like_[recorded];
@@ -63,8 +65,9 @@ class DurationClasses {
     job.name = jobs_[recorded].name;
     job.agent.clear();
     if (!job.duration || rank == 0 || rank + 1 == like.size()) return job;
-    // Up to halfway to the nearer of its neighbours, on both sides. So the mean stays, and so do
-    // durations that many jobs have, such as a time limit.
+    // Vary the duration in both directions, by up to half the distance to the nearest duration in
+    // the class. This preserves the mean, and also preserves durations that many jobs share, such
+    // as a time limit.
     Duration spread = std::min(*job.duration - ranked_duration(jobs_[like[rank - 1]]),
                                ranked_duration(jobs_[like[rank + 1]]) - *job.duration) /
                       2;
@@ -78,8 +81,10 @@ class DurationClasses {
 
  private:
   std::span<const TraceJob> jobs_;
-  std::vector<std::uint32_t> sorted_;                 // By size, and then by duration.
-  std::vector<std::span<const std::uint32_t>> like_;  // By job: its class.
+  // The indices of the jobs, sorted by size and then by duration.
+  std::vector<std::uint32_t> sorted_;
+  // The class of each job, as a range of `sorted_`.
+  std::vector<std::span<const std::uint32_t>> like_;
 };
 
 }  // namespace
@@ -105,7 +110,8 @@ std::vector<TraceJob> WorkloadModel::draw_evenly(const Options& options,
   gaps[0] = gaps[0] + recorded - last + recorded / static_cast<std::int64_t>(jobs_.size());
   Int128 all = 1;
   for (const std::uint32_t index : order) all += gaps[index].ns;
-  const Int128 unit = all / INT64_MAX + 1;  // Keeps the product below within 128 bits.
+  // Dividing by this unit keeps the product in the loop below within 128 bits.
+  const Int128 unit = all / INT64_MAX + 1;
   const Duration length = options.length.value_or(length_);
   const Duration even_length = cycle_.even_time(length);
   const DurationClasses later(jobs_, later_);

@@ -37,7 +37,7 @@ struct InstanceEvent {
   std::int64_t collection = 0;
   std::int64_t index = 0;
   std::int64_t micros = 0;
-  std::int32_t cpus_milli = 0;  // 0 without a request.
+  std::int32_t cpus_milli = 0;  // The requested CPUs, or 0 if the event has no resource request.
   std::int32_t mem_mib = 0;
   std::int32_t priority = -1;
   Type type = Type::Submit;
@@ -50,7 +50,8 @@ struct InstanceEvent {
   }
 };
 
-// The fraction of `whole` that a member is, rounded. 0 if it is missing.
+// Reads the member `key` of `resources` as a fraction, and returns that fraction of `whole`,
+// rounded. Returns 0 if the member is missing.
 std::int32_t google_amount(TraceJson& json, const JsonPart& resources, std::string_view key,
                            std::int64_t whole) {
   if (!resources[key].given()) return 0;
@@ -92,14 +93,15 @@ std::string_view tier_of(std::int32_t priority) {
   return priority < 360 ? "production" : "monitoring";
 }
 
-// Makes jobs of the events of instances.
+// Converts the events of instances into jobs.
 class GoogleInstances {
  public:
   GoogleInstances(std::size_t count, std::int64_t last_micros) : last_micros_(last_micros) {
     made_.jobs.reserve(count);
   }
 
-  // All events of one instance, in order.
+  // Adds the job for one instance. `events` must hold all events of that instance, in order of
+  // time.
   void add(std::span<const InstanceEvent> events) {
     TraceJob job{
         .name = std::to_string(events[0].collection) + "-" + std::to_string(events[0].index),
@@ -148,7 +150,8 @@ class GoogleInstances {
     Duration ran;
     std::optional<Duration> since;
     while (!events.empty()) {
-      // The file does not say in which order the events of one time came.
+      // Handle all events that have the same time together, because the file does not say in which
+      // order they happened.
       const std::int64_t micros = events[0].micros;
       bool runs = false;
       bool scheduled = false;

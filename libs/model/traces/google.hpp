@@ -1,13 +1,14 @@
-// google.hpp reads the tables `instance_events` and `machine_events` of Google's cluster trace of
-// 2019 (version 3), with one JSON object for each event, in any order.
+// These functions read the tables `instance_events` and `machine_events` of Google's cluster trace
+// of 2019 (version 3). The files have one JSON object for each event, in any order.
 //
-// An instance becomes a job of one task, which runs as long as all its recorded runs together:
+// Each instance becomes a job with one task. Its duration is the sum of all its recorded runs:
 //
 //     SUBMIT    SCHEDULE      EVICT   SUBMIT  SCHEDULE     FINISH
 //        |- waits -|--- ran ---|---------------|--- ran ---|
 //
-// Times are in microseconds. The trace begins at 600 s. 0 is before it and 2^63 - 1 is after it.
-// Resources are fractions of the largest machine, whose size is not published.
+// Times are in microseconds, and the trace begins at 600 s. The time 0 means before the trace, and
+// 2^63 - 1 means after the trace. Resources are fractions of the largest machine, whose size is not
+// published.
 #pragma once
 
 #include <cstdint>
@@ -19,17 +20,19 @@
 
 namespace meseta {
 
-// What a resource of 1.0 is.
+// The size of the largest machine, which the trace writes as the amount 1.0.
 struct GoogleMachine {
   std::int64_t cpus_milli = 0;
   std::int64_t mem_mib = 0;
 };
 
-// The labels are `tier` and `priority`. `file` is the name in errors.
+// Parses the table `instance_events`. The jobs get the labels `tier` and `priority`. `file` is the
+// file's name in error messages.
 [[nodiscard]] Result<Recording> read_google_instances(std::string_view bytes, std::string_view file,
                                                       const GoogleMachine& largest);
 
-// Each machine that has a capacity at some time, with its largest one. Ordered by id.
+// Parses the table `machine_events`. Returns the machines that ever have a capacity, ordered by id,
+// each with the largest capacity that was recorded for it.
 [[nodiscard]] Result<std::vector<TraceNode>> read_google_machines(std::string_view bytes,
                                                                   std::string_view file,
                                                                   const GoogleMachine& largest);

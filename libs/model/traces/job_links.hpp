@@ -1,5 +1,6 @@
-// A link is an item of TraceJob::after: one job waits for another. Jobs that are linked, directly
-// or not, are a workflow.
+// These functions handle links between the jobs of a trace. A link is an item of TraceJob::after,
+// and makes one job wait for another job. Jobs that are linked, directly or indirectly, form a
+// workflow.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +14,16 @@
 
 namespace meseta {
 
-inline constexpr std::uint64_t kJobLinksMax = 20'000'000;  // In one trace.
+// The maximum number of links in one trace.
+inline constexpr std::uint64_t kJobLinksMax = 20'000'000;
 
 struct NamedLink {
   std::uint32_t job = 0;
   std::string after;
 };
 
-// Lets each job wait for all jobs of the name. A name that no job has gives a warning.
+// For each link, makes the job with the index `job` wait for all jobs that have the name `after`.
+// Adds a warning if no job has that name.
 [[nodiscard]] Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> links,
                                          std::string_view file, std::vector<std::string>& warnings);
 
@@ -31,8 +34,8 @@ inline void unlink_job(TraceJob& job) {
   job.think = {};
 }
 
-// The indices of the jobs of each workflow, increasing, and ordered by the first. A job without
-// links is a workflow, too.
+// Returns the job indices of each workflow in increasing order. The workflows are ordered by their
+// first job. A job without links is a workflow by itself.
 [[nodiscard]] std::vector<std::vector<std::uint32_t>> workflows_of(std::span<const TraceJob> jobs);
 
 }  // namespace meseta

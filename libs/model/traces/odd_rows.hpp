@@ -1,4 +1,5 @@
-// OddRows are rows of a file that are odd in the same way. They are reported together.
+// OddRows counts the rows of a file that have the same irregularity, so that they are reported in a
+// single warning.
 #pragma once
 
 #include <cstddef>
@@ -28,14 +29,16 @@ struct OddRows {
   }
 };
 
-// The rows of a log that cannot be read. Published logs have a few. With many, the file is probably
-// of another format.
+// BadRows counts the rows of a log that cannot be parsed. Published logs contain a few such rows,
+// which are skipped. If there are many, the file probably has a different format.
 class BadRows {
  public:
   void add(const Refusal& why) {
     if (count_++ == 0) first_ = why;
   }
-  // A warning, or else the first error. `warnings` is null if no row may be left out.
+  // Decides whether the bad rows can be skipped, given the number of `good` rows. If at most 1 % of
+  // the rows are bad, or only one row beside at least two good rows, adds a warning and succeeds.
+  // Otherwise returns the first error. If `warnings` is null, any bad row is an error.
   [[nodiscard]] Result<void> judge(std::size_t good, std::vector<std::string>* warnings) const {
     if (!first_) return {};
     const bool few = count_ * 100 <= good + count_ || (count_ == 1 && good > 1);

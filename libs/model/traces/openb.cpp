@@ -21,7 +21,8 @@ constexpr std::int64_t kCpuMilliMax = 100'000'000;
 constexpr std::int64_t kMemoryMibMax = 1'000'000'000;
 constexpr std::int64_t kCardsMax = 1024;
 constexpr std::int64_t kCardMilliMax = 1000;
-constexpr std::int64_t kTimeMaxSeconds = 1'000'000'000'000;  // Much later than now, since 1970.
+// An upper bound for times in seconds since 1970, far in the future.
+constexpr std::int64_t kTimeMaxSeconds = 1'000'000'000'000;
 
 enum NodeColumn : std::size_t { Sn, NodeCpu, NodeMemory, Gpu, Model };
 constexpr std::array<std::string_view, 5> kNodeColumns = {"sn", "cpu_milli", "memory_mib", "gpu",
@@ -44,13 +45,13 @@ constexpr std::array<std::string_view, 11> kPodColumns = {
     "name",      "cpu_milli",     "memory_mib",     "num_gpu",  "gpu_milli", "creation_time",
     "pod_phase", "deletion_time", "scheduled_time", "gpu_spec", "qos"};
 
-// Number of the columns above that a file must have.
+// Returns how many of the first columns in kPodColumns a file must have for this `use`.
 std::size_t required(OpenbUse use) {
   if (use.end) return GpuSpec;
   return use.submit ? Phase : Creation;
 }
 
-// The names so far, with their rows.
+// Detects duplicate names, by remembering each name so far and the row in which it appeared.
 class Names {
  public:
   void check(CsvFields& fields, std::size_t column, const Csv& csv) {
@@ -110,13 +111,14 @@ OpenbPhase read_phase(const Csv& csv, CsvFields& fields) {
   return OpenbPhase::Running;
 }
 
-// What the rows of a list have in common.
+// The settings that apply to all rows of a pod list.
 struct PodRules {
   OpenbUse use;
-  std::int64_t start = 0;  // Time at which the trace starts, as the file counts.
+  std::int64_t start = 0;  // The time at which the trace starts, in the seconds that the file uses.
 };
 
-// The times must be in order.
+// Reads the creation, scheduling and deletion times of a pod. It is an error if they are not in
+// that order.
 void read_times(const Csv& csv, CsvFields& fields, const PodRules& rules, OpenbPod& pod) {
   const std::int64_t last = rules.start + kTraceSecondsMax;
   const bool used = rules.use.submit || rules.use.end;
@@ -132,7 +134,8 @@ void read_times(const Csv& csv, CsvFields& fields, const PodRules& rules, OpenbP
   pod.deleted = seconds(fields.integer(Deletion, began, last) - rules.start);
 }
 
-// 0, or the first creation if the times count from long before, such as since 1970.
+// Returns the time at which the trace starts. That is 0, unless the times count from a much earlier
+// date such as 1970, in which case it is the earliest creation time.
 std::int64_t start_of(std::string_view bytes, std::string_view file) {
   static constexpr std::string_view kColumn[] = {kPodColumns[Creation]};
   auto csv = Csv::open(bytes, file, kColumn);
@@ -186,7 +189,7 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
     fields.error() ? bad.add(*fields.error()) : rows.push_back(std::move(row));
   }
   if (warnings != nullptr) *warnings = csv->warnings();
-  // A missing node would change every result.
+  // Never skip a bad row in a list of nodes, because a missing node would change every result.
   TRY(bad.judge(rows.size(), std::is_same_v<T, TraceNode> ? nullptr : warnings));
   if (rows.empty())
     return csv->refuse_row("no row follows the names of the columns; expected at least one");

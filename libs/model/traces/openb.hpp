@@ -1,16 +1,17 @@
-// openb.hpp reads the Alibaba GPU cluster trace of 2023 (openb): a CSV file of nodes and one of
-// pods.
+// These functions read the Alibaba GPU cluster trace of 2023 (openb), which consists of one CSV
+// file of nodes and one CSV file of pods.
 //
-// A pod was created, mostly scheduled, and deleted. The times are in seconds from the start of the
-// trace, or since 1970. Then the trace starts with the first creation. A pod becomes a job:
+// Each pod has a creation time, a deletion time and, in most cases, a scheduling time. The times
+// are in seconds since the start of the trace or since 1970. In the second case, the trace starts
+// when the first pod is created. Each pod becomes a job:
 //
 //     created       scheduled                deleted
 //        |--- waited ---|-------- ran -----------|    it runs for deleted - scheduled, or
 //        |----------------- alive ---------------|    deleted - created if it was never scheduled
 //
-// The job is submitted when the pod was created, and runs for that time from its placement on. A
-// job that still waits when its pod was deleted is withdrawn. A pod of phase Failed ends FAILED,
-// all others end FINISHED.
+// The job is submitted at the pod's creation time, and its running time starts when it is placed. A
+// job that is still waiting at the pod's deletion time is withdrawn. The job ends as FAILED if the
+// pod's phase is Failed, and otherwise as FINISHED.
 #pragma once
 
 #include <cstdint>
@@ -32,39 +33,49 @@ struct OpenbPod {
   std::int64_t cpu_milli = 0;
   std::int64_t memory_mib = 0;
   std::uint32_t num_gpu = 0;
-  std::uint32_t gpu_milli = 0;        // Thousandths of each card. 0 without cards.
-  std::vector<std::string> gpu_spec;  // Models that it can use, sorted, distinct. Empty: any.
+  // The share of each GPU card that the pod needs, in thousandths. 0 if it needs no cards.
+  std::uint32_t gpu_milli = 0;
+  // The GPU models that the pod can use, sorted and without duplicates. Empty if it can use any
+  // model.
+  std::vector<std::string> gpu_spec;
   std::string qos;
   OpenbPhase phase = OpenbPhase::Running;
-  Duration created;  // All times count from the start of the trace.
+  Duration created;  // The creation time. All times of a pod count from the start of the trace.
   Duration deleted;
   std::optional<Duration> scheduled;
 
   friend bool operator==(const OpenbPod&, const OpenbPod&) = default;
 };
 
-// What a scenario uses of a list of pods. Other columns may be missing.
+// Says which data of a pod list a scenario uses. The columns for unused data may be missing from
+// the file.
 struct OpenbUse {
-  bool submit = true;  // When pods were created.
-  bool end = true;     // When and how they ended. Needs `submit`, too.
+  bool submit = true;  // True if the creation times of the pods are used.
+  // True if the scenario uses when and how the pods ended. The creation times are then required
+  // too.
+  bool end = true;
 };
 
-// Columns: sn,cpu_milli,memory_mib,gpu,model. `file` is the name for error messages. A list without
-// nodes or pods is an error.
+// Parses a list of nodes with the columns sn,cpu_milli,memory_mib,gpu,model. `file` is the file's
+// name in error messages. An empty list is an error, here and for pods.
 [[nodiscard]] Result<std::vector<TraceNode>> parse_openb_nodes(std::string_view bytes,
                                                                std::string_view file);
 
-// Columns: name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,qos,pod_phase,creation_time,
-// deletion_time,scheduled_time. The pods are ordered by creation, then as in the file.
+// Parses a list of pods with the columns name, cpu_milli, memory_mib, num_gpu, gpu_milli, gpu_spec,
+// qos, pod_phase, creation_time, deletion_time and scheduled_time. The pods are sorted by creation
+// time, and pods with the same time keep the order of the file.
 [[nodiscard]] Result<std::vector<OpenbPod>> parse_openb_pods(std::string_view bytes,
                                                              std::string_view file);
 
-// gpu_spec and qos may be missing: then pods can use any GPU, and have no class of service. So may
-// be the columns that are not used.
+// Like parse_openb_pods(), but the columns that `use` does not need may be missing. In both
+// functions, gpu_spec and qos are optional: without them, pods can use any GPU model and have no
+// class of service.
 [[nodiscard]] Result<std::vector<OpenbPod>> read_openb_pods(std::string_view bytes,
                                                             std::string_view file, OpenbUse use);
 
-// The same, with `warnings` for what was left out. Unless it is null, a few pods can be unreadable.
+// These two functions work like parse_openb_nodes() and read_openb_pods(), but report in `warnings`
+// what they skipped. If `warnings` is not null, a few rows of pods that cannot be parsed are
+// skipped instead of causing an error.
 [[nodiscard]] Result<std::vector<TraceNode>> read_openb_node_table(
     std::string_view bytes, std::string_view file, std::vector<std::string>* warnings);
 [[nodiscard]] Result<std::vector<OpenbPod>> read_openb_pod_table(
@@ -73,9 +84,10 @@ struct OpenbUse {
 
 [[nodiscard]] TraceJob job_of(const OpenbPod& pod);
 
-// Keeps one node in `divisor`, for each GPU model and for nodes without cards separately, rounded
-// to the nearest number but at least one. The largest node is kept (by cards, then CPUs, then
-// memory), and others evenly over the sizes.
+// Returns a sample of 1/`divisor` of the nodes. The nodes of each GPU model, and the nodes without
+// cards, are sampled separately. Each group's count is rounded to the nearest integer, but is at
+// least one. The largest node of each group (by cards, then CPUs, then memory) is always kept, and
+// the other kept nodes are spread evenly over the sizes.
 [[nodiscard]] std::vector<TraceNode> thinned(std::vector<TraceNode> nodes, std::uint32_t divisor);
 
 }  // namespace meseta

@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::int64_t kPhillyCardsMax = 1024;
 
-// `2017-10-07 01:12:09` as the time since 1970. The log has no time zone.
+// Parses a time such as `2017-10-07 01:12:09` into the time since 1970, or returns nullopt if it is
+// invalid. The log has no time zone.
 std::optional<Duration> philly_time(std::string_view text) {
   if (text.size() != 19 || (text[10] != ' ' && text[10] != 'T')) return std::nullopt;
   if (text[4] != '-' || text[7] != '-' || text[13] != ':' || text[16] != ':') return std::nullopt;
@@ -74,7 +75,8 @@ class PhillyLog {
     if (!submitted) json_.refuse_member(from, "submitted_time", kTimeForm);
     job.submit = submitted.value_or(Duration{});
     if (same_word(from["status"].text, "failed")) job.outcome = TraceOutcome::Failed;
-    std::optional<Duration> since;  // Of a last attempt that has not ended.
+    // The start time of the job's last attempt, if that attempt has not ended.
+    std::optional<Duration> since;
     for (const JsonPart& attempt : json_.list(from, "attempts")) {
       const auto start = time_in(attempt, "start_time");
       const auto end = time_in(attempt, "end_time");
@@ -82,7 +84,7 @@ class PhillyLog {
       if (start && !job.recorded_wait)
         job.recorded_wait = std::max(*start - job.submit, Duration{});
       if (start && end) {
-        // The end can be before the start when summer time ends.
+        // The end can be before the start if daylight saving time ended during the attempt.
         const Duration ran = std::max(*end - *start, Duration{});
         job.duration = std::min(job.duration.value_or(Duration{}) + ran, seconds(kTraceSecondsMax));
       }
@@ -124,12 +126,14 @@ class PhillyLog {
   PhillyCard card_;
   TraceJson json_;
   Recording made_ = Recording::with_labels({"vc", "user"});
-  Duration last_;                                          // The latest time in the log.
-  std::vector<std::pair<std::size_t, Duration>> running_;  // Jobs that run at its end, since when.
+  Duration last_;  // The latest time in the log.
+  // The jobs that still run at the end of the log: the index of each job, and the start time of its
+  // last attempt.
+  std::vector<std::pair<std::size_t, Duration>> running_;
   OddJobs unknown_;
 };
 
-// `24GB`, also of `24 GB`.
+// Returns the GPU model in `column` without spaces, so that both `24GB` and `24 GB` become `24GB`.
 Result<std::string> philly_model(const Csv& csv, std::size_t column) {
   std::string model(csv.field(column));
   std::erase(model, ' ');

@@ -1,8 +1,9 @@
-// philly.hpp reads `cluster_job_log` and `cluster_machine_list` of Microsoft's Philly trace.
+// These functions read `cluster_job_log` and `cluster_machine_list` from Microsoft's Philly trace.
 //
-// A job runs as long as all its attempts together, on the GPU cards of its last attempt. It has one
-// task for each machine. If the machines differ, its tasks get the largest size that divides them:
-// 8 + 4 cards become three tasks of 4. The trace begins with the first submission.
+// A job's duration is the sum of all its attempts, and it uses the GPU cards of its last attempt.
+// It has one task for each machine. If it used different numbers of cards on its machines, the task
+// size is their greatest common divisor: 8 + 4 cards become three tasks of 4 cards. The trace
+// begins with the first submission.
 #pragma once
 
 #include <cstdint>
@@ -14,21 +15,23 @@
 
 namespace meseta {
 
-// What comes with each GPU card. The trace has no other resources than cards.
+// The CPUs and memory that are assumed for each GPU card, because the trace records only cards.
 struct PhillyCard {
   std::int64_t cpus_milli = 1000;
   std::int64_t mem_mib = 0;
 };
 
-// The labels are `vc` and `user`. `file` is the name in errors.
+// Parses `cluster_job_log`. The jobs get the labels `vc` and `user`. `file` is the file's name in
+// error messages.
 [[nodiscard]] Result<Recording> read_philly_jobs(std::string_view bytes, std::string_view file,
                                                  const PhillyCard& card);
 
-// The model of a card is its memory, such as `24GB`.
+// Parses `cluster_machine_list`. The memory size of a GPU card, such as `24GB`, is used as its
+// model.
 [[nodiscard]] Result<std::vector<TraceNode>> read_philly_machines(std::string_view bytes,
                                                                   std::string_view file,
                                                                   const PhillyCard& card);
-// The same, with `warnings` for what was left out. It can be null.
+// Like read_philly_machines(), but reports in `warnings` what was skipped. `warnings` can be null.
 [[nodiscard]] Result<std::vector<TraceNode>> read_philly_machine_table(
     std::string_view bytes, std::string_view file, const PhillyCard& card,
     std::vector<std::string>* warnings);

@@ -42,7 +42,7 @@ void Recording::order_by_submission() {
       std::sort(indices.begin(), indices.end());
     }
   }
-  // In place, as a second list would double the memory of a large trace.
+  // Reorder the jobs in place, because a second list would double the memory for a large trace.
   for (std::uint32_t i = 0; i < jobs.size(); ++i) {
     while (place[i] != i) {
       std::swap(jobs[i], jobs[place[i]]);
@@ -58,7 +58,8 @@ void OddJobs::report(std::string_view file, std::string_view what, Recording& to
 }
 
 std::string job_name_of(std::string_view text) {
-  constexpr std::size_t kBytesMax = 200;  // Leaves room for the numbers of tasks and attempts.
+  // This leaves space in a task id for the numbers of the task and the attempt.
+  constexpr std::size_t kBytesMax = 200;
   std::string name(text.substr(0, kBytesMax));
   const bool only_dots = name.find_first_not_of('.') == std::string::npos;
   for (char& c : name) {

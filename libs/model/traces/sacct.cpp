@@ -17,12 +17,14 @@ bool sacct_is_json(std::string_view bytes) {
   return first < bytes.size() && bytes[first] == '{';
 }
 
-// A hold, a dependency or a time to begin is no wait for resources.
+// Returns the time at which the job began to wait for resources. The time that it spent on hold, or
+// waiting for a dependency or for its begin time, does not count as waiting.
 std::int64_t queued_at(const SacctRow& row) {
   return std::min(std::max(row.submit, row.eligible.value_or(0)), row.start.value_or(INT64_MAX));
 }
 
-// An eligible time can be in the future.
+// Returns the latest time at which the row shows activity. The eligible time is ignored, because it
+// can be in the future.
 std::int64_t last_seen(const SacctRow& row) {
   const std::int64_t start = row.start.value_or(0);
   return std::max({row.submit, start, row.end.value_or(start + row.elapsed.value_or(0))});
@@ -47,7 +49,8 @@ bool fits_into_trace(const SacctRow& row) {
 bool is_sacct(std::string_view bytes) {
   const std::string_view head = bytes.substr(0, 1U << 16U);
   if (!sacct_is_json(head)) return is_sacct_table(head);
-  // Only sacct has this key, and it comes before the steps of a job.
+  // Only the JSON of sacct has this key. It comes before the steps of a job, so it is near the
+  // start of the file.
   return head.find("\"allocation_nodes\"") != std::string_view::npos;
 }
 
@@ -83,7 +86,8 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   return {};
 }
 
-// A requeued job is submitted again. Of the rows of one attempt, the latest one stays.
+// Removes duplicate rows of the same attempt of a job, and keeps the most recent row. The attempts
+// of a requeued job are all kept, because each has its own submission time.
 void SacctLog::drop_repeated_rows() {
   const auto key = [](const SacctRow& of) {
     return std::tuple(of.submit, of.id.size(), std::string_view(of.id), !of.end, -last_seen(of));

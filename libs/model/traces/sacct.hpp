@@ -1,7 +1,7 @@
-// SacctLog is the jobs that Slurm's `sacct` has listed, as a table or as JSON.
+// SacctLog reads the jobs that Slurm's `sacct` command has listed, as a table or as JSON.
 //
-// Steps are parts of their jobs, and are not read. Each attempt of a requeued job is a job here.
-// docs/reference/traces.md says what becomes of each kind of job.
+// Job steps are skipped, because they are parts of their jobs. Each attempt of a requeued job
+// becomes a separate job. docs/reference/traces.md says how each kind of job is converted.
 #pragma once
 
 #include <cstdint>
@@ -23,26 +23,32 @@ struct SacctJob {
 
 class SacctLog {
  public:
-  // Jobs that a replay has in another way than Slurm had them.
+  // One way in which a replay differs from what happened in Slurm, with the number of affected jobs
+  // and an example.
   struct Difference {
     std::uint64_t jobs = 0;
     std::string example;
-    bool less_load = false;  // If not, it can also be more.
+    // True if the difference can only make the replay's load lower than the real load. False if it
+    // can also make the load higher.
+    bool less_load = false;
   };
 
-  // Files can overlap. `file` is the name in errors.
+  // Adds the jobs from one file. Several files may contain the same jobs. `file` is the file's name
+  // in error messages.
   [[nodiscard]] Result<void> add(std::string_view bytes, std::string_view file);
   [[nodiscard]] bool empty() const { return rows_.empty(); }
 
-  // Call it once, after all files. The jobs are ordered by submission, and refer to this log.
+  // Returns the jobs, ordered by submission time. Call this once, after all files have been added.
+  // The jobs point into this log, so the log must outlive them.
   [[nodiscard]] Result<std::vector<SacctJob>> finish();
-  // From the first submission to the last time that it has, in seconds since 1970.
+  // The period from the first submission to the latest time in the log, in seconds since 1970.
   struct Period {
     std::int64_t first = 0;
     std::int64_t last = 0;
   };
   [[nodiscard]] Period period() const { return period_; }
-  // By their descriptions.
+  // Returns the ways in which a replay differs from what happened in Slurm, keyed by their
+  // descriptions.
   [[nodiscard]] const std::map<std::string, Difference>& differences() const {
     return differences_;
   }
@@ -58,10 +64,11 @@ class SacctLog {
   std::map<std::string, Difference> differences_;
 };
 
-// Also if columns are missing, but not for the output of `squeue`.
+// Returns true if `bytes` looks like the output of `sacct`, even if required columns are missing.
+// Returns false for the output of `squeue`.
 [[nodiscard]] bool is_sacct(std::string_view bytes);
 
-// With the labels `partition`, `account`, `user` and `qos`.
+// Parses the output of `sacct`. The jobs get the labels `partition`, `account`, `user` and `qos`.
 [[nodiscard]] Result<Recording> read_sacct(std::string_view bytes, std::string_view file);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// The JSON of sacct. Each job is brought into the form of a table's row.
+// This file reads the JSON output of sacct. It converts each job into the fields of a table row,
+// which sacct_row() then parses.
 #include <algorithm>
 #include <bit>
 #include <charconv>
@@ -10,7 +11,9 @@ namespace meseta {
 
 namespace {
 
-// Since version 23.02, many numbers are objects, and states are lists.
+// Returns the text of a value. Since Slurm 23.02, many numbers are wrapped in objects, and states
+// are lists, of which the first item is returned. Returns an empty string for an unset or infinite
+// number.
 std::string_view sacct_scalar(const JsonPart& value) {
   if (value.kind == JsonPart::Kind::Array) return value.items.empty() ? "" : value.items[0].text;
   if (value.kind != JsonPart::Kind::Object) return value.text;
@@ -18,7 +21,8 @@ std::string_view sacct_scalar(const JsonPart& value) {
                                                                           : value["number"].text;
 }
 
-// Slurm also writes its marks for no value as numbers.
+// Returns the text of a value, or "None" if it is unknown. Slurm also writes an unknown value as 0,
+// 4294967294 or 4294967295.
 std::string_view sacct_known(const JsonPart& value) {
   const std::string_view text = sacct_scalar(value);
   return text.empty() || text == "0" || text == "4294967294" || text == "4294967295" ? "None"

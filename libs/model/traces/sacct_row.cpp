@@ -16,7 +16,8 @@ bool is_sacct_word(std::string_view text, std::initializer_list<std::string_view
   return std::any_of(words.begin(), words.end(), [&](auto word) { return same_word(text, word); });
 }
 
-// It keeps the first error.
+// Parses the fields of one row into a SacctRow. If several fields are invalid, it reports the first
+// error.
 class SacctValues {
  public:
   using enum SacctFields::Column;
@@ -65,7 +66,8 @@ class SacctValues {
     if (row_.id.find_first_of("0123456789") != 0) fail(JobId, "a number");
     const std::size_t open = row_.id.find("_[");
     if (open == std::string::npos) return;
-    // A long list ends with dots. Its last number can be cut.
+    // sacct truncates a long list and ends it with dots. Drop the last item, because it may be
+    // incomplete.
     std::string list = row_.id.substr(open + 2, row_.id.find(']') - open - 2);
     if (list.ends_with("...")) list.erase(std::min(list.rfind(','), list.size()));
     row_.copies = slurm_array_size(list).value_or(0);
@@ -113,8 +115,9 @@ class SacctValues {
     if (text(End).empty() && !runs && row_.start && row_.elapsed) {
       row_.end = *row_.start + *row_.elapsed;
     }
-    // Slurm gives a start time to a job that it rejects, and before version 22.05 also to a job
-    // that is cancelled while it waits. Such a job ends in the same second.
+    // Slurm records a start time for a job that it rejects, and before version 22.05 also for a job
+    // that is cancelled while it waits. Such a job never ran, and can be recognized because it ends
+    // in the second in which it starts.
     const bool ended_at_once = row_.start == row_.end;
     const bool withdrawn = is_sacct_word(state, {"CANCELLED", "DEADLINE", "REVOKED"}) &&
                            ended_at_once && blank(AllocTres);
@@ -123,7 +126,7 @@ class SacctValues {
     if (withdrawn || rejected || row_.copies > 1 || same_word(state, "PENDING")) row_.start.reset();
   }
 
-  // Large counts have a unit, as in `2K`.
+  // Parses a count. Slurm writes large counts with a unit, as in `2K` for 2048.
   std::int64_t count(Column column, std::string_view digits) {
     const Number milli =
         digits.ends_with('K') ? slurm_memory(digits.substr(0, digits.size() - 1)) : std::nullopt;
@@ -153,7 +156,7 @@ class SacctValues {
     const bool replaced =
         (row_.start && !blank(AllocTres)) || text(ReqTres).find("mem=") != std::string_view::npos;
     if (std::string_view size = text(ReqMem); !blank(ReqMem) && !replaced) {
-      // Before version 21.08 it is that of each CPU or node.
+      // Before Slurm 21.08, ReqMem is the memory per CPU (suffix `c`) or per node (suffix `n`).
       const char per = size.back();
       if (per == 'c' || per == 'n' || per == '?') size.remove_suffix(1);
       row_.mem_mib = mebibytes(ReqMem, size) * (per == 'c' ? row_.cpus : per == 'n' ? nodes : 1);
@@ -166,7 +169,8 @@ class SacctValues {
     }
   }
 
-  // `cpu=8,gres/gpu:a100=2,gres/gpu=2,mem=16G,node=2`
+  // Parses a list of trackable resources (TRES), such as
+  // `cpu=8,gres/gpu:a100=2,gres/gpu=2,mem=16G,node=2`.
   void read_tres(Column column) {
     if (blank(column)) return;
     row_.has_tres = true;

@@ -1,4 +1,5 @@
-// SacctRow is one job as `sacct` lists it. Times are seconds since 1970.
+// A SacctRow is one job from the output of Slurm's `sacct`. Points in time are in seconds since
+// 1970.
 #pragma once
 
 #include <array>
@@ -14,7 +15,8 @@
 
 namespace meseta {
 
-// The texts of a row, as a table has them. Empty if it lacks the column.
+// The unparsed fields of one row of sacct's output. A field is empty if the table does not have
+// that column.
 struct SacctFields {
   // clang-format off
   enum Column : std::uint8_t {
@@ -40,7 +42,9 @@ struct SacctFields {
 
 struct SacctRow {
   std::string id;
-  std::uint32_t copies = 1;  // The jobs of an array that have not started share a row.
+  // The number of jobs that this row stands for. The jobs of a job array that have not started
+  // share one row.
+  std::uint32_t copies = 1;
   std::string cluster;
   std::string user;
   std::string account;
@@ -52,19 +56,24 @@ struct SacctRow {
 
   std::int64_t submit = 0;
   std::optional<std::int64_t> eligible;
-  std::optional<std::int64_t> start;  // Empty if the job never ran.
+  std::optional<std::int64_t> start;  // The start time, or nullopt if the job never ran.
   std::optional<std::int64_t> end;
-  std::optional<std::int64_t> elapsed;  // Without the time for which it was suspended.
+  // The running time in seconds, excluding the time for which the job was suspended.
+  std::optional<std::int64_t> elapsed;
   std::optional<std::int64_t> limit;
 
-  std::int64_t nodes = 0;  // 0: unknown. The amounts are those of all nodes.
+  // The number of nodes, or 0 if it is unknown. The amounts below are totals over all nodes.
+  std::int64_t nodes = 0;
   std::int64_t cpus = 0;
   std::int64_t mem_mib = 0;
   std::int64_t gpus = 0;
-  std::string gpu_model;  // That it has asked for.
+  // The GPU model that the job requested. Empty if it requested no specific model.
+  std::string gpu_model;
   std::optional<std::uint32_t> billing;
-  bool has_tres = false;    // If not, it can have had GPUs that are not listed.
-  bool has_others = false;  // Licenses, or generic resources other than GPUs.
+  // True if the row has AllocTRES or ReqTRES. If it is false, the job may have used GPUs that the
+  // row does not list.
+  bool has_tres = false;
+  bool has_others = false;  // True if the job uses licenses, or generic resources other than GPUs.
 
   friend bool operator==(const SacctRow&, const SacctRow&) = default;
 };
@@ -73,11 +82,11 @@ struct SacctRows {
   std::vector<SacctRow> rows;
   std::uint64_t unreadable = 0;
   std::string first_error;
-  bool has_constraints = true;  // The column.
+  bool has_constraints = true;  // True if the input has the column Constraints.
   bool lacks_seconds = false;
 };
 
-// Errors have no place.
+// Parses the fields of one row. Error messages contain no file position.
 [[nodiscard]] Result<SacctRow> sacct_row(const SacctFields& fields);
 
 [[nodiscard]] bool is_sacct_table(std::string_view bytes);

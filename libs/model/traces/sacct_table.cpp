@@ -1,4 +1,5 @@
-// The tables of sacct: with a separator, or with columns of fixed widths above a row of dashes.
+// This file reads the tables that sacct prints. Their columns either have a separator, or have
+// fixed widths that a row of dashes below the headings shows.
 #include <algorithm>
 #include <initializer_list>
 #include <map>
@@ -18,7 +19,8 @@ class SacctTable {
 
   SacctTable(std::string_view bytes, std::string_view file) : rows_(bytes, file) {}
 
-  // A title, or the command, can stand above them.
+  // Advances to the row of column headings and detects the separator. Returns false if there are no
+  // headings. Some rows, such as a title or the command, may come before the headings.
   bool find_headings() {
     constexpr std::size_t kTitleRowsMax = 20;
     while (rows_.number() < kTitleRowsMax && rows_.next().value_or(false)) {
@@ -55,7 +57,8 @@ class SacctTable {
  private:
   static constexpr std::size_t kSurplusMax = 32;
 
-  // The further cells that free texts take, by their columns.
+  // For each free-text column, such as JobName, the number of extra cells that it takes up because
+  // its text contains the separator.
   using Surplus = std::map<std::size_t, std::size_t>;
   struct Readings {
     Surplus surplus;
@@ -68,8 +71,9 @@ class SacctTable {
            columns_.end();
   }
 
-  // Finds what a spreadsheet has done to the file. `15.0` is a step, unless no id is a plain
-  // number.
+  // Scans the rows to detect how a spreadsheet has changed the file: the order of day and month,
+  // missing seconds, and job ids written as decimals. An id such as `15.0` normally means a job
+  // step. If no id is a plain integer, it means job 15.
   void survey() {
     const Rows begin = rows_;
     bool year_first = false;
@@ -102,7 +106,8 @@ class SacctTable {
     return !ends_.empty();
   }
 
-  // sacct itself writes no quotes, but a spreadsheet does.
+  // Splits `row` into `cells_`. Cells can be quoted, because a spreadsheet writes quotes although
+  // sacct does not.
   void split(std::string_view row) {
     cells_.clear();
     for (std::size_t at = 0; separator_ == ' ' ? cells_.size() < ends_.size() : at <= row.size();) {
@@ -157,7 +162,8 @@ class SacctTable {
     return made;
   }
 
-  // Gives the cells that are left to the free texts from `text` on.
+  // Tries all ways to distribute `left` extra cells among the free-text columns `free_[text]` and
+  // later. Adds each distinct valid row to `found`.
   void find_readings(std::size_t text, std::size_t left, Readings& found) const {
     if (--found.steps_left < 0) return;
     if (left == 0) {
@@ -168,7 +174,7 @@ class SacctTable {
     if (left == 0 || text == free_.size()) return;
     const std::size_t first = free_[text] + (cells_.size() - columns_.size() - left);
     for (std::size_t more = 0; more <= left && found.steps_left >= 0; ++more) {
-      // A text has its separators inside, not at its ends.
+      // Assume that a free text contains the separator only inside, and not at its start or end.
       if (more > 0 && (cells_[first].empty() || cells_[first + more].empty())) continue;
       found.surplus[free_[text]] = more;
       find_readings(text + 1, left - more, found);
@@ -176,7 +182,9 @@ class SacctTable {
     found.surplus.erase(free_[text]);
   }
 
-  // sacct does not escape its separator. Such a row counts if it can be read in only one way.
+  // Parses a row that has a different number of cells than there are columns. Extra cells occur
+  // because sacct does not escape the separator in free texts. The row is accepted only if it has
+  // exactly one valid reading.
   [[nodiscard]] Result<SacctRow> row_of_other_width() const {
     Readings found;
     if (columns_.size() < cells_.size() && cells_.size() <= columns_.size() + kSurplusMax) {
@@ -191,15 +199,17 @@ class SacctTable {
     return cells_.size() == columns_.size() ? sacct_row(fields({})) : row_of_other_width();
   }
 
-  // A row has a job id, even if it is cut off. A line of a script in SubmitLine has none.
+  // Returns true if the current line has a job id. Every real row has an id, even if the row is
+  // truncated, but a line of a script in SubmitLine does not.
   [[nodiscard]] bool has_id() const {
     const std::string_view id = fields({}).id();
     return cells_.size() > 1 && id.find_first_of("0123456789") == 0 &&
            id.find(' ') == std::string_view::npos;
   }
 
-  // sacct does not escape line breaks either, as in the SubmitLine of `sbatch --wrap`. A row takes
-  // the next lines if it can then be read. Otherwise it stays as it is.
+  // Tries to complete the current row by appending the following lines. sacct does not escape line
+  // breaks in free texts, such as the SubmitLine of `sbatch --wrap`. Returns true if the joined row
+  // can be parsed. Otherwise returns false and does not consume the lines.
   bool join_lines() {
     constexpr std::size_t kLinesMax = 1000;
     if (separator_ == ' ' || free_.empty() || cells_.size() <= free_.front()) return false;
@@ -220,7 +230,8 @@ class SacctTable {
     return false;
   }
 
-  // If the text is the first or the last column, one line has all the others.
+  // Returns true if the current line is only a part of a multi-line free text in the first or last
+  // column. Such a line can be skipped, because a single other line has all the other columns.
   [[nodiscard]] bool is_line_of_outer_text() const {
     if (free_.empty() || cells_.size() >= columns_.size()) return false;
     const bool first = free_.front() == 0 && columns_.front() == Count;
@@ -258,10 +269,13 @@ class SacctTable {
   }
 
   Rows rows_;
-  char separator_ = '|';                      // A blank: the widths are fixed.
-  std::vector<std::size_t> ends_;             // Of columns with fixed widths.
-  std::vector<SacctFields::Column> columns_;  // Count: it is not read.
-  std::vector<std::size_t> free_;             // Columns that can contain the separator.
+  char separator_ = '|';  // The column separator. A space means that the columns have fixed widths.
+  // The position at which each column ends, if the columns have fixed widths.
+  std::vector<std::size_t> ends_;
+  // The meaning of each column of the table. The value Count marks a column that is ignored.
+  std::vector<SacctFields::Column> columns_;
+  // The indices of the free-text columns, whose values can contain the separator.
+  std::vector<std::size_t> free_;
   std::vector<std::string_view> cells_;
   SacctRows made_;
   bool decimal_ids_ = true;

@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-// The three numbers of the date as they are written, then hours, minutes and seconds.
+// The three numbers of a date in the order in which they are written, followed by the hours,
+// minutes and seconds.
 using TimeParts = std::array<std::uint64_t, 6>;
 
 std::optional<TimeParts> time_parts(std::string_view text) {
@@ -61,7 +62,9 @@ DateOrder date_order_of(std::string_view text) {
 }
 
 std::optional<std::int64_t> saved_time(std::string_view text, DateOrder order) {
-  constexpr std::uint64_t kEarliest = 100'000'000;  // Spreadsheets count days.
+  // A smaller number is not taken as seconds since 1970, because it may be a spreadsheet's count of
+  // days.
+  constexpr std::uint64_t kEarliest = 100'000'000;
   if (const auto number = read_number(text); number >= kEarliest && number <= UINT32_MAX) {
     return static_cast<std::int64_t>(number.value_or(0));
   }

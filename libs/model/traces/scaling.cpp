@@ -19,8 +19,9 @@ constexpr Site kCopyPlace("trace.shuffle.copy");
 
 struct ScaledJob {
   Duration submit;
-  std::uint32_t place;  // Index of the recorded job at whose time, or after which, it comes.
-  std::uint32_t copy;   // 0 is the recorded job.
+  // The index of the recorded job at or just after whose submission time this job is submitted.
+  std::uint32_t place;
+  std::uint32_t copy;  // The number of the copy, or 0 for the recorded job itself.
   std::uint32_t job;
 
   friend bool operator<(const ScaledJob& a, const ScaledJob& b) {
@@ -107,7 +108,7 @@ ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs, const Scaling& 
   const std::vector<std::vector<std::uint32_t>> workflows = workflows_of(jobs);
   std::vector<TraceJob> firsts;
   std::vector<std::uint32_t> all;
-  std::vector<std::uint32_t> rank(jobs.size());  // Of each job in its workflow.
+  std::vector<std::uint32_t> rank(jobs.size());  // The position of each job within its workflow.
   for (const std::vector<std::uint32_t>& members : workflows) {
     all.push_back(static_cast<std::uint32_t>(firsts.size()));
     firsts.push_back({.submit = jobs[members[0]].submit});
@@ -116,7 +117,8 @@ ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs, const Scaling& 
       if (firsts.back().agent.empty()) firsts.back().agent = jobs[members[i]].agent;
     }
   }
-  // Here a place is the index before sorting, where each workflow is in one piece.
+  // In this list, `place` is the job's index before sorting. At that point the jobs of each
+  // workflow are adjacent.
   std::vector<ScaledJob> scaled;
   for (const ScaledJob& first : scaled_places(firsts, all, scaling, choices)) {
     const Duration later = first.submit - firsts[first.job].submit;

@@ -1,13 +1,16 @@
-// Scaling makes more or fewer jobs of a trace over the same time, and shuffles them.
+// These functions scale a trace to more or fewer jobs over the same period, and can shuffle the
+// jobs.
 //
-// 1. A trace of n jobs becomes one of n * scale jobs, rounded, and at least one. With a scale of
-//    2.3, each job is there twice, and 30 % of them, chosen at random, a third time.
-// 2. The first is the recorded job. The others are copies, named `job+1`, `job+2` and so on. A copy
-//    is submitted at a random time between its job and the next one, and names no agent.
-// 3. Shuffled jobs trade their times, and their places among jobs of the same time. A copy takes a
-//    random place. A job that names an agent keeps its place.
-// 4. What becomes of a job does not depend on which other jobs are selected.
-// 5. Jobs that wait for each other are copied, left out and moved together, as their first one is.
+// 1. A trace of n jobs becomes a trace of n * scale jobs, rounded, and at least one job. With a
+//    scale of 2.3, each job appears twice, and a random 30 % of the jobs appear a third time.
+// 2. The first appearance is the recorded job. The others are copies, named `job+1`, `job+2` and so
+//    on. A copy is submitted at a random time between its original and the next recorded job, and
+//    has no recorded agent.
+// 3. Shuffling permutes the submission times of the jobs, and the order of jobs that have the same
+//    time. A copy gets a random position. A job that has a recorded agent keeps its position.
+// 4. The result for one job does not depend on which other jobs are selected.
+// 5. Jobs that wait for each other are copied, left out and moved together, following their first
+//    job.
 #pragma once
 
 #include <cstdint>
@@ -22,33 +25,37 @@ namespace meseta {
 struct Scaling {
   std::int64_t scale_milli = 1000;
   bool shuffled = false;
-  std::uint64_t entity = 0;  // Names the random choices of this trace.
+  // The id that distinguishes the random choices for this trace from other random choices.
+  std::uint64_t entity = 0;
 };
 
-// Moves the job in time, with its deadline. Its recorded wait says nothing about another time.
+// Changes the job's submission time, and shifts its deadline by the same amount. If the time
+// changes, the recorded wait is cleared, because it was only valid for the original time.
 inline void submit_at(TraceJob& job, Duration time) {
   if (job.deadline) job.deadline = *job.deadline - job.submit + time;
   if (time != job.submit) job.recorded_wait.reset();
   job.submit = time;
 }
 
-// The number of jobs that `jobs` recorded ones become.
+// Returns the number of jobs that a trace with `jobs` recorded jobs has after scaling.
 [[nodiscard]] std::uint64_t scaled_count(std::uint64_t jobs, std::int64_t scale_milli);
 
-// The most tasks that `count` jobs can have, if each of `jobs` is used once before any is used
-// again.
+// Returns the largest possible total number of tasks in `count` jobs that are drawn from `jobs`, if
+// every job is drawn once before any job is drawn again.
 [[nodiscard]] std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count);
 
-// What the jobs with the indices `which` become. `jobs` and the result are ordered by submission.
-// None of them waits for another.
+// Scales the trace `jobs`, and returns the jobs that result from the jobs whose indices are in
+// `which`. `jobs` and the result are ordered by submission time. The returned jobs have no links to
+// other jobs.
 [[nodiscard]] std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
                                                 std::span<const std::uint32_t> which,
                                                 const Scaling& scaling, const Choices& choices);
 
-// What all jobs become, with the jobs that they wait for.
+// The result of scaling a whole trace while keeping the links by which jobs wait for each other.
 struct ScaledWorkflows {
   std::vector<TraceJob> jobs;
-  std::vector<std::uint32_t> recorded;  // Of each job: the index of the one that it was made of.
+  // For each job in `jobs`, the index of the recorded job that it was made from.
+  std::vector<std::uint32_t> recorded;
 };
 [[nodiscard]] ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs,
                                                const Scaling& scaling, const Choices& choices);

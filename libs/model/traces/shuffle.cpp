@@ -12,11 +12,11 @@ Shuffle::Shuffle(std::uint32_t count, const Choices& choices, Site site, std::ui
       choices_(choices),
       site_(site),
       entity_(entity),
-      // Halves of fewer bits mix badly.
+      // Use at least 3 bits for each half of the Feistel network, because fewer bits mix poorly.
       half_bits_(std::max(3U, (static_cast<std::uint32_t>(std::bit_width(count)) + 1) / 2)) {}
 
-// A Feistel network orders all numbers of twice `half_bits_` bits. It is applied again until the
-// result is below the count (Black and Rogaway 2002).
+// A Feistel network permutes all numbers that have 2 * `half_bits_` bits. It is applied repeatedly
+// until the result is less than the count (cycle walking, Black and Rogaway 2002).
 std::uint32_t Shuffle::place_of(std::uint32_t number) const {
   CHECK(number < count_);
   constexpr std::uint64_t kRounds = 8;

@@ -1,5 +1,6 @@
-// Shuffle is a random order of the numbers below a count. It gives the place of one number without
-// ordering the others, so a part of a long trace costs no more than its own jobs.
+// Shuffle is a random permutation of the numbers from 0 to count - 1. It computes the new position
+// of one number without computing the others, so the cost of shuffling a part of a long trace
+// depends only on the size of that part.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +11,11 @@ namespace meseta {
 
 class Shuffle {
  public:
-  // `site` and `entity` name the order.
+  // `site` and `entity` identify the random choices that determine the permutation.
   Shuffle(std::uint32_t count, const Choices& choices, Site site, std::uint64_t entity);
 
-  // `number` is below the count. Different numbers have different places, all below the count.
+  // Returns the position of `number` in the permutation. `number` must be less than the count.
+  // Different numbers have different positions, which are all less than the count.
   [[nodiscard]] std::uint32_t place_of(std::uint32_t number) const;
 
  private:

@@ -29,7 +29,8 @@ std::optional<SlurmRange> slurm_range(std::string_view text) {
   return SlurmRange{*first, *last, low.size()};
 }
 
-// Adds `prefix` and each expansion of `rest`. False: invalid, or too many.
+// Appends to `hosts` each expansion of the pattern `rest`, with `prefix` in front of it. Returns
+// false if the pattern is invalid or there are too many hosts.
 bool add_slurm_hosts(const std::string& prefix, std::string_view rest,
                      std::vector<std::string>& hosts) {
   const std::size_t open = rest.find('[');
@@ -97,7 +98,8 @@ std::optional<std::int64_t> slurm_memory(std::string_view text) {
   const auto last = static_cast<char>(std::toupper(static_cast<unsigned char>(text.back())));
   std::size_t unit = std::string_view("KMGTP").find(last);
   if (unit != std::string_view::npos) text.remove_suffix(1);
-  // Slurm writes whole MiB. `256.000` is from a spreadsheet, and can mean two numbers.
+  // Slurm writes whole MiB, so a text such as `256.000` comes from a spreadsheet. Refuse it,
+  // because it could mean 256 or 256000.
   if (unit == std::string_view::npos && text.size() > 4 && text[text.size() - 4] == '.')
     return std::nullopt;
   const auto number = parse_quantity(text);

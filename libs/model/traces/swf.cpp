@@ -84,7 +84,8 @@ bool has_failed(const SwfJob& job) {
   return job.status == 0 || job.status == 4 || is_exit_code(job.status);
 }
 
-// Fills `texts`. Returns the number of fields before a comment, which can be larger than kFields.
+// Splits `row` at whitespace into `texts`, and stops at a comment. Returns the number of fields in
+// the row, which can be larger than kFields.
 std::size_t split_by_blanks(std::string_view row, Texts& texts) {
   std::size_t count = 0;
   std::size_t at = 0;
@@ -98,7 +99,8 @@ std::size_t split_by_blanks(std::string_view row, Texts& texts) {
   }
 }
 
-// The same for a log that went through a spreadsheet. Empty fields at its end do not count.
+// Splits `row` at `separator` into `texts`, for a log that was saved by a spreadsheet. Returns the
+// number of fields, without counting empty extra fields at the end of the row.
 std::size_t split_by(char separator, std::string_view row, Texts& texts) {
   std::size_t count = 0;
   std::size_t used = 0;
@@ -152,7 +154,8 @@ SwfJob make_job(const Values& values) {
                        Duration{})};
 }
 
-// Adds a later part of the same job.
+// Adds the run time of `part`, which is a later part of the same job, to `job`. The job takes the
+// status of that part.
 void add_part(SwfJob& job, const SwfJob& part) {
   job.status = part.status;
   if (part.run_time < 0) return;
@@ -193,7 +196,8 @@ class LogReader {
   }
 
  private:
-  // Where a job was read.
+  // Records where a job number first appeared: the row in the file, the index in `log_.jobs`, and
+  // whether only parts of the job have been read.
   struct Seen {
     std::size_t row;
     std::size_t index;
@@ -239,7 +243,8 @@ class LogReader {
     read("MaxProcs:", log_.processors);
   }
 
-  // Whether the row is text above the jobs, or their sums.
+  // Returns true if the current row must be skipped, because it is a title above the jobs or a
+  // final row of totals.
   bool skips_text(std::size_t count) {
     if (!log_.jobs.empty()) {
       if (!rows_.last() || !is_total_word(texts_[0])) return false;
@@ -256,7 +261,8 @@ class LogReader {
     return true;
   }
 
-  // The first row with a job shows the separator.
+  // Splits `row` into `texts_` and returns the number of fields. The separator is detected from the
+  // first row that has a job.
   std::size_t split(std::string_view row) {
     if (!separator_) {
       (void)split_by_blanks(row, texts_);
@@ -272,7 +278,7 @@ class LogReader {
     for (std::size_t i = 0; i < kFields; ++i) {
       const FieldRule& rule = kRules[i];
       const std::string_view text = texts_[i];
-      // Only the first part of a job has a submit time.
+      // Only the first part of a job has a submit time, so a part may have -1 in this field.
       const std::int64_t min = i == Submit && part ? -1 : rule.min;
       values[i] = kUnknownValue;
       if (rule.form == Form::Unused || (text.empty() && min < 0)) continue;
@@ -286,13 +292,16 @@ class LogReader {
         values[i] = {*value, 0};
       }
     }
-    // Logs have all kinds of marks for "no limit" here, so nothing is an error.
+    // Logs mark "no limit" in the requested time in many different ways, so an invalid value counts
+    // as unknown and is not an error.
     const auto asked = read_trace_number(texts_[TimeRequested]).value_or(kUnknownValue);
     if (0 < asked.whole && asked.whole <= kTraceSecondsMax) values[TimeRequested] = asked;
     return values;
   }
 
-  // Some logs have other things in the last two fields. Jobs count from 1, so 0 names none.
+  // Reads the field for the preceding job or the think time. Some logs use these fields for other
+  // data, so an invalid value counts as unknown and causes a warning. 0 also counts as unknown,
+  // because job numbers start at 1.
   TraceNumber read_link(Field field, std::int64_t max) {
     const auto value = read_trace_number(texts_[field]);
     if (texts_[field].empty() || value == kUnknownValue || value == TraceNumber{})
@@ -325,7 +334,7 @@ class LogReader {
     return {};
   }
 
-  // Makes all times count from the start of the log.
+  // Makes all submit times relative to the start of the log.
   Result<void> set_start() {
     std::int64_t first = INT64_MAX;
     for (const SwfJob& job : log_.jobs) {
@@ -354,10 +363,11 @@ class LogReader {
   Rows rows_;
   std::string file_;
   SwfLog log_;
-  std::map<std::int64_t, Seen> seen_;  // By job number.
-  std::optional<char> separator_;      // A blank stands for any blanks.
+  std::map<std::int64_t, Seen> seen_;  // The jobs that have been read, keyed by job number.
+  // The field separator, once it is known. A space stands for any amount of whitespace.
+  std::optional<char> separator_;
   std::int64_t unix_start_ = 0;
-  Texts texts_;  // Fields of the current row.
+  Texts texts_;  // The fields of the current row.
   OddRows long_;
   OddRows exit_codes_;
   OddRows sizeless_;

@@ -24,12 +24,13 @@ char plain(char c) {
   return c == ' ' || c == '-' ? '_' : c;
 }
 
-// Whether a point may separate thousands: `4.000` is 4 for some and 4000 for others.
+// Returns true if the point in `number` could be a thousands separator. For example, `4.000` means
+// 4 in some locales and 4000 in others.
 bool has_group(std::string_view number) {
   return number.size() > 4 && number[number.size() - 4] == '.';
 }
 
-// The separator that is most common in the row.
+// Returns the separator that occurs most often in `row`.
 char separator_of(std::string_view row) {
   const auto count = [&](char c) { return std::count(row.begin(), row.end(), c); };
   return *std::max_element(kSeparators.begin(), kSeparators.end(),
@@ -79,7 +80,7 @@ Result<bool> Rows::next() {
   row_ = rest_.substr(0, end);
   rest_.remove_prefix(end);
   if (rest_.starts_with('\r')) rest_.remove_prefix(1);
-  // The line feed belongs to the carriage return before it.
+  // A carriage return followed by a line feed is a single line ending.
   if (rest_.starts_with('\n')) rest_.remove_prefix(1);
   return true;
 }
@@ -127,7 +128,8 @@ void Csv::skip_titles(Begins begins) {
   Csv ahead = *this;
   ahead.warn("the text above the table is left out");
   for (std::size_t titles = 0; titles < kTitleRowsMax; ++titles) {
-    ahead.separator_ = '\0';  // A title does not show it.
+    // Detect the separator again for each row, because a title row need not contain it.
+    ahead.separator_ = '\0';
     if (!ahead.next_fields().value_or(false)) break;
     if (!begins(ahead)) continue;
     *this = ahead;
@@ -135,7 +137,8 @@ void Csv::skip_titles(Begins begins) {
   }
 }
 
-// A task can have the name `sum`, so a row is left out only if all of it looks like sums.
+// Returns true if the current row is a final row of totals that must be skipped. A task can be
+// named `sum`, so the label alone is not enough: the rest of the row must look like totals too.
 bool Csv::skips_total() {
   const std::string_view before = std::exchange(row_before_, rows_.row());
   if (!rows_.last() || before.empty()) return false;
@@ -239,7 +242,7 @@ Result<bool> Csv::next_fields() {
     auto more = rows_.next();
     if (!more || !*more) return more;
     const std::string_view row = rows_.row();
-    // `sep=;` tells spreadsheets the separator.
+    // A line such as `sep=;` declares the separator for spreadsheets.
     if (separator_ == '\0' && row.size() == 5 && same_word(row.substr(0, 4), "sep=")) {
       separator_ = row[4];
       continue;
@@ -280,7 +283,8 @@ Result<void> Csv::split() {
   }
 }
 
-// Removes the field from `rest`, up to the separator. A quote in a quoted field stays doubled.
+// Removes the next field from `rest`, up to but not including the separator, and returns the field
+// without its enclosing quotes. A doubled quote inside a quoted field is not unescaped.
 Result<std::string_view> Csv::take_field(std::string_view& rest) const {
   std::size_t end = std::min(rest.find(separator_), rest.size());
   std::string_view field = trimmed(rest.substr(0, end));

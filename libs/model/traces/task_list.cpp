@@ -102,7 +102,8 @@ class TaskRow {
     }
   }
 
-  // A word such as `NaN` says that a value is unknown, not that the default is right.
+  // Records the fields that contain a word such as `NaN`, for a warning. Such a word means that the
+  // value is unknown, so the default that replaces it may be wrong.
   void note_unknown(std::array<OddRows, kColumns.size()>& by_column) const {
     for (const Column column : {Cpus, Mem, Disk, Cards, Tasks, Submitted, Runs}) {
       if (csv_.field(column).empty() || !csv_.blank(column)) continue;
@@ -125,7 +126,8 @@ class TaskRow {
     return number.whole * 1'000'000'000 + number.billionths;
   }
 
-  // Lists can have columns of these names for other purposes, so no value is an error.
+  // Returns the text of an accounting column, such as `user`. Every value is accepted, because a
+  // task list may use a column of this name for another purpose.
   [[nodiscard]] Text label(Column column) const {
     return csv_.field(column).empty() ? Text() : Text(job_name_of(csv_.field(column)));
   }
@@ -151,7 +153,7 @@ class TaskRow {
     return std::string(given);
   }
 
-  // Rounded up.
+  // Returns the amount in `column` in MiB, rounded up. Returns 0 if the field is blank.
   std::int64_t mebibytes(Column column) {
     return (billionths(column, 1'000'000'000).value_or(0) + 999'999'999) / 1'000'000'000;
   }
@@ -209,7 +211,8 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
   auto csv = Csv::open(bytes, file, columns, TaskRow::kRequired);
   TRY(csv);
   TaskList list;
-  constexpr std::size_t kReservedMax = 2'000'000;  // Lines need not be rows.
+  // Limit the reserved space, because a file can have many lines that are not rows.
+  constexpr std::size_t kReservedMax = 2'000'000;
   list.jobs.reserve(
       std::min<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'), kReservedMax));
   std::vector<NamedLink> links;

@@ -1,5 +1,5 @@
-// A task list is Meseta's own format of a trace: a CSV file with a row for each task or job.
-// `meseta scenario from` writes one. docs/reference/imports.md describes the columns.
+// A task list is Meseta's own trace format: a CSV file with one row for each task or job. `meseta
+// scenario from` writes such files. docs/reference/imports.md describes the columns.
 #pragma once
 
 #include <string>
@@ -12,14 +12,17 @@
 namespace meseta {
 
 struct TaskList {
-  std::vector<TraceJob> jobs;           // Ordered by time of submission, then as in the file.
-  std::vector<std::string> frameworks;  // Of each job. Empty texts without that column.
+  // The jobs, sorted by submission time. Jobs with the same time keep the order of the file.
+  std::vector<TraceJob> jobs;
+  // The framework of each job in `jobs`. The strings are empty if the file has no `framework`
+  // column.
+  std::vector<std::string> frameworks;
   std::vector<std::string> warnings = {};
 };
 
-// `file` is the name in errors.
+// Parses a task list. `file` is the file's name in error messages.
 [[nodiscard]] Result<TaskList> read_task_list(std::string_view bytes, std::string_view file);
-// The same with the column `priority`, which the other ignores.
+// Like read_task_list(), but also reads the column `priority`, which read_task_list() ignores.
 [[nodiscard]] Result<TaskList> read_task_list_with_priorities(std::string_view bytes,
                                                               std::string_view file);
 

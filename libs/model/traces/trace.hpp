@@ -1,6 +1,7 @@
-// trace.hpp has what all trace formats are converted to: recorded nodes and jobs.
+// This file defines the recorded nodes and jobs that all trace formats are converted to.
 //
-// Times count from the start of the trace. CPUs and GPU cards are in thousandths, memory is in MiB.
+// Times count from the start of the trace. CPUs and shares of GPU cards are in thousandths, and
+// memory is in MiB.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +21,7 @@ struct TraceNode {
   std::int64_t cpus_milli = 0;
   std::int64_t mem_mib = 0;
   std::uint32_t cards = 0;
-  std::string model;  // Model of its GPU cards. Empty without cards.
+  std::string model;  // The model of the node's GPU cards. Empty if it has no cards.
 
   friend bool operator==(const TraceNode&, const TraceNode&) = default;
   template <class Self, class V>
@@ -35,7 +36,8 @@ struct TraceNode {
 
 enum class TraceOutcome : std::uint8_t { Finished, Failed };
 
-// What the accounting of a batch system knows of a job. Empty and 0 mean unknown.
+// The accounting data that a batch system such as Slurm has for a job. An empty text or 0 means
+// that the value is unknown.
 struct JobAccounting {
   Text account;
   Text user;
@@ -43,7 +45,9 @@ struct JobAccounting {
   Text partition;
   Text reservation;
   std::uint32_t nodes = 0;
-  std::optional<std::uint32_t> billing;  // What each second adds to usage. Without: its CPUs.
+  // The amount that each second of running adds to the usage that is charged for the job. If it is
+  // not set, the job's number of CPUs is used.
+  std::optional<std::uint32_t> billing;
 
   friend bool operator==(const JobAccounting&, const JobAccounting&) = default;
   template <class Self, class V>
@@ -61,26 +65,39 @@ struct JobAccounting {
 struct TraceJob {
   std::string name;
   Duration submit;
-  std::uint32_t tasks = 1;  // Each needs the resources below.
+  std::uint32_t tasks = 1;  // The number of tasks in the job. The resources below are per task.
   std::int64_t cpus_milli = 0;
   std::int64_t mem_mib = 0;
   std::uint32_t cards = 0;
-  std::uint32_t card_milli = 0;     // Thousandths of each card. 0 without cards.
-  std::vector<std::string> models;  // Models that a task can use, sorted. Empty: any.
+  // The share of each GPU card that a task needs, in thousandths. 0 if it needs no cards.
+  std::uint32_t card_milli = 0;
+  // The GPU models that a task can use, sorted. Empty if it can use any model.
+  std::vector<std::string> models;
 
-  std::optional<Duration> duration;  // Running time. Without: it never ends.
+  // The running time of the job. If it is not set, the job never ends.
+  std::optional<Duration> duration;
   TraceOutcome outcome = TraceOutcome::Finished;
-  std::optional<Duration> deadline;  // Tasks that still wait at this time are withdrawn.
+  // If it is set, tasks that are still waiting at this time are withdrawn.
+  std::optional<Duration> deadline;
 
-  std::optional<Duration> estimate;  // The running time that its user asked for.
-  std::string agent;                 // Where it runs when the trace begins. Empty: it waits.
+  std::optional<Duration> estimate;  // The running time that the job's user requested.
+  // The agent on which the job is running when the trace begins. Empty if the job must wait to be
+  // placed.
+  std::string agent;
   std::int64_t disk_mib = 0;
-  std::optional<Priority> priority = {};  // Without: that of the framework.
+  // The priority of the job. If it is not set, the framework's priority applies.
+  std::optional<Priority> priority = {};
 
-  std::string rules = {};      // A name in Scenario::rules. Empty: that of the framework.
-  std::string resources = {};  // Scalars that are added to those above, as in `fpga:1;mem:0.5`.
-  std::optional<Duration> recorded_wait = {};  // From `submit` to its start in the real cluster.
-  // It is submitted `think` after these jobs of its trace have ended, and not before `submit`.
+  // The name of the job's placement rules in Scenario::rules. If it is empty, the framework's rules
+  // apply.
+  std::string rules = {};
+  // Further scalar resources of each task, such as `fpga:1;mem:0.5`. They are added to the amounts
+  // above.
+  std::string resources = {};
+  // The time that the job waited in the real cluster, from `submit` to its start.
+  std::optional<Duration> recorded_wait = {};
+  // The indices of the jobs in the same trace that this job waits for. The job is submitted when
+  // the time `think` has passed since they all ended, but not before `submit`.
   std::vector<std::uint32_t> after = {};
   Duration think = {};
   JobAccounting accounting = {};

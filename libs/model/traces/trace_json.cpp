@@ -49,20 +49,23 @@ simdjson::error_code read_items(ondemand::value value, int depth, JsonPart& part
   return simdjson::SUCCESS;
 }
 
-// Numbers stay texts: they are read exactly, and only if they are used.
+// Converts a simdjson value into a JsonPart. Numbers are kept as text, so that they can be parsed
+// exactly, and only if they are used.
 simdjson::error_code read_part(ondemand::value value, int depth, JsonPart& part) {
   if (depth > kJsonDepthMax) return simdjson::DEPTH_ERROR;
   const std::string_view token = trimmed(value.raw_json_token());
   if (token.starts_with('{')) return read_members(value, depth, part);
   if (token.starts_with('[')) return read_items(value, depth, part);
   if (token.find_first_of(",:]}") == 0) return simdjson::TAPE_ERROR;
-  if (token == "null" || token == "NaN") return simdjson::SUCCESS;  // Python writes NaN.
+  // Python writes NaN for a missing value.
+  if (token == "null" || token == "NaN") return simdjson::SUCCESS;
   part.kind = JsonPart::Kind::Scalar;
   part.text = token;
   return token.starts_with('"') ? value.get_string().get(part.text) : simdjson::SUCCESS;
 }
 
-// Removes blanks, and then `c` if it follows.
+// Removes leading whitespace from `rest`. If the next character is `c`, removes it too and returns
+// true.
 bool take_mark(std::string_view& rest, char c) {
   while (!rest.empty() && is_blank(rest.front())) rest.remove_prefix(1);
   if (!rest.starts_with(c)) return false;
@@ -70,7 +73,8 @@ bool take_mark(std::string_view& rest, char c) {
   return true;
 }
 
-// The length of the value with which the text begins. Nullopt if it does not end.
+// Returns the length of the JSON value at the start of `text`, or nullopt if the value is not
+// closed.
 std::optional<std::size_t> value_length(std::string_view text) {
   if (text.find_first_of("{[\"") != 0) {
     return std::min(text.find_first_of(",]} \t\r\n"), text.size());
@@ -167,7 +171,8 @@ const JsonPart& TraceJson::parse(std::string_view text) {
   if (text.size() > kRecordBytesMax)
     refuse_at(text, "the record is too large; expected at most 64 MiB");
   if (error_) return null_part();
-  // In an array, as simdjson treats a document that is a single string differently.
+  // Wrap the text in an array, because simdjson handles a document that is a single string
+  // differently.
   std::string& padded = parser_->padded;
   padded.assign("[").append(text).append("]").append(simdjson::SIMDJSON_PADDING, ' ');
   JsonPart& root = parser_->root;

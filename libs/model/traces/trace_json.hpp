@@ -1,8 +1,10 @@
-// TraceJson reads the JSON file of a trace record by record, so it needs memory for one record and
-// not for the tree of the whole file. It finds where a record ends, and simdjson parses it.
+// TraceJson reads the JSON file of a trace one record at a time, so it needs memory only for one
+// parsed record instead of the whole file's tree. It finds the end of each record itself, and
+// simdjson parses the record.
 //
-// It keeps the first error, as `FILE:ROW:COLUMN: ...` with the place where the record begins. After
-// an error no more records are visited, and values are empty. Numbers can be written as texts.
+// It remembers the first error, in the form `FILE:ROW:COLUMN: ...` with the position at which the
+// record begins. After an error, no more records are visited, and the returned values are only
+// placeholders. Numbers may be written as JSON strings.
 #pragma once
 
 #include <cstdint>
@@ -18,59 +20,67 @@
 
 namespace meseta {
 
-// A record, or a value in it. It is valid until the next record is parsed.
+// A parsed JSON record, or a value inside it. A JsonPart is valid only until the next record is
+// parsed.
 struct JsonPart {
   enum class Kind : std::uint8_t { Null, Scalar, Array, Object };
 
   Kind kind = Kind::Null;
   std::string_view key;
-  std::string_view text;  // Of a scalar: a string without its escapes, or a number as written.
+  // The text of a scalar: a string with its escapes resolved, or a number as it was written.
+  std::string_view text;
   std::vector<JsonPart> items;
 
   [[nodiscard]] bool given() const { return kind != Kind::Null; }
-  // A member that is missing is null.
+  // Returns the member `name` of this object, or a part of the kind Null if there is no such
+  // member.
   [[nodiscard]] const JsonPart& operator[](std::string_view name) const;
 };
 
 class TraceJson {
  public:
-  // `key` is empty for the items of an array. `text` is a part of the file.
+  // The callback of each_in(). `key` is the name of an object's member, and is empty for an item of
+  // an array. `text` is the unparsed value, as a view into the file.
   using Visit = std::function<void(const std::string& key, std::string_view text)>;
 
-  // The bytes must outlive it.
+  // `bytes` must outlive this object. `file` is the file's name in error messages.
   TraceJson(std::string_view bytes, std::string_view file);
   TraceJson(const TraceJson&) = delete;
   TraceJson& operator=(const TraceJson&) = delete;
   ~TraceJson();
 
-  // Visits the objects of the file, which are in one array or follow each other.
+  // Calls `visit` for each record of the file. The records are JSON objects that are either in one
+  // array or simply follow each other.
   void each_record(const std::function<void(const JsonPart&)>& visit);
-  // Visits what is in the array or object that `text` is, without parsing it. `opening` is `[` or
-  // `{`, and `name` is for errors.
+  // Calls `visit` for each item or member of the array or object in `text`, without parsing the
+  // values. `opening` is `[` for an array and `{` for an object. Error messages call the array or
+  // object `name`.
   void each_in(std::string_view text, char opening, std::string_view name, const Visit& visit);
-  // Parses `text`, which must be an object. It becomes the current record.
+  // Parses `text`, which must be a JSON object, and makes it the current record.
   const JsonPart& record(std::string_view text);
 
-  // A member of an object of the current record. A missing one is an error.
+  // These functions return the member `key` of `object`, which must belong to the current record.
+  // They record an error if the member is missing or invalid.
   std::string_view text(const JsonPart& object, std::string_view key);
   std::int64_t integer(const JsonPart& object, std::string_view key, std::int64_t min,
                        std::int64_t max);
   TraceNumber number(const JsonPart& object, std::string_view key, std::int64_t min,
                      std::int64_t max);
-  // A member that is an array. A missing one is empty.
+  // Returns the items of the array in the member `key`. A missing member counts as an empty array.
   const std::vector<JsonPart>& list(const JsonPart& object, std::string_view key);
 
-  // `key is 'value'; expected ...`, or that it is missing.
+  // Records an error about a member, of the form `key is 'value'; expected ...` or `key is missing;
+  // expected ...`.
   void refuse_member(const JsonPart& object, std::string_view key, const std::string& expected);
   void refuse_record(const std::string& message) { refuse_at(record_, message); }
-  // `place` is a part of the file.
+  // Records an error at the start of `place`, which must be a view into the file's bytes.
   void refuse_at(std::string_view place, const std::string& message);
   [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
 
  private:
   struct Parser;
 
-  // Removes the next value from `rest`.
+  // Removes the next JSON value from the front of `rest` and returns its text.
   std::string_view take_value(std::string_view& rest);
   const JsonPart& parse(std::string_view text);
 

@@ -12,7 +12,8 @@ namespace {
 constexpr std::int64_t kWholeDigitsMax = 18;
 constexpr std::int64_t kFractionDigits = 9;
 
-// The digits at the positions [from, to) after the first one, as a number.
+// Returns the number that the digits at the indices [from, to) of `decimal.digits` form. An index
+// outside of the digits counts as the digit 0.
 std::int64_t digits_of(const Decimal& decimal, std::int64_t from, std::int64_t to) {
   std::int64_t number = 0;
   for (std::int64_t i = from; i < to; ++i) {
@@ -29,7 +30,7 @@ std::optional<TraceNumber> read_trace_number(std::string_view text) {
   if (negative) text.remove_prefix(1);
   const int sign = negative ? -1 : 1;
   if (text.size() <= kWholeDigitsMax) {
-    // Nearly all numbers are integers.
+    // Try a plain integer first, because nearly all numbers in traces are integers.
     if (const auto whole = read_number(text)) {
       return TraceNumber{static_cast<std::int64_t>(*whole) * sign, 0};
     }

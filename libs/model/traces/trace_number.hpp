@@ -1,7 +1,7 @@
-// TraceNumber is a number as people, scripts and spreadsheets write it: `12`, `12.0`, `-0.5`,
-// `1.2E+7`.
+// A TraceNumber is a decimal number from a trace file, in any form that people, scripts and
+// spreadsheets write: `12`, `12.0`, `-0.5` or `1.2E+7`.
 //
-// It is exact up to billionths. Further decimals are cut off.
+// It is exact to nine decimal places. Further decimals are truncated.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,8 @@
 
 namespace meseta {
 
-// Both parts have the sign of the number: -1.5 is {-1, -500'000'000}.
+// A decimal number, split into its whole part and its fraction. Both parts have the sign of the
+// number, so -1.5 is {-1, -500'000'000}.
 struct TraceNumber {
   std::int64_t whole = 0;
   std::int64_t billionths = 0;
@@ -19,7 +20,8 @@ struct TraceNumber {
   friend bool operator==(const TraceNumber&, const TraceNumber&) = default;
 };
 
-// Nullopt for other texts, and for numbers whose whole part has more than 18 digits.
+// Parses a decimal number. Returns nullopt if `text` is not a number, or if its whole part has more
+// than 18 digits.
 [[nodiscard]] std::optional<TraceNumber> read_trace_number(std::string_view text);
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// Finds and reads the files of a UsageRecord.
+// This file finds and parses the usage files that make up a UsageRecord.
 #include <algorithm>
 #include <filesystem>
 
@@ -17,7 +17,8 @@ class UsageLines {
   UsageLines(TraceJson& json, std::string_view name, std::vector<UsageFile>& files)
       : json_(json), name_(name), files_(files), known_(files.size()) {}
 
-  // Other types and fields are ignored, so that a later release can add some.
+  // Adds one line of a usage file. Unknown line types and fields are ignored, so that a later
+  // release can add new ones.
   void add(const JsonPart& line) {
     const std::string_view type = json_.text(line, "type");
     if (type == kUsageFormat) return begin(line);
@@ -147,7 +148,8 @@ Result<std::vector<std::string>> with_usage_files(std::vector<std::string> paths
          at.increment(error)) {
       const std::filesystem::path& file = at->path();
       const auto name = file.extension() == ".gz" ? file.stem() : file.filename();
-      // A master that has just begun a file, or has crashed then, leaves an empty one.
+      // Skip empty files. A file is empty if a master has just created it, or crashed right after
+      // creating it.
       std::error_code ignored;
       if (is_usage_file_name(name.string()) && at->file_size(ignored) > 0) files.push_back(file);
     }

@@ -7,13 +7,13 @@ namespace meseta {
 
 namespace {
 
-// An agent that has restarted reports its tasks as running. Within this time it finds out which of
-// them are gone, but not since when.
+// A restarted agent first reports its tasks as running. Within this time, it finds out which of
+// these tasks are gone, but not when they ended.
 constexpr Duration kUsageRecoveryMax = minutes(1);
 
 class UsageMerger {
  public:
-  // `to` is the time up to which the file is complete.
+  // Merges `file` into the record. `to` is the time up to which the file is complete.
   void add(UsageFile& file, Time to) {
     running_.clear();
     in_order(file.agents, file.agent_ends, to);
@@ -44,9 +44,10 @@ class UsageMerger {
  private:
   struct Latest {
     std::size_t task = 0;
-    Time start;   // As its latest master has it.
-    Time unseen;  // No master saw it from then
-    Time back;    // until its agent registered again.
+    Time start;   // The start time of the task, as the most recent master recorded it.
+    Time unseen;  // The time from which no master saw the task.
+    // The time at which the task's agent reregistered, after no master had seen the task.
+    Time back;
   };
 
   static std::string key_of(const std::string& framework, const std::string& task,
@@ -84,12 +85,15 @@ class UsageMerger {
     left_.insert(end.agent);
   }
 
-  // If clocks differ, a file of the first master can come after one of its successor.
+  // Returns true if `task` is another entry for the known task `latest`, because it has a start
+  // time that is already known. The first recorded start time is compared too: if the masters'
+  // clocks differ, a file of the first master can come after a file of its successor.
   [[nodiscard]] bool repeats(const UsageTask& task, const Latest& latest) const {
     return task.start == latest.start || task.start == made_.tasks[latest.task].start;
   }
 
-  // A framework can use the id of an ended task again.
+  // Returns true if `task` is the same task as `latest`, and not a new task with the same id. A
+  // framework can reuse the id of a task that has ended.
   [[nodiscard]] bool continues(const UsageTask& task, const Latest& latest) const {
     const UsageTask& known = made_.tasks[latest.task];
     return repeats(task, latest) ||
@@ -144,17 +148,22 @@ class UsageMerger {
   UsageRecord made_;
   std::map<std::string, std::size_t> agents_;
   std::set<std::string> left_;
-  std::map<std::string, std::set<Time>> registered_;  // By agent.
+  // The times at which each agent registered, keyed by the agent's id.
+  std::map<std::string, std::set<Time>> registered_;
   std::map<std::string, Latest> tasks_;
-  std::set<std::size_t> running_;  // At the end of the latest file.
-  std::map<Time, UsageGap> gaps_;  // The files before and after a gap both have it.
+  // The indices of the tasks that were running at the end of the most recently added file.
+  std::set<std::size_t> running_;
+  // The gaps, keyed by their start time. The key removes duplicates, because the files before and
+  // after a gap both list it.
+  std::map<Time, UsageGap> gaps_;
   std::vector<std::pair<Time, Time>> covered_;
 };
 
 }  // namespace
 
 Result<UsageRecord> merge_usage_files(std::vector<UsageFile> files) {
-  // Of the copies of a file, the longest.
+  // Order the files by their start time. If there are several copies of a file, keep the longest
+  // copy.
   std::map<Time, UsageFile*> ordered;
   for (UsageFile& file : files) {
     if (file.cluster != files.front().cluster) {
@@ -171,7 +180,8 @@ Result<UsageRecord> merge_usage_files(std::vector<UsageFile> files) {
   UsageMerger merger;
   for (auto next = ordered.begin(); next != ordered.end();) {
     UsageFile& file = *(next++)->second;
-    // A leader that has hung can write a mark before it learns of its successor.
+    // Ignore the marks after the start of the next file. A leader that has hung can still write a
+    // mark before it learns that it has a successor.
     const Time replaced = next == ordered.end() ? kTimeMax : next->first;
     merger.add(file, *--std::upper_bound(file.marks.begin(), file.marks.end(), replaced));
   }

@@ -1,10 +1,12 @@
-// UsageRecord is what the masters of a cluster have recorded of its agents and tasks.
+// A UsageRecord holds what the masters of a cluster have recorded about its agents and tasks. It is
+// merged from the files that each leading master writes:
 //
 //     master A   [ file ][ file ]
 //     master B                    gap  [ file ]
 //
-// Each file begins with all agents and running tasks, so it can be read alone. A task that several
-// files have is one task here. docs/reference/usage.md describes the lines. Times count from 1970.
+// Each file begins with all agents and running tasks, so it can be read on its own. A task that
+// appears in several files appears only once in the record. docs/reference/usage.md describes the
+// lines of the files. Times count from 1970.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +26,7 @@ namespace meseta {
 inline constexpr std::string_view kUsageFormat = "meseta-usage";
 inline constexpr std::uint32_t kUsageVersion = 1;
 
-// Thousandths, by the name of a scalar resource.
+// A list of scalar resources, each with its name and its amount in thousandths.
 using UsageAmounts = std::vector<std::pair<std::string, std::int64_t>>;
 
 struct UsageAgent {
@@ -32,17 +34,20 @@ struct UsageAgent {
   std::string hostname;
   std::string domain;
   UsageAmounts resources;
-  std::map<std::string, UsageAmounts> reserved;  // Parts of them, by role.
+  // The part of `resources` that is reserved for each role.
+  std::map<std::string, UsageAmounts> reserved;
   std::map<std::string, std::string> attributes;
   Time start;
-  Time end;       // Of the record, if it has stayed.
-  Duration away;  // Between these, it was removed for so long.
+  // The time at which the agent was removed, or the end of the record if it was not removed.
+  Time end;
+  // The total time between `start` and `end` during which the agent was removed from the cluster.
+  Duration away;
 };
 
 struct UsageTask {
   enum class Fate : std::uint8_t { Runs, Finished, Failed, Unreachable, Gone, Ended, Unknown };
 
-  std::string framework;  // Its id.
+  std::string framework;  // The id of the task's framework.
   std::string id;
   std::string agent;
   std::string framework_name;
@@ -50,11 +55,18 @@ struct UsageTask {
   std::string principal;
   UsageAmounts resources;
   std::optional<Priority> priority;
-  std::optional<Time> wanted;  // Since when its framework has asked for it. Absent: unknown.
+  // The time since which the framework had been asking for resources for this task. Not set if it
+  // is unknown.
+  std::optional<Time> wanted;
   Time start;
-  bool found = false;     // An agent has reported it. Another master may have launched it.
-  bool executor = false;  // It has one, whose resources are not in the record.
-  Time end;               // If it runs or its fate is unknown: when it was last seen.
+  // True if the master learned of the task from an agent's report. An earlier master may have
+  // launched the task.
+  bool found = false;
+  // True if the task has an executor. The executor's resources are not in the record.
+  bool executor = false;
+  // The time at which the task ended. If it still runs or its fate is unknown, the time at which it
+  // was last seen.
+  Time end;
   Fate fate = Fate::Runs;
 
   [[nodiscard]] bool end_is_unknown() const {
@@ -62,12 +74,12 @@ struct UsageTask {
   }
 };
 
-// A time of which starts and ends can be missing.
+// A period for which the starts and ends of tasks may be missing from the record.
 struct UsageGap {
   Time from;
   Time to;
-  std::uint64_t events = 0;  // That are lost. 0: unknown.
-  std::string why;           // `queue`, `disk` or `unrecorded`.
+  std::uint64_t events = 0;  // The number of events that were lost, or 0 if it is unknown.
+  std::string why;           // The cause of the gap: `queue`, `disk` or `unrecorded`.
 };
 
 struct UsageRecord {
@@ -75,24 +87,31 @@ struct UsageRecord {
   Time to;
   std::vector<UsageAgent> agents;
   std::vector<UsageTask> tasks;
-  std::vector<UsageGap> gaps;  // In order.
-  std::uint64_t waiting = 0;   // Tasks that frameworks have asked for at the end.
+  std::vector<UsageGap> gaps;  // The gaps in the record, sorted by their start time.
+  // The number of tasks that frameworks were still asking for at the end of the record.
+  std::uint64_t waiting = 0;
 };
 
-// One file as it was read.
+// The content of one usage file, before it is merged with other files.
 struct UsageFile {
   struct End {
-    std::string framework;  // Empty, like `task`: the agent has ended.
+    // The id of the task's framework. This field and `task` are empty if the entry is the end of an
+    // agent.
+    std::string framework;
     std::string task;
     std::string agent;
     Time at;
     UsageTask::Fate fate = UsageTask::Fate::Ended;
-    std::size_t follows = 0;  // So many tasks, or agents, are before it in the file.
+    // The number of tasks that come before this entry in the file, or the number of agents if the
+    // entry is the end of an agent.
+    std::size_t follows = 0;
   };
 
   std::string name;
   std::string cluster;
-  std::vector<Time> marks;  // Its beginning, then the times up to which it was complete.
+  // The time at which the file begins, followed by each time up to which the master marked the file
+  // as complete.
+  std::vector<Time> marks;
   std::vector<UsageAgent> agents;
   std::vector<UsageTask> tasks;
   std::vector<End> agent_ends;
@@ -101,17 +120,21 @@ struct UsageFile {
   std::uint64_t waiting = 0;
 };
 
-// As in `usage-20300131T220000.000000Z.jsonl`. The names sort by time.
+// Returns the name for a usage file that begins at `begin`, such as
+// `usage-20300131T220000.000000Z.jsonl`. The names sort in order of time.
 [[nodiscard]] std::string usage_file_name(Time begin);
 [[nodiscard]] bool is_usage_file_name(std::string_view name);
-// The paths, with the files of a record in place of each folder.
+// Returns `paths`, with each folder replaced by the usage files in that folder. Fails if a folder
+// has no usage files.
 [[nodiscard]] Result<std::vector<std::string>> with_usage_files(std::vector<std::string> paths);
 
 [[nodiscard]] bool is_usage_file(std::string_view bytes);
-// `bytes` can be several files, one after the other. A last line that is cut off is ignored.
+// Parses `bytes` and appends the files in it to `to`. `bytes` can hold several concatenated usage
+// files. A truncated last line is ignored.
 [[nodiscard]] Result<void> read_usage_files(std::string_view bytes, std::string_view name,
                                             std::vector<UsageFile>& to);
-// At least one file, in any order, also with copies.
+// Merges usage files into one record. There must be at least one file. The files can be in any
+// order and can include copies of the same file.
 [[nodiscard]] Result<UsageRecord> merge_usage_files(std::vector<UsageFile> files);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// UsageSums is what the tasks of a record have held in a window of time.
+// UsageSums holds the totals of the resources that the tasks of a UsageRecord held during a time
+// window.
 #pragma once
 
 #include <cstdint>
@@ -13,12 +14,15 @@ namespace meseta {
 
 struct UsageSum {
   std::uint64_t tasks = 0;
-  std::uint64_t started = 0;  // In the window.
-  std::uint64_t waits = 0;    // Those of them whose wait is known.
+  std::uint64_t started = 0;  // The number of tasks that started in the window.
+  // The number of tasks that started in the window and whose waiting time is known.
+  std::uint64_t waits = 0;
   std::uint64_t ends_unknown = 0;
   std::uint64_t with_executor = 0;
   Int128 waited_ns = 0;
-  std::map<std::string, Int128> held;  // Thousandths times microseconds, by resource.
+  // For each resource, the amount in thousandths multiplied by the microseconds for which it was
+  // held.
+  std::map<std::string, Int128> held;
 };
 
 struct UsageSums {
@@ -32,7 +36,9 @@ struct UsageSums {
   Time to;
   std::map<std::vector<std::string>, UsageSum> groups;
   UsageSum total;
-  std::vector<UsageGap> gaps;  // With the parts of the window that are outside of the record.
+  // The gaps of the record within the window, including the parts of the window that the record
+  // does not cover.
+  std::vector<UsageGap> gaps;
 
   [[nodiscard]] bool complete() const { return gaps.empty() && total.ends_unknown == 0; }
 };

@@ -19,7 +19,9 @@ constexpr Site kRunOrder("trace.model.runs");
 constexpr Site kInitialOrder("trace.model.initial");
 constexpr Site kPhase("trace.model.phase");
 
-// One job at the start of a log is an arrival like the others.
+// Returns true if the job already exists when the trace begins, which is assumed if it is one of
+// several jobs at the first submission time. A single job at that time is an ordinary arrival,
+// unless it is the only job of the trace.
 bool is_initial(std::span<const TraceJob> jobs, std::uint32_t job) {
   const Duration start = jobs.front().submit;
   return jobs[job].submit == start && (jobs.size() == 1 || jobs[1].submit == start);
@@ -34,7 +36,8 @@ std::vector<Duration> later_arrivals(std::span<const TraceJob> jobs,
   return arrivals;
 }
 
-// `use` counts from 1.
+// Returns a copy of a recorded job that is submitted at the time `at`. `use` says how often the job
+// has been drawn, starting at 1, and becomes part of its name.
 TraceJob modelled_job(TraceJob job, std::uint64_t use, Duration at) {
   job.name += '+' + std::to_string(use);
   job.agent.clear();
@@ -44,8 +47,8 @@ TraceJob modelled_job(TraceJob job, std::uint64_t use, Duration at) {
   return job;
 }
 
-// `count` numbers below `size`: runs of successive ones, in which each is used once before any is
-// used again.
+// Returns `count` numbers below `size`, as runs of consecutive numbers in a random order. Every
+// number is used once before any number is used again.
 std::vector<std::uint32_t> shuffled_runs(std::uint32_t size, std::uint64_t count,
                                          std::uint64_t entity, const Choices& choices) {
   std::uint32_t runs = 1;
@@ -100,7 +103,8 @@ std::uint64_t WorkloadModel::count_of(std::span<const TraceJob> jobs, const Opti
 Duration WorkloadModel::gap_after(std::uint32_t index) const {
   const Duration at = jobs_[later_[index]].submit;
   if (index + 1 < later_.size()) return jobs_[later_[index + 1]].submit - at;
-  // The first job follows the last one: after the rest of the trace, and a mean gap.
+  // After the last job, wrap around to the first job. The gap is the remaining time of the trace,
+  // plus the time before the first job, plus one mean gap.
   return jobs_[later_[0]].submit + length_ - at + length_ / static_cast<std::int64_t>(jobs_.size());
 }
 
@@ -108,10 +112,12 @@ void WorkloadModel::draw_runs(const Options& options, const Choices& choices,
                               std::vector<TraceJob>& made) const {
   const std::vector<std::uint32_t> order = run_order(options, choices);
   if (order.empty()) return;
-  // The gaps are stretched to fill the length. The last one is split between both ends.
+  // Scale the gaps so that the jobs fill the whole length. The gap after the last job is split at a
+  // random point between the start and the end of the workload.
   Int128 all = 1;
   for (const std::uint32_t index : order) all += gap_after(index).ns;
-  const Int128 unit = all / INT64_MAX + 1;  // Keeps the product below within 128 bits.
+  // Dividing by this unit keeps the product in the loop below within 128 bits.
+  const Int128 unit = all / INT64_MAX + 1;
   const Duration length = options.length.value_or(length_);
   Int128 at = choices.between({}, gap_after(order.back()), kPhase, options.entity, 0).ns;
   for (std::size_t i = 0; i < order.size(); ++i) {
