@@ -1,4 +1,4 @@
-// An AccountCall is one request below /accounts or /machines, on the leader.
+// An AccountCall is one HTTP request to a route under /accounts or /machines. The leader serves it.
 #pragma once
 
 #include <functional>
@@ -18,7 +18,8 @@ namespace meseta::accounts {
 
 class MasterUpkeep;
 
-// All references outlive the calls.
+// The parts of the master that the handlers of account calls use. The referenced objects must
+// outlive all calls.
 struct CallParts {
   Reactor& reactor;
   EventLog& log;
@@ -36,21 +37,22 @@ struct AccountCall {
   HttpRequest request;
   std::shared_ptr<HttpExchange> exchange;
   simdjson::dom::parser parser = simdjson::dom::parser();
-  Json body = {};  // Of a POST.
+  Json body = {};  // The parsed body of the request. It is set only for a POST.
 
   [[nodiscard]] std::string text(std::string_view key) const { return text_in(body, key); }
   [[nodiscard]] std::string caller() const { return request.principal.value_or(""); }
 
   void fail(const Error& error) const;
-  // `write` adds the keys of an object.
+  // Answers the request with a JSON object. `write` adds the keys of the object.
   void answer(const std::function<void(JsonWriter&)>& write = [](JsonWriter&) {}) const;
-  // For a change that was made, with the account that has made it.
+  // Logs that this call has changed `subject`, together with the principal of the caller.
   void log(EventLog& log, const std::string& subject) const;
 };
 
 using Call = std::shared_ptr<const AccountCall>;
 
-// Changes the accounts. Then it calls `next`, or answers with the error.
+// Applies `edit` to the accounts. Calls `next` if the change succeeds, and otherwise answers `call`
+// with the error.
 void change_then(AccountKeeper& keeper, const Call& call, AccountKeeper::Edit edit,
                  std::function<void()> next);
 

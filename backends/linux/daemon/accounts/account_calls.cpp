@@ -19,7 +19,7 @@ constexpr std::int64_t kTokenUsesMax = 1'000'000;
 
 std::string time_text(std::int64_t unix_seconds) { return utc_text(unix_seconds * 1'000'000'000); }
 
-// Writes the limit of a team, and how much of each limited resource it has taken.
+// Writes the resource limit of a team, and how much of each limited resource the team uses.
 void write_limit(const Account& account, const std::vector<TeamUse>& teams, JsonWriter& json) {
   if (account.limit.empty()) return;
   json.key("limit").text(limit_text(account.limit));
@@ -32,7 +32,8 @@ void write_limit(const Account& account, const std::vector<TeamUse>& teams, Json
   }
 }
 
-// A mistyped name would set a limit that limits nothing.
+// Returns an error if the limit in `text` names a custom resource that no agent has. Without this
+// check, a mistyped name would set a limit that has no effect.
 Result<void> check_resources_exist(const Master& master, const std::string& text) {
   for (const auto& [name, amount] : amounts_of(changed_limit({}, text).value_or(TeamLimit()))) {
     if (name.is_known() ||

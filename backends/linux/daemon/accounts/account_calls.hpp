@@ -1,4 +1,4 @@
-// Account calls are the routes below /accounts. docs/reference/accounts.md describes them.
+// These functions serve the routes under /accounts, which docs/reference/accounts.md describes.
 #pragma once
 
 #include "backends/linux/accounts/ticket.hpp"
@@ -18,7 +18,8 @@ void show_self(const CallParts& parts, const Call& call);
 void log_out(const CallParts& parts, const Call& call);
 void make_ticket(const CallParts& parts, const Call& call);
 
-// For the client of a request. `agent`: IP:PORT.
+// Issues a short-lived ticket with which the client that sent `request` can call the agent at the
+// address `agent` (IP:PORT). Returns the ticket as the value of an Authorization header.
 [[nodiscard]] Result<std::string> ticket_for(const CallParts& parts, const HttpRequest& request,
                                              const std::string& agent);
 

@@ -91,7 +91,8 @@ void AccountKeeper::publish(Accounts accounts) {
   save_copy();
 }
 
-// Changes that come meanwhile are saved together.
+// Writes the accounts to the copy in the master's folder, in the background. Changes that arrive
+// during a write are saved together by the next write.
 void AccountKeeper::save_copy() {
   if (saving_ || saved_revision_ == accounts_->revision) return;
   saving_ = true;
@@ -128,7 +129,9 @@ void AccountKeeper::follow() {
         if (!answer || answer->status != 200 || put_) return;
         auto copy = read_accounts_copy(answer->body);
         if (!copy) return;
-        // The leader has missed changes, and the registry was restored to a time before them.
+        // The leader's accounts can be older than ours if the leader missed changes and the
+        // registry was restored to a time before those changes. Save our newer accounts for the
+        // operator.
         if (copy->revision < accounts_->revision && !entry_changes(*copy, *accounts_).empty()) {
           const auto kept = options_.folder.write(kNewerCopy, accounts_copy(*accounts_));
           options_.log.write(LogLevel::Error, "accounts_went_back",

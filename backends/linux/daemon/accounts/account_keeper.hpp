@@ -1,10 +1,11 @@
-// AccountKeeper is where a master keeps the accounts: in the registry while it leads, and always as
-// a copy in its own folder.
+// AccountKeeper stores the accounts for a master. The leader writes them to the registry, and every
+// master also keeps a copy in its own folder.
 //
-//   1. A change takes effect when the registry has it. Changes are made one at a time.
-//   2. A standby follows the leader each second, so that it knows the clients of its own pages.
-//   3. If the copy is newer than the registry, that was restored or lost, and the copy counts. So a
-//      restore revives no revoked secret, and forgets no machine.
+//   1. A change takes effect once the registry has stored it. Changes are made one at a time.
+//   2. A standby fetches the accounts from the leader each second, so that it can authenticate the
+//      clients of its own endpoints.
+//   3. If the copy is newer than the registry, then the registry was restored or lost, and the copy
+//      takes precedence. So a restore neither makes a revoked secret valid nor forgets a machine.
 #pragma once
 
 #include <deque>
@@ -30,24 +31,28 @@ class AccountKeeper {
     EventLog& log;
     MachineFolder folder;
     Authority authority;
-    std::shared_ptr<const Tls> tls;  // For the leader.
+    // The TLS settings with which a standby connects to the leader.
+    std::shared_ptr<const Tls> tls;
     AccountPolicy& policy;
-    std::function<std::string()> other_leader;  // Empty: none.
+    // Returns the address of the leader if that is another master, and an empty string otherwise.
+    std::function<std::string()> other_leader;
     std::function<void(bool written)> wrote;
     std::function<void(const Accounts& before)> changed;
   };
-  using Put = std::function<Result<void>(std::span<const EntryChange>)>;  // For any thread.
+  // A function that writes changes to the registry. It must be safe to call from any thread.
+  using Put = std::function<Result<void>(std::span<const EntryChange>)>;
   using Edit = std::function<ErrorOr<void>(Accounts&)>;
   using Done = std::function<void(const ErrorOr<void>&)>;
 
-  // It must outlive the run of the reactor.
+  // The keeper must stay alive for as long as the reactor runs.
   explicit AccountKeeper(Options options);
 
   [[nodiscard]] const Accounts& accounts() const { return *accounts_; }
 
   [[nodiscard]] Result<void> lead(const RegistryEntries& entries, Put put);
   void step_down() { put_ = nullptr; }
-  // Calls `done` once, now or later.
+  // Applies `edit` to the accounts and stores the result in the registry. Calls `done` exactly once
+  // with the outcome, either before returning or later.
   void change(Edit edit, Done done);
 
  private:
@@ -57,9 +62,9 @@ class AccountKeeper {
   void follow();
 
   Options options_;
-  std::shared_ptr<const Accounts> accounts_;  // In force.
-  Accounts stored_;                           // As the registry has them.
-  Put put_;                                   // Null: this master does not lead.
+  std::shared_ptr<const Accounts> accounts_;  // The accounts that are currently in effect.
+  Accounts stored_;                           // The accounts as they are stored in the registry.
+  Put put_;  // Writes to the registry. Null while this master is not the leader.
   std::deque<std::pair<Edit, Done>> waiting_;
   bool writing_ = false;
   std::int64_t saved_revision_ = 0;

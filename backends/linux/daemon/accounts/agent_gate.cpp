@@ -18,9 +18,11 @@ namespace {
 
 constexpr const char* kNoticeFile = "agent/notice.json";
 constexpr Duration kRenewalInterval = seconds(2);
-// The leader can take ten seconds to find out that the old address does not answer.
+// The timeout of a renewal request. It is long because, when an agent claims a new address, the
+// leader can need ten seconds to find out that the old address does not answer.
 constexpr Duration kRenewalTimeout = seconds(15);
-// An address can come late after a boot, or be away while its link restarts.
+// How long the machine's IP address must be missing before the agent switches to a new address. An
+// address can be assigned late after a boot, or be missing while its network link restarts.
 constexpr Duration kLostAddressPatience = seconds(10);
 constexpr Duration kCopyRenewalInterval = minutes(1);
 
@@ -47,13 +49,16 @@ Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& mas
   return agent.folder.write("agent/agent.pem", certificate);
 }
 
-// Returns the address that the machine has taken, or an empty text if it keeps its address.
+// Switches the machine to the IP address from which it reaches the masters, and gets a certificate
+// for that address. Returns the new address, or an empty string if the address stays the same.
 Result<std::string> follow_address(const AgentGate::Options& agent, const Names& masters) {
   auto record = agent.folder.record();
   TRY(record);
   const std::string& master = masters.front();
   const std::string ip = ip_towards(master.substr(0, master.rfind(':')));
-  if (ip.empty() || ip == agent.record.place.ip) return "";  // Its link is down.
+  // Keep the address if there is no route to the master, for example because the network link is
+  // down, or if the route still uses the old address.
+  if (ip.empty() || ip == agent.record.place.ip) return "";
   record->place.ip = ip;
   TRY(fetch_certificate(agent, masters, &record->place));
   TRY(agent.folder.save(*record));

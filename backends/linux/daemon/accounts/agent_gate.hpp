@@ -1,10 +1,13 @@
-// AgentGate is the gate of an agent. It takes tickets, and the secrets of the role `metrics`.
+// AgentGate authenticates the requests to an agent in a cluster with accounts. It accepts tickets
+// issued by the leader, and the secrets of accounts that have the role `metrics`.
 //
-// It also keeps what the leader tells it (accounts/notice.hpp), and renews the agent's certificate.
-// An agent proves itself by its secret, so that also works after the certificate has expired.
+// It also stores the notice that the leader sends to agents (accounts/notice.hpp), and renews the
+// agent's certificate. An agent authenticates with its secret, so it can renew a certificate that
+// has already expired.
 //
-// If the machine loses its address, the gate claims the new one from the leader, stores it, and
-// stops the reactor. A machine with a master does not do that, as all others depend on its address.
+// If the machine loses its IP address, the gate registers the new address with the leader, stores
+// it, and stops the reactor. A machine that also runs a master does not do this, because all other
+// machines depend on its address.
 #pragma once
 
 #include <functional>
@@ -27,11 +30,12 @@ class AgentGate final : public Gate {
     RemoteMaster& master;
     MachineFolder folder;
     MachineRecord record;
-    std::string authority;  // Its certificate.
+    std::string authority;  // The certificate of the cluster's certificate authority.
     Caller caller;
   };
 
-  // It must outlive the run of the reactor, and the references must outlive it.
+  // The gate must stay alive for as long as the reactor runs. The objects that `options` refers to
+  // must outlive the gate.
   explicit AgentGate(Options options);
 
   [[nodiscard]] std::optional<HttpResponse> admit(const Route& route, HttpRequest& head) override;
@@ -45,9 +49,12 @@ class AgentGate final : public Gate {
   TicketReader tickets_;
   std::string notice_text_;
   Notice notice_;
-  Time address_lost_at_ = kTimeMax;  // kTimeMax while the machine has its address.
-  std::string new_ip_;               // Empty unless the machine has moved.
-  std::string failure_;              // Of the latest renewal, so that it is logged once.
+  // The time at which the machine was first seen without its IP address, or kTimeMax while the
+  // machine has that address.
+  Time address_lost_at_ = kTimeMax;
+  std::string new_ip_;  // The machine's new IP address. Empty unless the address has changed.
+  // The error of the latest renewal, or empty. It is kept so that a repeated error is logged once.
+  std::string failure_;
 };
 
 }  // namespace meseta::accounts

@@ -1,5 +1,5 @@
-// A Gate is what stands before all routes of a daemon in a cluster with accounts. It finds out who
-// the client is, and lets it pass only where its role may (accounts/routes.hpp).
+// A Gate checks every request to a daemon in a cluster with accounts. It authenticates the client,
+// and admits the request only if the client's role may use the route (accounts/routes.hpp).
 #pragma once
 
 #include <optional>
@@ -17,13 +17,15 @@ class Gate {
   Gate& operator=(const Gate&) = delete;
   virtual ~Gate() = default;
 
-  // Sets the principal in `head`, and returns the refusal, if any.
+  // Authenticates the request and sets the principal in `head`. Returns the response with which to
+  // refuse the request, or nullopt if the request is admitted.
   [[nodiscard]] virtual std::optional<HttpResponse> admit(const Route& route,
                                                           HttpRequest& head) = 0;
   [[nodiscard]] OpenStreams& streams() { return streams_; }
 
  protected:
-  // `why_unknown`: for a client without a role.
+  // Returns nullopt if `route` admits `role`. Otherwise returns a 403 response, or, if the client
+  // is not authenticated and so has no role, a 401 response with the message `why_unknown`.
   [[nodiscard]] static std::optional<HttpResponse> refusal(const Route& route,
                                                            std::optional<Role> role,
                                                            const std::string& why_unknown);
@@ -32,6 +34,7 @@ class Gate {
   OpenStreams streams_;
 };
 
-inline constexpr const char* kChallenge = R"(Basic realm="meseta")";  // With the status 401.
+// The value of the WWW-Authenticate header in responses with the status 401.
+inline constexpr const char* kChallenge = R"(Basic realm="meseta")";
 
 }  // namespace meseta::accounts

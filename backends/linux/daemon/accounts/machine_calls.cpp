@@ -21,16 +21,19 @@ namespace {
 
 using Members = std::vector<EtcdMember::Entry>;
 
-// A join that takes longer has failed, and its learner gives way to that of the next.
+// A join that takes longer than this counts as failed. Its etcd learner is then removed when the
+// next master joins.
 constexpr std::int64_t kJoinSeconds = 90;
 constexpr Duration kReachTimeout = seconds(5);
-// etcd refuses changes for 5 s after a member has connected.
+// How often the removal of an etcd member is tried. Retries are needed because etcd refuses
+// membership changes for 5 s after a member has connected.
 constexpr int kRemovalTries = 32;
 constexpr std::chrono::milliseconds kRemovalPause(250);
 
 using MemberWork = std::function<ErrorOr<void>(const EtcdMember&, Members&)>;
 
-// `work` gets the present members. Without an etcd of its own the cluster has none.
+// Runs `work` in the background with the current members of etcd, and then calls `done`. If the
+// cluster does not run its own etcd, skips `work` and calls `done` with an empty list.
 void with_members(const CallParts& parts, MemberWork work,
                   std::function<void(const ErrorOr<void>&, const Members&)> done) {
   if (!parts.record.has_etcd()) return done({}, {});
@@ -60,7 +63,9 @@ Result<std::string> agent_certificate(const CallParts& parts, const Call& call,
                                unix_now());
 }
 
-// With a certificate for the address of another machine, one could pose as that.
+// Checks the IP address that a machine claims when its request comes from a different address. The
+// address must not be a loopback address or belong to another machine, because a certificate for
+// that address would let the caller impersonate the other machine.
 Result<void> check_claimed_ip(const Accounts& accounts, const HttpRequest& request,
                               const std::string& ip) {
   if (request.local || ntohl(inet_addr(ip.c_str())) == request.peer_ip) return {};
@@ -93,7 +98,8 @@ void answer_join(const CallParts& parts, const Call& call, const Account& accoun
   });
 }
 
-// Null after an answer.
+// Returns the account of the calling machine. If the caller is not a machine, answers the call with
+// an error and returns null.
 const Account* calling_machine(const CallParts& parts, const Call& call) {
   const Account* const account = parts.keeper.accounts().find(call->caller());
   if (account != nullptr && is_machine(account->rights.role)) return account;
@@ -121,7 +127,8 @@ MemberWork removal_of(const std::string& name, const std::string& peer_url) {
   };
 }
 
-// The leader needs its own member to store the change, so that one goes last.
+// Removes the account of a machine. If the machine is the leader itself, its etcd member is removed
+// afterwards, because the leader needs that member to store the change.
 void forget_machine(const CallParts& parts, const Call& call, const Account& account) {
   change_then(
       parts.keeper, call, [=](Accounts& accounts) { return accounts.remove(account.principal); },
@@ -135,8 +142,10 @@ void forget_machine(const CallParts& parts, const Call& call, const Account& acc
       });
 }
 
-// The other machine has lost this address, because the request comes from there. It gets the old
-// address of the caller, until it claims its own new one. A master never follows by itself.
+// Changes the address in the calling machine's account. If another agent is recorded at the new
+// address although the request comes from there, that agent must have lost the address. It is then
+// recorded at the caller's old address until it claims its own new address. Masters are never
+// swapped in this way, because a master does not change its address by itself.
 ErrorOr<void> move_machine(Accounts& accounts, const Call& call, const Machine& place) {
   const auto claimed = check_claimed_ip(accounts, call->request, place.ip);
   if (!claimed) return refuse_as(ErrorKind::Invalid, claimed.error().message);
@@ -283,7 +292,8 @@ void add_member(const CallParts& parts, const Call& call) {
       if (!member->is_learner || member->name.empty()) return {};
       TRY(etcd.promote(*member));
     } else {
-      for (const EtcdMember::Entry& other : members) {  // etcd has at most one learner.
+      // etcd allows at most one learner, so first remove the learner of a failed join.
+      for (const EtcdMember::Entry& other : members) {
         if (!other.is_learner) continue;
         if (has_name(joining, other.peer_url))
           return refuse_as(ErrorKind::Unavailable, other.peer_url + " is joining at the moment");
@@ -309,7 +319,7 @@ void remove_machine(const CallParts& parts, const Call& call, const std::string&
                     const MarkGone& mark_gone) {
   const Accounts& accounts = parts.keeper.accounts();
   const Account* const known = accounts.find(machine_principal(name));
-  if (known == nullptr) {  // Its member can be left.
+  if (known == nullptr) {  // The machine has no account, but its etcd member may still exist.
     if (!parts.record.has_etcd() || name.empty())
       return call->fail({{"unknown machine " + quote_input(name)}, ErrorKind::NotFound});
     return with_members(parts, removal_of(name, ""), [call](const auto& done, const Members&) {

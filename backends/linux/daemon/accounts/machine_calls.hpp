@@ -1,5 +1,5 @@
-// Machine calls are the routes below /machines, by which machines come and go.
-// docs/reference/accounts.md describes them.
+// These functions serve the routes under /machines, through which machines join and leave the
+// cluster. docs/reference/accounts.md describes the routes.
 #pragma once
 
 #include <array>
@@ -8,27 +8,31 @@
 
 namespace meseta::accounts {
 
-// What a master that joins gets of the folder `master`, as far as it exists.
+// The files in the folder `master` that the leader sends to a joining master. Files that do not
+// exist are skipped.
 inline constexpr std::array kSharedMasterFiles{
     "ca.key",          "secrets.key",         "store-ca.pem",          "store-ca.key",
     "given-store.url", "given-store-ca-file", "given-store-cert-file", "given-store-key-file"};
 
-// Returns the body of a machine's call to /machines/renew, with which it claims this place, or to
-// /machines/leave if `place` is null.
+// Returns the JSON body with which a machine identifies itself to the leader. With `place`, the
+// body is for /machines/renew and claims that address. If `place` is null, it is for
+// /machines/leave.
 [[nodiscard]] Result<std::string> machine_claim(const MachineFolder& folder, const Machine* place);
 
-// Calls `done` when the agent is marked gone, or cannot be.
+// A function that marks an agent as gone. It calls `done` when it has succeeded or failed.
 using MarkGone = std::function<void(const std::string& agent, std::function<void()> done)>;
 
-// Calls `next`, now or within seconds, unless the caller is a copy of the machine that it claims to
-// be. Every call by which a machine changes its own account passes through this.
+// Checks that the caller is the machine that it claims to be, and not a copy such as a cloned disk.
+// If so, calls `next`, at once or within seconds. Otherwise refuses the call. Every call by which a
+// machine changes its own account must pass this check.
 void unless_copy(const CallParts& parts, const Call& call, std::function<void()> next);
 
 void list_machines(const CallParts& parts, const Call& call);
 void join_machine(const CallParts& parts, const Call& call);
 void renew_certificate(const CallParts& parts, const Call& call);
 void reach_machine(const CallParts& parts, const Call& call);
-// The next step by which the caller's etcd becomes a voter.
+// Takes the next step toward making the caller's etcd a voting member: adds it as a learner, or
+// promotes the learner. The joining master repeats this call until its etcd is a voter.
 void add_member(const CallParts& parts, const Call& call);
 void remove_machine(const CallParts& parts, const Call& call, const std::string& name,
                     const MarkGone& mark_gone);

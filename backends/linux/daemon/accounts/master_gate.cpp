@@ -32,7 +32,8 @@ void show_authority(const CallParts& parts, const Call& call) {
 struct CallRoute {
   std::string_view path;
   const char* method;
-  void (*serve)(const CallParts&, const Call&);  // Null: it removes a machine.
+  // The handler of the route. Null for the routes that remove a machine, which handle() serves.
+  void (*serve)(const CallParts&, const Call&);
 };
 
 constexpr auto kCallRoutes = std::to_array<CallRoute>({
@@ -57,7 +58,8 @@ constexpr auto kCallRoutes = std::to_array<CallRoute>({
     {"/machines/remove", "POST", nullptr},
 });
 
-// Only these can change what the policy has answered.
+// Returns true if an account other than a machine's was removed or has different rights. Only such
+// a change can invalidate earlier decisions of the authorization policy.
 bool has_other_rights(const Accounts& before, const Accounts& after) {
   return std::ranges::any_of(before.all, [&](const auto& entry) {
     const Account* const now = after.find(entry.first);
@@ -153,8 +155,9 @@ std::string MasterGate::ticket(const HttpRequest& request, const std::string& ag
   return ticket_for(parts_, request, agent).value_or("");
 }
 
-// The account has another address if a copy has had the identity meanwhile, or if a move was
-// interrupted. The session has passed the identity guard, so the agent's own record is right.
+// Updates the IP address in an agent's account to the address that the agent announces. The two
+// differ if a copy of the machine has used the identity in the meantime, or if a change of address
+// was interrupted. The session has passed the identity guard, so the agent's address is trusted.
 void MasterGate::follow_announced_address(const Account& account, const AgentInfo& info) {
   const std::string ip = info.ip.str();
   if (account.rights.role != Role::Agent || info.hostname.view() != account.machine_name() ||
@@ -169,7 +172,8 @@ void MasterGate::follow_announced_address(const Account& account, const AgentInf
       [](const ErrorOr<void>&) {});
 }
 
-// Constraints go by the hostname, and tickets by the address.
+// Checks that a registering agent has the hostname, address and agent id of its account. They must
+// match because constraints rely on the hostname, and tickets rely on the address.
 Result<void> MasterGate::check_agent(const std::string& principal, const RegisterAgent& greeting) {
   const Account* const account = keeper_.accounts().find(principal);
   if (account == nullptr || !is_machine(account->rights.role) || !account->machine.has_agent)
@@ -202,7 +206,8 @@ void MasterGate::changed(const Accounts& before) {
   if (has_other_acls || (has_other_teams && options_.master.leading())) options_.reactor.turn();
 }
 
-// Returns false if the master has these teams already.
+// Sends the current teams to the master and returns true. Returns false if the teams have not
+// changed since they were last sent.
 bool MasterGate::send_teams() {
   std::vector<TeamTerms> teams = team_terms(keeper_.accounts());
   if (teams == sent_teams_) return false;

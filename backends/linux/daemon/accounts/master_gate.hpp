@@ -1,6 +1,7 @@
-// MasterGate is the gate of a master, with the routes of accounts and machines behind it.
+// MasterGate authenticates the requests to a master in a cluster with accounts, and serves the
+// routes under /accounts and /machines.
 //
-// When a login is revoked or a machine removed, their streams and sessions end at once.
+// When a login is revoked or a machine is removed, its streams and sessions are closed at once.
 #pragma once
 
 #include <functional>
@@ -18,7 +19,7 @@ namespace meseta::accounts {
 
 class MasterGate final : public Gate {
  public:
-  // All references must outlive it.
+  // The referenced objects must outlive the gate.
   struct Options {
     Reactor& reactor;
     EventLog& log;
@@ -31,18 +32,22 @@ class MasterGate final : public Gate {
     Authority authority;
     std::string private_range;  // The value of --private-network-range.
     std::shared_ptr<const Tls> tls;
-    std::function<std::string()> other_leader;  // Empty: none.
-    std::function<void(bool written)> wrote;    // After each write to the registry.
+    // Returns the address of the leader if that is another master, and an empty string otherwise.
+    std::function<std::string()> other_leader;
+    // Called after each write to the registry, with true if the write has succeeded.
+    std::function<void(bool written)> wrote;
   };
 
-  // It must outlive the run of the reactor.
+  // The gate must stay alive for as long as the reactor runs.
   explicit MasterGate(Options options);
 
   [[nodiscard]] std::optional<HttpResponse> admit(const Route& route, HttpRequest& head) override;
-  // False if the path is none of its own.
+  // Serves the request and returns true if `path` is /authority or one of the routes for accounts
+  // and machines. Returns false for any other path.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
-  // The header with which the client of this request can ask an agent.
+  // Returns the value of an Authorization header with which the client that sent `request` can call
+  // the agent at the address `agent`. Returns an empty string if no ticket can be issued.
   [[nodiscard]] std::string ticket(const HttpRequest& request, const std::string& agent) const;
 
   [[nodiscard]] AccountKeeper& keeper() { return keeper_; }

@@ -22,15 +22,16 @@ namespace {
 
 constexpr Duration kFirstUpkeep = seconds(5);
 constexpr std::int64_t kUpkeepSeconds = 60;
-// A smaller database is not worth the pause.
+// An etcd database below this size is not defragmented unless it is full, because the gain is not
+// worth pausing the member.
 constexpr std::int64_t kShrunkBytesMin = 64 << 20;
 constexpr std::string_view kBackupSuffix = ".backup";
 constexpr Duration kEtcdLookPause = seconds(10);
 constexpr std::int64_t kEtcdReserveBytes = 16 << 20;
 
-// etcd ends at the first write that a full disk refuses. It allocates its log in advance, but its
-// database is a sparse file. This allocates the holes of that file and some space beyond its end,
-// which changes neither its size nor its contents.
+// Reserves disk space for etcd's database, because etcd exits at the first write that fails on a
+// full disk. etcd preallocates its log, but its database is a sparse file. This function allocates
+// the holes of that file and some space beyond its end, without changing its size or contents.
 void reserve_space_for_etcd(const MachineFolder& folder) {
   const Descriptor database(
       open(folder.file("master/etcd/member/snap/db").c_str(), O_WRONLY | O_CLOEXEC));
@@ -41,7 +42,7 @@ void reserve_space_for_etcd(const MachineFolder& folder) {
 
 }  // namespace
 
-// It runs in the background.
+// One round of maintenance and its results. run() is called on a background thread.
 struct MasterUpkeep::Round {
   const Options options;
   const std::int64_t now = unix_now();
@@ -67,7 +68,8 @@ struct MasterUpkeep::Round {
     TRY(status);
     const bool wasteful = status->bytes > std::max(2 * status->used_bytes, kShrunkBytesMin);
     if (!status->is_full && (!wasteful || !has_turn(*etcd))) return {};
-    // etcd writes a second database for this, and can end if that fails.
+    // To defragment, etcd writes a second copy of its database, and it can exit if that write
+    // fails.
     if (std::cmp_less(DiskRoom::of(options.folder.file("master")).bytes_free,
                       status->used_bytes + 2 * kEtcdReserveBytes))
       return refuse("the disk is too full to defragment it");
@@ -77,7 +79,8 @@ struct MasterUpkeep::Round {
     return {};
   }
 
-  // A member pauses while it shrinks, so they take turns, with a free minute between two.
+  // Returns true if this member may defragment its database in the current minute. A member pauses
+  // while it defragments, so the members take turns, with one idle minute between two turns.
   [[nodiscard]] bool has_turn(const EtcdMember& etcd) const {
     const auto members = etcd.members();
     if (!members || members->empty()) return false;
@@ -86,7 +89,8 @@ struct MasterUpkeep::Round {
   }
 
   [[nodiscard]] Result<void> save_registry(const std::string& file) const {
-    // A process that closes a file of its own database loses the locks that SQLite has on it.
+    // Back up SQLite in a child process. If this process opened and closed the database file
+    // itself, it would lose the locks that SQLite holds on the file.
     if (options.store.url.servers.empty()) {
       TRY(run_program({{"/proc/self/exe", "registry", "backup", options.work, file}}));
       return {};

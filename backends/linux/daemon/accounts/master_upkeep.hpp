@@ -1,6 +1,6 @@
-// MasterUpkeep is what a master of `meseta init` or `join` does for its own machine, whether it
-// leads or not: it renews its certificates, backs up the registry, keeps its etcd small, and
-// reserves disk space for its etcd.
+// MasterUpkeep does the periodic maintenance of a master that was set up by `meseta init` or
+// `meseta join`, whether or not the master is the leader. It renews the master's certificates,
+// backs up the registry, defragments the local etcd, and reserves disk space for that etcd.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +23,11 @@ class MasterUpkeep {
     MachineFolder folder;
     MachineRecord record;
     StoreAccess store;
-    std::string work;  // Has the registry, if there is no store.
+    // The master's work folder. It holds the registry unless `store` names a remote store.
+    std::string work;
   };
 
-  // It must outlive the run of the reactor.
+  // The object must stay alive for as long as the reactor runs.
   MasterUpkeep(Reactor& reactor, EventLog& log, Options options);
 
   void write(MetricWriter& out) const;
@@ -44,7 +45,8 @@ class MasterUpkeep {
   const Options options_;
   std::int64_t backup_at_ = 0;
   std::string etcd_version_;
-  Names failures_;  // Of the latest round, so that each is logged once.
+  // The errors of the latest round. They are kept so that a repeated error is logged only once.
+  Names failures_;
 };
 
 }  // namespace meseta::accounts

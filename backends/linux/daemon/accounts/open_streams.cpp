@@ -11,7 +11,8 @@ class OpenStreams::WatchedExchange final : public HttpExchange {
       : all_(all), login_(std::move(login)), exchange_(std::move(exchange)) {}
 
   void answer(HttpResponse response) override {
-    // Frameworks get many answers with 202, and do not read the header.
+    // Add the list of masters only to responses with the status 200. Frameworks receive many
+    // responses with the status 202, and do not read this header.
     if (response.status == 200 && !all_.masters_.empty())
       response.headers.emplace_back(kMastersHeader, all_.masters_);
     exchange_->answer(std::move(response));

@@ -1,5 +1,5 @@
-// OpenStreams are the streams of a daemon's clients, each with the name of the secret by which it
-// was opened, so that it can end with that.
+// OpenStreams tracks the open HTTP streams of a daemon by the login that opened them, so that the
+// streams can be closed when the login is revoked.
 #pragma once
 
 #include <functional>
@@ -13,11 +13,13 @@ namespace meseta::accounts {
 
 class OpenStreams {
  public:
-  // The same exchange, whose stream is remembered. This object must outlive it.
+  // Returns a wrapper of `exchange` that records under `login` each stream that it opens. This
+  // OpenStreams object must outlive the wrapper.
   [[nodiscard]] std::shared_ptr<HttpExchange> watched(const std::string& login,
                                                       std::shared_ptr<HttpExchange> exchange);
   void cut(const std::function<bool(const std::string& login)>& is_revoked);
-  // Each answer to a command names them, so that it learns of new masters.
+  // Sets the addresses of the masters. Watched exchanges send them in a header of each response
+  // with the status 200, so that command-line clients learn about new masters.
   void set_masters(std::string addresses) { masters_ = std::move(addresses); }
 
  private:
@@ -25,8 +27,10 @@ class OpenStreams {
 
   static constexpr std::size_t kStreamsMin = 64;
 
-  std::multimap<std::string, std::weak_ptr<HttpStream>> streams_;  // By login.
-  std::size_t streams_max_ = kStreamsMin;  // With more, ended streams are removed.
+  // The streams, keyed by the login that opened them.
+  std::multimap<std::string, std::weak_ptr<HttpStream>> streams_;
+  // When `streams_` reaches this size, the entries of streams that have ended are removed.
+  std::size_t streams_max_ = kStreamsMin;
   std::string masters_;
 };
 
