@@ -6,7 +6,8 @@ namespace {
 
 using DaemonCallType = api::DaemonCall::Type;
 
-// Takes the page /metrics/snapshot, and answers GET_METRICS with it.
+// MetricsExchange receives the response of the page /metrics/snapshot, converts it to a GET_METRICS
+// response, and sends that to the client.
 class MetricsExchange final : public HttpExchange {
  public:
   MetricsExchange(api::Encoding encoding, std::shared_ptr<HttpExchange> client)
@@ -123,7 +124,8 @@ void DaemonCalls::answer_from_disk(const api::DaemonCall& call, const Subject& c
   const auto reader = std::make_shared<const Approver>(
       authorizer_.approver(caller, SandboxFiles::action_for(call.path)));
   const auto response = std::make_shared<HttpResponse>();
-  // The approver shares objects with the engine, so only this thread owns it.
+  // The approver shares objects with the engine, so it must be destroyed on this thread. The
+  // background thread therefore gets only a raw pointer.
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
       [response, files = pages_.sandbox_files(), call, approver = reader.get(), encoding] {

@@ -17,20 +17,22 @@
 
 namespace meseta {
 
-// The client of the request, for the ACLs.
+// Returns the identity of the client that sent the request, in the form that the ACLs are checked
+// against.
 [[nodiscard]] Subject subject_of(const HttpRequest& request);
 
 class DaemonCalls {
  public:
-  // All references must outlive it.
+  // All reference arguments must outlive this object.
   DaemonCalls(Reactor& reactor, DaemonPages& pages, const Authorizer& authorizer,
               accounts::RouteAccess access)
       : reactor_(reactor), pages_(pages), authorizer_(authorizer), access_(access) {}
 
   [[nodiscard]] const accounts::RouteAccess& access() const { return access_; }
 
-  // False if the request has another call. A path that begins with `/slave(N)` gets the metrics of
-  // that agent.
+  // Answers the request and returns true if it contains one of the calls that masters and agents
+  // have in common. Returns false without answering for any other call. If the path begins with
+  // `/slave(N)`, GET_METRICS returns the metrics of that agent.
   [[nodiscard]] bool handle(const HttpRequest& request, CallEncodings encodings,
                             const std::shared_ptr<HttpExchange>& exchange);
 

@@ -11,7 +11,8 @@ void EventBacklog::add(Body event, std::size_t most) {
 }
 
 void EventBacklog::write_later() {
-  static constexpr std::size_t kEventsPerStep = 64;  // About 16 KB, which is one record of TLS.
+  // This many events take about 16 KB, which is the size of one TLS record.
+  static constexpr std::size_t kEventsPerStep = 64;
   if (events_.empty() || std::exchange(scheduled_, true)) return;
   reactor_.between_turns([weak = weak_from_this()] {
     const auto self = weak.lock();

@@ -1,5 +1,6 @@
-// EventBacklog holds events for one scheduler, and writes them in order between the turns of the
-// engine. So other clients are served while a call is answered with very many events.
+// EventBacklog queues the events for one scheduler, and writes them in order, a few at a time,
+// between the turns of the engine's event loop. This lets the master serve other clients while it
+// answers a call with a very large number of events.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +14,8 @@
 
 namespace meseta {
 
-// It must be owned by a shared pointer. What waits is dropped with it.
+// An EventBacklog must be owned by a std::shared_ptr. Events that are still queued when it is
+// destroyed are dropped.
 class EventBacklog : public std::enable_shared_from_this<EventBacklog> {
  public:
   using Write = std::function<void(const Body& event)>;
@@ -21,7 +23,8 @@ class EventBacklog : public std::enable_shared_from_this<EventBacklog> {
   EventBacklog(Reactor& reactor, Write write) : reactor_(reactor), write_(std::move(write)) {}
 
   [[nodiscard]] bool empty() const { return events_.empty(); }
-  // If more than `most` wait then, the oldest ones are written at once.
+  // Appends the event to the queue. If the queue then has more than `most` events, the oldest ones
+  // are written immediately until `most` remain.
   void add(Body event, std::size_t most);
   void write_all() { write_down_to(0); }
 

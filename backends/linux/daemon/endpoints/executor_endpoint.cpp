@@ -15,12 +15,13 @@ namespace meseta {
 
 namespace {
 
-// Some executors exit at an unknown event, so it should come after most have ended.
+// The interval between HEARTBEAT events. Some executors exit when they receive an event that they
+// do not know, so the interval is long enough that most executors end before the first heartbeat.
 constexpr Duration kHeartbeat = minutes(30);
 
 }  // namespace
 
-// The stream of an executor, and its session.
+// A Subscription combines an executor's HTTP event stream with its session with the agent.
 class ExecutorEndpoint::Subscription final : public RemoteExecutor {
  public:
   Subscription(ExecutorEndpoint& endpoint, std::shared_ptr<HttpStream> stream, Caller caller,
@@ -93,7 +94,8 @@ void ExecutorEndpoint::handle(const HttpRequest& request,
   if (response.status != 200) exchange->answer(std::move(response));
 }
 
-// Status 200: the exchange has become a stream, so this answer is not sent.
+// Handles the request and returns the response. Status 200 means that the exchange has been turned
+// into an event stream, and the caller must not send the returned response.
 HttpResponse ExecutorEndpoint::respond(const HttpRequest& request,
                                        const std::shared_ptr<HttpExchange>& exchange) {
   if (request.method != "POST") {
@@ -149,7 +151,8 @@ void ExecutorEndpoint::subscribe(SubscribeExecutor call, const Caller& caller,
 }
 
 HttpResponse ExecutorEndpoint::handle_call(api::ExecutorCall call, const Caller& caller) {
-  // The latest subscription: an earlier one of the same executor may not be closed yet.
+  // Search from the newest subscription, because an earlier subscription of the same executor may
+  // still be open.
   const auto its = std::find_if(subscriptions_.rbegin(), subscriptions_.rend(),
                                 [&](const auto& one) { return one.second->is(caller); });
   if (its == subscriptions_.rend()) return refused(403, "The executor is not subscribed");

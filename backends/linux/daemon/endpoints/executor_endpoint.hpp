@@ -1,8 +1,9 @@
 // ExecutorEndpoint is the v1 executor API: POST /api/v1/executor.
 //
-// The answer to SUBSCRIBE is an endless stream. Together with the later calls it is a session of
-// the executor with its agent (CustomExecutors). Executors authenticate by the token that they were
-// launched with. Unless that is required, an executor on this computer needs no token.
+// The response to SUBSCRIBE is an endless stream of events. This stream and the executor's later
+// calls together form the executor's session with its agent (see CustomExecutors). An executor
+// authenticates with the token that it received at launch. An executor on the agent's own machine
+// may omit the token, unless the agent is configured to require tokens.
 #pragma once
 
 #include <cstdint>
@@ -19,21 +20,23 @@ namespace meseta {
 
 class ExecutorEndpoint {
  public:
-  // The launcher runs the executors, and must outlive the endpoint.
+  // `launcher` is the launcher that runs the executors. It must outlive the endpoint.
   ExecutorEndpoint(Reactor& reactor, SessionRouter& router, HostLauncher& launcher,
                    bool tokens_required);
   ~ExecutorEndpoint();
   ExecutorEndpoint(const ExecutorEndpoint&) = delete;
   ExecutorEndpoint& operator=(const ExecutorEndpoint&) = delete;
 
-  // Adds an agent of this process, with the tokens of its executors.
+  // Registers an agent that runs in this process. `tokens` verifies the tokens of that agent's
+  // executors.
   void add(NodeId agent, const ExecutorTokens& tokens) { agents_.emplace(agent, tokens); }
 
-  // Whether the request has the token of an executor.
+  // Returns true if the request's Authorization header has a valid executor token.
   [[nodiscard]] bool knows(const HttpRequest& head) const {
     return caller(head.header("Authorization")).has_value();
   }
-  // The id of the container whose executor has the token of the request.
+  // Returns the container id of the executor whose token is in the request, or nullopt if the
+  // request has no valid executor token.
   [[nodiscard]] std::optional<std::string> container_of(const HttpRequest& head) const {
     const auto executor = caller(head.header("Authorization"));
     return executor ? std::optional(executor->claims.container) : std::nullopt;
@@ -49,9 +52,11 @@ class ExecutorEndpoint {
 
   [[nodiscard]] HttpResponse respond(const HttpRequest& request,
                                      const std::shared_ptr<HttpExchange>& exchange);
-  // The executor whose token it is.
+  // Returns the executor that the bearer token in `authorization` belongs to, or nullopt if there
+  // is no valid token.
   [[nodiscard]] std::optional<Caller> caller(std::string_view authorization) const;
-  // The executor with the ids of the call, if it runs here.
+  // Returns the executor that has the call's framework id and executor id, or nullopt if no agent
+  // of this process runs such an executor.
   [[nodiscard]] std::optional<Caller> caller(const api::ExecutorCall& call) const;
   void subscribe(SubscribeExecutor call, const Caller& caller, api::Encoding encoding,
                  const std::shared_ptr<HttpExchange>& exchange);
@@ -63,7 +68,7 @@ class ExecutorEndpoint {
   HostLauncher& launcher_;
   bool tokens_required_;
   std::map<NodeId, ExecutorTokens> agents_;
-  // In the order of subscription.
+  // The open subscriptions, keyed by a sequence number that grows with each new subscription.
   std::map<std::uint64_t, std::unique_ptr<Subscription>> subscriptions_;
   std::uint64_t subscribed_ = 0;
 };

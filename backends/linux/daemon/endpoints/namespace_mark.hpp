@@ -1,7 +1,8 @@
-// The mark of a namespace's framework is its failover timeout, which no other framework may have.
+// The framework that runs a namespace is marked by a special value of its failover timeout. No
+// other framework may use this value.
 //
-// Agents and registries of all releases keep that field. So a master also knows the framework of a
-// namespace whose state it has lost.
+// Agents and registries of all releases store the failover timeout. A master therefore recognizes a
+// namespace's framework even if it has lost the state of that namespace.
 #pragma once
 
 #include "engine/event/info.hpp"

@@ -9,7 +9,9 @@ namespace meseta {
 
 namespace {
 
-// Marks the uuid of an update that is sent in the name of an executor, which expects no answer.
+// The upper half of the uuid of each status update that RemoteExecutor sends on an executor's
+// behalf. The executor does not know of these updates, so their acknowledgements are recognized by
+// this value and dropped.
 constexpr std::uint64_t kOwnUpdate = 0x9d1c'52e7'40b3'f6a8;
 
 }  // namespace

@@ -1,6 +1,8 @@
-// A RemoteExecutor is the session of a custom executor with its agent, in any protocol.
+// A RemoteExecutor is the session between a custom executor and its agent. Subclasses implement the
+// v0 and v1 protocols.
 //
-// Tasks that the executor cannot have fail here in its name, and never reach it.
+// If a task cannot be given to the executor, this class reports the task as failed on the
+// executor's behalf, and the executor never sees the task.
 #pragma once
 
 #include <string>
@@ -22,22 +24,25 @@ class RemoteExecutor : public RemoteSession {
   };
   explicit RemoteExecutor(const Host& host) : host_(host) {}
 
-  // Begins a session, in the place of an earlier one.
+  // Starts a new session with the agent, and ends the previous session if there is one.
   void subscribe(SubscribeExecutor call);
-  // An update, or a message for the framework.
+  // Passes the executor's status update or framework message to the agent. Other calls are ignored.
   void deliver(api::ExecutorCall call);
-  // It must precede the destructor while the reactor runs.
+  // Ends the session with the agent, if there is one. While the reactor is running, this must be
+  // called before the object is destroyed.
   void end_session();
 
   void send(const Body& message) final;
 
  protected:
   virtual void write(const Body& message) = 0;
-  // Refused: the protocol cannot carry the launch.
+  // Returns an error if the executor's protocol cannot express this launch. For example, the v0
+  // protocol has no task groups.
   [[nodiscard]] virtual Result<void> can_carry(const LaunchTasks& /*launch*/) const { return {}; }
 
  private:
-  // False: the tasks have failed.
+  // Returns true if the tasks may be sent to the executor. Otherwise reports them to the agent as
+  // failed, and returns false.
   [[nodiscard]] bool admit(const LaunchTasks& launch);
   void fail(const LaunchTasks& launch, StatusReason reason, const std::string& why);
   [[nodiscard]] Bodies& bodies() const { return host_.reactor.loop().dispatcher().bodies(); }

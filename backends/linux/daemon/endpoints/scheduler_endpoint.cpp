@@ -16,7 +16,9 @@ namespace meseta {
 
 namespace {
 
-// The master has not yet authorized the framework, which must learn nothing of others' roles.
+// Adds the headers that tell a subscribing framework whether preemption is enabled, and the highest
+// priority of its role. The master has not authorized the framework yet, so the ACLs are checked
+// here: a framework must learn nothing about roles that it may not use.
 void add_preemption_notice(const Master& master, const FrameworkInfo& info, HttpHeaders& headers) {
   if (!master.options().preemption.enabled) return;
   headers.emplace_back(api::PreemptionNotice::kEnabledHeader, "true");
@@ -34,7 +36,7 @@ HttpResponse response_to(const SchedulerGate::Objection& objection) {
   return refused(objection.forbidden ? 403 : 400, objection.message);
 }
 
-// Answers with a stream that has only an ERROR event.
+// Refuses a SUBSCRIBE call by answering with an event stream that contains a single ERROR event.
 void refuse_subscription(const std::string& why, api::Encoding encoding, HttpExchange& exchange) {
   const auto stream =
       exchange.stream({.headers = {{"Content-Type", std::string(media_type(encoding))},
@@ -45,7 +47,7 @@ void refuse_subscription(const std::string& why, api::Encoding encoding, HttpExc
 
 }  // namespace
 
-// The stream of a framework, and its session.
+// A Subscription combines a framework's HTTP event stream with its session with the master.
 class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
  public:
   Subscription(SchedulerEndpoint& endpoint, std::string id, std::shared_ptr<HttpStream> stream,
@@ -65,7 +67,8 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
   Subscription(const Subscription&) = delete;
   Subscription& operator=(const Subscription&) = delete;
 
-  // UPDATE_FRAMEWORK: the exchange is answered after the master's reply.
+  // Records a pending UPDATE_FRAMEWORK call. `exchange` is answered when the master has replied to
+  // the update.
   void update(Ref<FrameworkInfo> info, api::EventFormat format,
               std::shared_ptr<HttpExchange> exchange) {
     update_ = {std::move(info), format, std::move(exchange)};
@@ -84,7 +87,8 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
     if (framework().valid()) write_record(api::write_heartbeat(subscriber().format.encoding));
   }
 
-  [[nodiscard]] const std::string& id() const { return id_; }  // Of the stream.
+  // Returns the Mesos-Stream-Id of this subscription.
+  [[nodiscard]] const std::string& id() const { return id_; }
 
  private:
   struct Update {
@@ -102,12 +106,15 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
     for (std::uint32_t left = events.empty() ? 0 : copies(message); left > 0; --left) {
       for (const std::string& event : events) write_record(event);
     }
-    // Some clients process a record only when the next one arrives.
+    // Follow SUBSCRIBED with a heartbeat, because some clients process a record only when the next
+    // record arrives.
     if (subscribed) send_heartbeat();
   }
   [[nodiscard]] bool parses_killing() const override { return true; }
 
-  // One RECONCILE can be answered with an update for each task, before the client can read one.
+  // Raises the stream's limit on unsent bytes if `status` answers a reconciliation. One RECONCILE
+  // call can produce an update for each of the framework's tasks before the client has a chance to
+  // read any of them.
   void allow_reconciliation(const StatusUpdate& status) {
     constexpr std::size_t kBytesPerUpdate = 1U << 10U;
     if (status.reason != StatusReason::Reconciliation) return;
@@ -126,7 +133,8 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
   SchedulerEndpoint& endpoint_;
   std::string id_;
   std::shared_ptr<HttpStream> stream_;
-  std::optional<Update> update_;  // Until the master has replied.
+  // The UPDATE_FRAMEWORK call that is waiting for the master's reply, if any.
+  std::optional<Update> update_;
 };
 
 SchedulerEndpoint::SchedulerEndpoint(SchedulerGate& gate)
@@ -140,7 +148,9 @@ void SchedulerEndpoint::send_heartbeats() {
   for (const auto& [id, subscription] : subscriptions_) {
     if (master_.leading()) {
       subscription->send_heartbeat();
-    } else {  // It subscribed while the master was being deposed, and would get no answer.
+    } else {
+      // The framework subscribed while this master was losing the leadership, and would never get
+      // an answer.
       subscription->closed();
     }
   }
@@ -153,7 +163,9 @@ SchedulerEndpoint::Subscription* SchedulerEndpoint::find(FrameworkId framework) 
 }
 
 bool SchedulerEndpoint::has_session(const HttpRequest& request) const {
-  constexpr std::size_t kReadTwiceMax = 64U << 10U;  // Bytes. A subscription has far fewer.
+  // A larger request body is not parsed here, to avoid parsing it twice. The limit is in bytes, and
+  // is far above the size of a SUBSCRIBE call.
+  constexpr std::size_t kReadTwiceMax = 64U << 10U;
   const auto encoding = encoding_of(request);
   if (!encoding || request.body.size() > kReadTwiceMax) return false;
   const auto call = api::read_scheduler_call(request.body, *encoding,
@@ -197,7 +209,8 @@ HttpResponse SchedulerEndpoint::check_origin(Subscribe& call,
   return objection ? response_to(*objection) : HttpResponse();
 }
 
-// Status 200: the exchange has become a stream or is answered later, so this answer is not sent.
+// Status 200 means that the caller must not send the returned response, because the exchange has
+// been turned into an event stream or will be answered later.
 HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
                                         const std::shared_ptr<HttpExchange>& exchange,
                                         std::optional<Duration> drain_delay) {
@@ -216,7 +229,8 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     if (!answer || !stream_id.empty() || !api::is_refused_subscription(request.body, *encoding)) {
       return refused(400, why);
     }
-    // For a check of the framework it is an invalid call like any other.
+    // The refusal is sent as an ERROR event, but the tap, which watches a framework under test,
+    // counts it like any other invalid call.
     if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr) tap->refused(400, why);
     refuse_subscription(why, *answer, *exchange);
     return {};
@@ -236,7 +250,8 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     if (call->is_update) return update(*std::move(call), **caller, exchange);
     const auto sent = (*caller)->forward(*std::move(call));
     if (!sent) return refused(400, sent.error().message);
-    // Without an answer, the connection closes when the exchange is destroyed.
+    // If the tap simulates a lost response, return 200 so that nothing is sent. The connection then
+    // closes when the exchange is destroyed.
     return *sent == CallFate::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
   }
   const auto answer = accepted(request.header_list("Accept"));
@@ -244,7 +259,8 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     return refused(406,
                    "The Accept header allows neither application/json nor application/x-protobuf");
   if (!stream_id.empty()) return refused(400, "SUBSCRIBE must not have the header Mesos-Stream-Id");
-  // The request can be old, and another process of the framework may have subscribed since then.
+  // Ignore a request whose client has disconnected. The request may be old, and another process of
+  // the framework may have subscribed since it was sent.
   if (exchange->disconnected()) return refused(400, "The client has disconnected");
   if (const SchedulerTap* const tap = gate_.options().tap; tap != nullptr && !tap->reachable()) {
     return refused(503, "A simulated fault keeps frameworks from the master; try again");
@@ -285,7 +301,9 @@ tl::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::
   };
   Subscription* const caller = framework.valid() ? find(framework) : nullptr;
   if (caller == nullptr) {
-    if (gate_.has_scheduler(framework)) return other_stream();  // That one speaks v0.
+    // If the framework has a scheduler but no subscription here, that scheduler uses the v0
+    // protocol.
+    if (gate_.has_scheduler(framework)) return other_stream();
     const bool known = framework.valid() && master_.registry().framework(framework);
     return known ? refusal(403, "The framework is not subscribed")
                  : refusal(400, api::kUnknownFrameworkText);

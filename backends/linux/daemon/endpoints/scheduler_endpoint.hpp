@@ -18,31 +18,42 @@ namespace meseta {
 
 class SchedulerEndpoint {
  public:
-  // The gate must outlive it.
+  // `gate` must outlive the endpoint.
   explicit SchedulerEndpoint(SchedulerGate& gate);
   ~SchedulerEndpoint();
 
-  // Whether the framework that the call names has a subscription.
+  // Returns true if the request contains a scheduler call whose framework is currently subscribed
+  // at this endpoint.
   [[nodiscard]] bool has_session(const HttpRequest& request) const;
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
-  // For a namespace of this master, which is authenticated as the principal that it names.
+  // Like handle(), but for a call from a namespace that this master runs itself. The principal that
+  // the call names is trusted without authentication. `drain_delay` is how long a drain gives the
+  // namespace's tasks to move.
   void handle_namespace(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange,
                         Duration drain_delay);
-  // Makes the last call of a namespace that has ended. False: earlier ones still wait.
+  // Removes the framework of a namespace that has ended, by making a TEARDOWN call on its behalf.
+  // Returns true if the call was made or the framework does not exist. Returns false if the
+  // framework is not disconnected yet, so that its earlier calls may still be pending; the caller
+  // must then try again later.
   [[nodiscard]] bool tear_down(FrameworkId framework);
 
  private:
   class Subscription;
 
-  // Only a namespace has a `drain_delay`.
+  // Handles a request and returns the response. `drain_delay` is set only if the request comes from
+  // a namespace of this master.
   [[nodiscard]] HttpResponse respond(const HttpRequest& request,
                                      const std::shared_ptr<HttpExchange>& exchange,
                                      std::optional<Duration> drain_delay);
-  // Keeps the frameworks of namespaces and those of clients apart: 200, 400 or 403.
+  // Checks that a SUBSCRIBE from an external client neither takes over a namespace's framework nor
+  // poses as one. Returns status 200 if the call may proceed, and 400 or 403 otherwise. A call from
+  // a namespace, for which `drain_delay` is set, always passes, and the delay is stored in its
+  // FrameworkInfo.
   [[nodiscard]] HttpResponse check_origin(Subscribe& call,
                                           std::optional<Duration> drain_delay) const;
   void subscribe(api::SchedulerCall call, const std::shared_ptr<HttpExchange>& exchange);
-  // The subscription to which the call belongs. An error is the answer to the client.
+  // Returns the framework's current subscription if the stream id and the principal of a call match
+  // it. Otherwise returns the error response for the client.
   [[nodiscard]] tl::expected<Subscription*, HttpResponse> caller_of(
       FrameworkId framework, std::string_view stream_id,
       const std::optional<std::string>& principal) const;
@@ -53,8 +64,10 @@ class SchedulerEndpoint {
 
   SchedulerGate& gate_;
   const Master& master_;
-  std::map<FrameworkId, Subscription*> latest_;  // The latest of each subscribed framework.
-  std::map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // By stream id.
+  // The most recent subscription of each subscribed framework.
+  std::map<FrameworkId, Subscription*> latest_;
+  // All open subscriptions, keyed by stream id.
+  std::map<std::string, std::unique_ptr<Subscription>> subscriptions_;
 };
 
 }  // namespace meseta

@@ -59,7 +59,8 @@ Ref<TaskInfo> SchedulerGate::find_task(FrameworkId framework, const Text& name) 
 
 bool SchedulerGate::set_principal(Subscribe& call, const std::optional<std::string>& principal) {
   FrameworkInfo info = *call.info;
-  // Its tasks would run as the user of the agents, so the ACLs are checked for that user.
+  // The tasks of a framework that names no user would run as the agents' user. Fill in the user of
+  // this process, so that the ACLs are checked for that user.
   if (info.user.empty()) info.user = Text(own_user());
   if (principal && info.principal.empty()) info.principal = Text(*principal);
   if (principal && info.principal.view() != *principal) return false;
@@ -208,7 +209,8 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
     }
   }
   for (const std::string& agent : call.foreign_agents) foreign_agents_.add(agent);
-  // A placeholder for the agent must not keep a task alive.
+  // A KILL call may name an agent id that no master has issued, such as a placeholder. If the
+  // master knows the task, drop the agent id so that it does not prevent the kill.
   if (auto* const kill = std::get_if<Kill>(&call.content);
       kill != nullptr && !call.foreign_agents.empty() &&
       gate_.find_task(call.framework, kill->task)) {
@@ -234,8 +236,9 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
       call.content);
 }
 
-// The answers to a reconciliation of many tasks are written between turns, and later events wait
-// behind them. A tap must see each event at its time.
+// When a framework with many tasks reconciles, the answers are queued in the backlog and written
+// between the turns of the event loop. Later events queue behind them to keep the order. The
+// backlog is not used if there is a tap, which must see each event when it happens.
 void SchedulerGate::Session::send(const Body& message) {
   constexpr std::size_t kTasksAnsweredAtOnceMax = 1'000;
   const bool waits = backlog_ && !backlog_->empty();
@@ -247,10 +250,12 @@ void SchedulerGate::Session::send(const Body& message) {
   if (!waits && tasks <= kTasksAnsweredAtOnceMax) return send_now(message);
   if (!message.is<FrameworkError>()) return send_later(message, tasks);
   backlog_->write_all();
-  send_now(message);  // The session may end with it.
+  // The session may end right after this error, so the error cannot wait in the backlog.
+  send_now(message);
 }
 
-// What waits when the master ends the session is lost, as with a connection that breaks.
+// Queues the event in the backlog. Events that are still queued when the master ends the session
+// are lost, as they would be if the connection broke.
 void SchedulerGate::Session::send_later(const Body& message, std::size_t waiting_max) {
   if (!backlog_) {
     backlog_ = std::make_shared<EventBacklog>(gate_.options_.reactor, [this](const Body& event) {
@@ -274,7 +279,9 @@ void SchedulerGate::Session::send_update(StatusUpdate status) {
   if (status.state == TaskState::Killing && !subscriber_.format.killing &&
       !(its_own && parses_killing())) {
     if (status.uuid.valid()) return deliver(Ack{status.agent, status.task, status.uuid});
-    status.state = TaskState::Running;  // The answer to RECONCILE.
+    // An update without a uuid answers RECONCILE, so it cannot be skipped. Report the task as
+    // running.
+    status.state = TaskState::Running;
   }
   if (const Ref<TaskInfo> task = gate_.find_task(framework(), status.task)) {
     status = api::with_executor(std::move(status), *task);

@@ -1,10 +1,11 @@
-// SchedulerGate is what lies between the master and its schedulers, whichever protocol they speak.
+// SchedulerGate is the layer between the master and the scheduler endpoints. It holds the checks
+// and the session logic that the v0 and v1 protocols share.
 //
 //     endpoint of v1 or v0 --calls--> SchedulerGate::Session --> the master
 //     endpoint of v1 or v0 <--write()-- SchedulerGate::Session <-- the master
 //
-// For the master UPDATE_FRAMEWORK is another Subscribe on the session. An invalid one is refused
-// here, because the master would end the session.
+// The master receives UPDATE_FRAMEWORK as a second Subscribe message on the same session. The gate
+// refuses an invalid update itself, because the master would react to it by ending the session.
 #pragma once
 
 #include <cstdint>
@@ -32,22 +33,26 @@ class AccountPolicy;
 struct Accounts;
 }  // namespace accounts
 
-// Without a tap each call arrives. Unanswered: it arrives, but its HTTP answer is lost.
+// What happens to a scheduler's call in a simulated cluster, where a SchedulerTap can inject
+// faults. `Unanswered` means that the call reaches the master but its HTTP response is lost.
+// Without a tap, every call arrives.
 enum class CallFate : std::uint8_t { Arrives, Lost, Unanswered };
 
 class SchedulerGate {
  public:
-  // What it refers to must outlive the gate.
+  // Everything that these options reference or point to must outlive the gate.
   struct Options {
     Reactor& reactor;
     SessionRouter& router;
     EventLog& log;
     const AgentEndpoint& agents;
     const Master& master;
-    NodeId node;  // Of the master.
+    NodeId node;  // The master's node in the event loop.
     api::MasterAddress address;
     Duration heartbeat_interval;
-    std::function<std::uint32_t(AgentId)> agent_number;  // See DaemonInfo.
+    // Returns an agent's number within its process, as in `slave(1)`. If null, the number is 1 for
+    // every agent.
+    std::function<std::uint32_t(AgentId)> agent_number;
     Hook* hook = nullptr;
     SchedulerTap* tap = nullptr;
     ListedRoles roles;
@@ -56,7 +61,8 @@ class SchedulerGate {
   };
   struct Objection {
     std::string message;
-    bool forbidden = false;  // Else the call is invalid.
+    // True if the call is not permitted (HTTP 403), false if it is invalid (HTTP 400).
+    bool forbidden = false;
   };
   class Session;
 
@@ -65,19 +71,24 @@ class SchedulerGate {
   SchedulerGate& operator=(const SchedulerGate&) = delete;
 
   [[nodiscard]] const Options& options() const { return options_; }
-  // Null if the master does not have it.
+  // Returns the master's record of the framework, or null if the master does not know the
+  // framework.
   [[nodiscard]] const FrameworkRecord* find(FrameworkId framework) const;
-  // Whether it has a session that the master serves and that has not ended.
+  // Returns true if the framework has a scheduler whose session is still open and whose calls the
+  // master handles.
   [[nodiscard]] bool has_scheduler(FrameworkId framework) const;
 
-  // Sets the framework's principal to the authenticated one. False if it names another.
+  // Sets the framework's principal in `call` to the authenticated `principal`, if there is one, and
+  // fills in a missing user. Returns false if the call names a different principal.
   [[nodiscard]] static bool set_principal(Subscribe& call,
                                           const std::optional<std::string>& principal);
-  // Keeps clients from the frameworks of namespaces.
+  // Returns an objection if a client tries to subscribe as the framework of a namespace, or uses
+  // the failover timeout that marks such frameworks.
   [[nodiscard]] std::optional<Objection> check_origin(const Subscribe& call) const;
   [[nodiscard]] std::optional<Objection> check_roles(const Subscribe& call) const;
   [[nodiscard]] std::optional<Objection> check_update(const Subscribe& update) const;
-  // Removes a framework whose session has ended, as if it had asked for that.
+  // Removes a framework whose session has ended. It subscribes on the framework's behalf in a
+  // temporary session, and then sends Teardown.
   void tear_down(const FrameworkRecord& framework) const;
 
  private:
@@ -90,7 +101,8 @@ class SchedulerGate {
     options_.router.deliver(session, body(std::move(message)));
     options_.reactor.turn();
   }
-  // Null if the master does not have it.
+  // Returns the TaskInfo of the framework's task with this name, or null if the master does not
+  // know the task.
   [[nodiscard]] Ref<TaskInfo> find_task(FrameworkId framework, const Text& name) const;
   [[nodiscard]] api::OfferedAgent describe(FrameworkId framework, AgentId agent) const;
 
@@ -99,7 +111,8 @@ class SchedulerGate {
   std::set<SessionId> sessions_;
 };
 
-// A scheduler's session with the master. It must live until end() or closed().
+// A scheduler's session with the master. The object must stay alive until end() or closed() has
+// been called.
 class SchedulerGate::Session : public RemoteSession {
  public:
   Session(SchedulerGate& gate, Ref<FrameworkInfo> info, api::EventFormat format);
@@ -107,41 +120,46 @@ class SchedulerGate::Session : public RemoteSession {
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 
-  // Any call but a Subscribe.
+  // Checks a call from the scheduler and passes it to the master. Returns an error if the call is
+  // invalid. The call must not be a Subscribe.
   [[nodiscard]] Result<CallFate> forward(api::SchedulerCall call);
-  // A call that the scheduler itself has made.
+  // Passes a call that the scheduler itself has made to the master. The tap, if there is one, sees
+  // the call and may drop it.
   template <class Message>
   CallFate submit(Message message) {
     return submit_body(gate_.body(std::move(message)));
   }
-  // A call in its name.
+  // Passes a message to the master on the scheduler's behalf. The tap does not see the message.
   template <class Message>
   void deliver(Message message) {
     gate_.deliver(session_, std::move(message));
   }
   void end();
-  // Breaks its stream, if it has one, when all that was written is sent.
+  // Aborts the scheduler's event stream, if the protocol has one, after everything written so far
+  // has been sent.
   virtual void cut() {}
 
   void send(const Body& message) final;
 
   [[nodiscard]] const Master& master() const { return gate_.options_.master; }
   [[nodiscard]] SessionId session() const { return session_; }
-  // Invalid until the master has answered.
+  // Returns the framework's id. The id is invalid until the master has answered the subscription.
   [[nodiscard]] FrameworkId framework() const { return subscriber_.framework; }
   [[nodiscard]] const FrameworkInfo& info() const { return *info_; }
   [[nodiscard]] api::TaskDefaults task_defaults() const;
 
  protected:
   virtual void write(const Body& message) = 0;
-  // Whether it gets TASK_KILLING from its own executors even without the capability.
+  // Returns true if the scheduler's protocol can deliver a TASK_KILLING update from the framework's
+  // own executors, even if the framework lacks the TASK_KILLING_STATE capability.
   [[nodiscard]] virtual bool parses_killing() const = 0;
 
   [[nodiscard]] const api::Subscriber& subscriber() const { return subscriber_; }
   void set_info(Ref<FrameworkInfo> info, api::EventFormat format);
 
   [[nodiscard]] SchedulerTap* tap() const { return gate_.options_.tap; }
-  // How often to write an event: once, unless there is a tap.
+  // Returns how many times `event` must be written to the scheduler. The result is 1 unless a tap
+  // drops or duplicates the event.
   [[nodiscard]] std::uint32_t copies(const Body& event);
   template <class Message>
   [[nodiscard]] Body body(Message message) const {
@@ -159,7 +177,9 @@ class SchedulerGate::Session : public RemoteSession {
   Ref<FrameworkInfo> info_;
   api::ForeignAgentIds foreign_agents_;
   api::Subscriber subscriber_;
-  std::shared_ptr<EventBacklog> backlog_;  // Null until it is needed.
+  // The events that are waiting to be written to the scheduler. Null until the first event has to
+  // wait.
+  std::shared_ptr<EventBacklog> backlog_;
 };
 
 }  // namespace meseta

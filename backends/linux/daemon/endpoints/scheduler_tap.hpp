@@ -1,7 +1,8 @@
-// SchedulerTap is a place between schedulers and their master at which messages can be watched,
-// lost and repeated. Only a simulated cluster has one.
+// SchedulerTap is a hook between schedulers and their master that can observe, drop and duplicate
+// messages. Only a simulated cluster has a tap.
 //
-// It is called in the middle of events, and must not end a session then.
+// The tap's functions are called while the engine is handling an event, so they must not end a
+// session directly.
 #pragma once
 
 #include <cstdint>
@@ -21,22 +22,26 @@ class SchedulerTap {
   SchedulerTap& operator=(const SchedulerTap&) = delete;
   virtual ~SchedulerTap() = default;
 
-  // Whether a scheduler can open a session now.
+  // Returns true if schedulers can currently open a session with the master.
   [[nodiscard]] virtual bool reachable() const = 0;
   virtual void opened(Session& session, bool v0) = 0;
-  // The session is being destroyed.
+  // Called when the session object is being destroyed.
   virtual void ended(SessionId session) = 0;
 
-  // Only for the calls of the scheduler itself, not for those that are made in its name.
+  // Called for each call that the scheduler itself makes, but not for messages that are sent on its
+  // behalf. Returns what must happen to the call.
   [[nodiscard]] virtual CallFate called(Session& session, const Body& call) = 0;
-  // How often the event is to be written.
+  // Called before an event is written to the scheduler. Returns how many times to write it: 0 drops
+  // the event, and 2 duplicates it.
   [[nodiscard]] virtual std::uint32_t tells(Session& session, const Body& event) = 0;
   [[nodiscard]] virtual bool sends_heartbeats(SessionId session) const = 0;
   virtual void refused(unsigned status, std::string_view why) = 0;
-  // A valid call that has reached no session, such as one for a former leader.
+  // Called for a valid call that did not reach any session, such as a call that was sent to a
+  // former leader.
   virtual void missed(api::SchedulerCall call, bool v0) = 0;
 
-  // These read a request of v1 or a message of v0, for the two above.
+  // note_refused() reports a refused v1 request to refused() and, if the call parses, to missed().
+  // note_dropped() reports a dropped v0 message to missed().
   void note_refused(const HttpRequest& request, const HttpResponse& answer);
   void note_dropped(std::string_view name, std::string_view body);
 };

@@ -68,7 +68,8 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   if (!encoding) return exchange->answer(encoding.error());
   const auto call = api::read_agent_call(request.body, *encoding);
   if (!call) {
-    // An invalid call may be meant to change something, so 401 comes before 400.
+    // An invalid call may have been meant as a change, so authenticate the client as for a change.
+    // An unauthenticated client gets 401 instead of 400.
     const auto unknown = options_.daemon_calls.access().refusal(accounts::Need::Change, request);
     const bool known = !unknown || options_.executors.container_of(request);
     return exchange->answer(known ? refused(400, call.error().message) : *unknown);
@@ -109,7 +110,8 @@ void AgentApi::show(const api::AgentCall& call, const HttpRequest& request, api:
         [=, now = reactor.clock().now()] {
           *body = api::containers_response(listing->with(measured, now), encoding);
         },
-        // The listing has objects of the engine, so this thread must free it.
+        // This callback holds `listing` so that it is freed on the reactor's thread, because the
+        // listing shares objects with the engine.
         [listing, body, encoding, exchange] {
           exchange->answer(encoded_response(std::move(*body), encoding));
         });

@@ -1,7 +1,7 @@
 // AgentApi is the operator API of the agents in a process: POST /slave(N)/api/v1.
 //
-// Without the prefix it is that of the first agent. If the process has a master too, the master
-// gets all calls there that it can understand.
+// A request without the `/slave(N)` prefix goes to the first agent. If the process also runs a
+// master, such a request goes to the master instead, unless it has a call that only agents support.
 #pragma once
 
 #include <memory>
@@ -18,7 +18,7 @@ namespace meseta {
 
 class AgentApi {
  public:
-  // The references must outlive it.
+  // Everything that these options reference must outlive the AgentApi.
   struct Options {
     Reactor& reactor;
     EventLog& log;
@@ -28,24 +28,28 @@ class AgentApi {
     DaemonCalls& daemon_calls;
     const DaemonInfo& info;
     const Security& security;
-    const Acls* master_acls;  // See ContainerAccess.
+    // The master's current ACLs. Null if the master is in another process, or if a module also
+    // authorizes.
+    const Acls* master_acls;
     bool has_master = false;
   };
   explicit AgentApi(const Options& options);
 
-  // Adds the next agent, whose folder is `work`.
+  // Adds an agent, which gets the next number N in `/slave(N)`. `work` is the agent's work folder.
   void add(NodeId node, const Agent& agent, const std::string& work);
 
-  // None: that is up to the master.
+  // Returns the body size limit of a request that only an agent can serve, and whether its body is
+  // streamed. Returns nullopt if the request may be for the master, which then decides.
   [[nodiscard]] std::optional<HttpServer::Admission> admission(const HttpRequest& head) const;
-  // False: the request is for the master.
+  // Answers the request and returns true if it is meant for an agent. Returns false without
+  // answering if it is meant for the master.
   [[nodiscard]] bool handle(const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
 
  private:
   using Member = std::pair<NodeId, const Agent*>;
 
-  // Null: there is no such agent.
+  // Returns the agent that the request's path addresses, or null if this process has no such agent.
   [[nodiscard]] const Member* agent_of(const HttpRequest& request) const;
   [[nodiscard]] bool only_for_agents(const HttpRequest& head) const;
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);

@@ -26,7 +26,8 @@ Resources AgentReader::visible(const Resources& resources) const {
 std::optional<Text> AgentReader::add_executor(FrameworkId framework, const Ref<TaskInfo>& task,
                                               bool completed, api::AgentContents& to) const {
   Ref<FrameworkInfo> owner = agent_.owners().find(framework);
-  if (!owner) owner = make_ref(FrameworkInfo{.user = task->user});  // The agent has forgotten it.
+  // If the agent has already forgotten the framework, use the task's user for the ACL check.
+  if (!owner) owner = make_ref(FrameworkInfo{.user = task->user});
   if (!sees(Action::ViewFrameworks, owner->user)) return std::nullopt;
   auto& its = to.frameworks[framework];
   its = {known_as(framework, owner), owner, its.completed && completed};
@@ -44,14 +45,15 @@ api::AgentContents AgentReader::contents(NodeId node, const DaemonInfo& info) co
                          .info = agent_.info(),
                          .resources = visible(agent_.info()->resources),
                          .drain = agent_.drain()};
-  // Executors that run come first, as the first mention counts.
+  // Add the running executors first, because only the first entry for an executor is kept.
   for (const RunTask& run : agent_.launched()) add_executor(run.framework, run.task, false, all);
   for (const bool completed : {false, true}) {
     for (const CompletedTask& task : completed ? agent_.completed() : agent_.running()) {
       const auto user = add_executor(task.framework, task.task, completed, all);
       if (!user || !sees(Action::ViewTasks, *user)) continue;
       auto changes = info.task_changes(node, {task.framework, task.task->name});
-      // They may be those of a later task with the same name.
+      // The recorded state changes may belong to a later task with the same name. Drop them if they
+      // do not end in this completed task's state.
       if (completed && !changes.empty() && changes.back().state != task.state) changes = {};
       all.tasks.push_back({task, *user, completed, changes});
     }

@@ -1,4 +1,5 @@
-// AgentReader is a client of an agent's calls GET_*. What its ACLs deny is left out.
+// AgentReader collects the data for an agent's GET_* calls on behalf of one client. It leaves out
+// whatever the ACLs do not allow that client to see.
 #pragma once
 
 #include <vector>
@@ -12,23 +13,29 @@ namespace meseta {
 
 class AgentReader {
  public:
-  // The references must outlive it.
+  // `authorizer` and `agent` must outlive this object.
   AgentReader(Subject subject, const Authorizer& authorizer, const Agent& agent)
       : subject_(std::move(subject)), authorizer_(authorizer), agent_(agent) {}
 
-  // `node`: of the agent.
+  // Returns the part of the agent's state that the client may see. `node` is the agent's node in
+  // the event loop.
   [[nodiscard]] api::AgentContents contents(NodeId node, const DaemonInfo& info) const;
 
-  // Containers that are still to be measured.
+  // A list of containers whose resource usage has not been measured yet.
   struct Listing {
     std::vector<RunTask> runs;
-    std::vector<api::ContainerEntry> entries;  // One for each run, and then the nested containers.
+    // One entry for each element of `runs`, in the same order, followed by the entries of nested
+    // containers.
+    std::vector<api::ContainerEntry> entries;
 
-    // `measured`: of each run. Any thread may call it.
+    // Returns the entries with their process ids and usage filled in, without the containers that
+    // are not running. `measured` has one element for each element of `runs`. Any thread may call
+    // this function.
     [[nodiscard]] std::vector<api::ContainerEntry> with(
         const HostLauncher::RunningContainers& measured, Time now) const;
   };
-  // `node`: of the agent.
+  // Returns the containers that the call asks for and the client may see. `node` is the agent's
+  // node in the event loop.
   [[nodiscard]] Listing containers(const api::AgentCall& call, NodeId node,
                                    const HostLauncher& launcher,
                                    const NamedContainers& named) const;
@@ -38,8 +45,8 @@ class AgentReader {
     return authorizer_.permits(subject_, action, {value, {}});
   }
   [[nodiscard]] Resources visible(const Resources& resources) const;
-  // Adds the framework and the executor of the task. Returns its user; none: the framework is
-  // hidden.
+  // Adds the task's framework and executor to `to`, as far as the client may see them. Returns the
+  // user that the task runs as, or nullopt if the client may not see the framework.
   std::optional<Text> add_executor(FrameworkId framework, const Ref<TaskInfo>& task, bool completed,
                                    api::AgentContents& to) const;
 

@@ -1,12 +1,15 @@
-// ContainerAccess is the permission to launch and use containers through an agent's operator API.
+// ContainerAccess decides which clients may launch and use containers through an agent's operator
+// API.
 //
-// These calls run programs as any user, and an agent does not know the rules of a remote master.
-//   1. Only the clients of Security::containers can make them. If that names none, all clients can
-//      where they could launch any task, too: the master is in this process, and has neither
-//      authentication nor ACLs.
-//   2. The ACLs apply as well. To launch a container, or to send input to one, also needs
-//      `run_tasks` for its user.
-//   3. The token of an executor allows only containers in its own, as its own user.
+// These calls can run programs as any user, and an agent does not know the ACLs of a master in
+// another process. The rules are therefore strict:
+//   1. Only the clients listed in Security::containers may make these calls. If it lists none, the
+//      calls are refused, unless every client could launch any task anyway: the master is in this
+//      process, and has neither authentication nor ACLs.
+//   2. The ACLs apply as well. Launching a container, or sending input to one, also requires the
+//      `run_tasks` permission for the container's user.
+//   3. An executor's token gives access only to containers that are nested in the executor's own
+//      container and run as the same user.
 #pragma once
 
 #include <optional>
@@ -21,8 +24,8 @@ namespace meseta {
 
 class ContainerAccess {
  public:
-  // All must outlive it. `master_acls`: the present ones of the master; null if that is remote,
-  // or if a module decides, too.
+  // All arguments must outlive this object. `master_acls` points to the master's current ACLs. It
+  // is null if the master is in another process, or if a module also takes part in authorization.
   ContainerAccess(const Security& security, const Acls* master_acls,
                   const ExecutorEndpoint& executors, const Authorizer& authorizer)
       : security_(security),
@@ -30,11 +33,13 @@ class ContainerAccess {
         executors_(executors),
         authorizer_(authorizer) {}
 
-  // An error is the answer to the client.
+  // Returns the client's identity if the client may make container calls at all. Otherwise returns
+  // the error response for the client.
   [[nodiscard]] tl::expected<Subject, HttpResponse> authenticate(const HttpRequest& request) const;
 
-  // `user`: of the container that the call names; for a nested launch, that of the parent. Returns
-  // the answer if the call is denied.
+  // Returns a 403 response if `caller` may not make the call, and nullopt otherwise. `user` is the
+  // user of the container that the call names or, for the launch of a nested container, the user of
+  // the parent container.
   [[nodiscard]] std::optional<HttpResponse> denial(const Subject& caller,
                                                    const api::AgentCall& call,
                                                    const std::string& user) const;

@@ -11,7 +11,8 @@ namespace {
 
 using ContainerCallType = api::AgentCall::Type;
 
-constexpr std::size_t kWaitersMax = 64;  // Of one container.
+// The maximum number of clients that can wait for one container to end.
+constexpr std::size_t kWaitersMax = 64;
 
 HttpResponse about_container(unsigned status, const api::ContainerPath& path,
                              const std::string& what) {
@@ -106,7 +107,8 @@ std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners
   api::ContainerPath path = call.container;
   if (call.launch) path.pop_back();
   const Container container = path.empty() ? nullptr : containers_.find(path);
-  if (!container && !path.empty()) return std::nullopt;  // The caller is told that it is unknown.
+  // An unknown container is not denied here, because find() answers with 404 later.
+  if (!container && !path.empty()) return std::nullopt;
   if (!container || !container->run.owner ||
       std::ranges::count(*owners, container->run.owner->principal.view()) == 0) {
     return refused(403, "Not authorized: the container belongs to another team");
@@ -119,7 +121,8 @@ std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners
                    "if it is older than those, restart it");
   }
   if (call.launch) {
-    // A nested container gets no more of the machine than its parent has, but it is in its network.
+    // A nested container gets no more access to the machine than its parent has. But it joins the
+    // parent's network, so check that the team may use that network.
     const accounts::Rights rights{.role = accounts::Role::Team,
                                   .private_network = needs_private_network};
     const auto allowed =
@@ -137,7 +140,8 @@ ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::Age
   if (call.launch) path.pop_back();
   Container container = containers_.find(path);
   if (!container) return tl::unexpected(about_container(404, path, "is unknown"));
-  // An executor could use a container that an operator has started in its own as another user.
+  // An operator may have started a container as another user inside an executor's container. The
+  // executor, which is the only kind of caller with claims, must not get access to that user.
   if (!caller.claims.empty() && container->other_user) {
     return tl::unexpected(about_container(403, path, "runs as a user that an operator has chosen"));
   }
@@ -172,7 +176,10 @@ ContainerCalls::Found ContainerCalls::launch(const Subject& caller, api::AgentCa
                                            std::to_string(NamedContainers::kRunningMax) +
                                            " can run"));
   }
-  if (!caller.claims.empty()) {  // It stays the user of its image, even if it is root by name.
+  // For an executor, clear the requested user so that the container inherits the user that its
+  // parent really runs as. That can be the user of the parent's image, even if the parent's user is
+  // recorded as root.
+  if (!caller.claims.empty()) {
     TaskInfo as_parent = *call.launch;
     as_parent.user = {};
     call.launch = make_ref(std::move(as_parent));

@@ -6,7 +6,8 @@ namespace meseta {
 
 namespace {
 
-// Before its first record a client is not authorized, and can cost little.
+// A client is not authorized until its first record has been read, so that record has tight limits
+// on size and time.
 constexpr std::size_t kFirstRecordMax = 4U << 10U;
 constexpr Duration kFirstRecordTimeout = seconds(30);
 constexpr std::size_t kInputRecordMax = 1U << 20U;
@@ -28,7 +29,9 @@ void InputFeed::receive() {
     return answer(whole ? HttpResponse()
                         : refused(400, "The body ends before a record is complete"));
   }
-  const auto exchange = exchange_;  // The callback may come at once, and answer it.
+  // Keep a reference to the exchange, because the callback may run immediately, answer the request
+  // and reset `exchange_`.
+  const auto exchange = exchange_;
   exchange->receive(
       container_ ? std::nullopt : std::optional(kFirstRecordTimeout),
       [self = shared_from_this()](const std::string& text, HttpPart part) {
@@ -49,7 +52,8 @@ void InputFeed::attach(const std::string& record) {
   const auto found = find_(*call);
   if (!found) return answer(found.error());
   NamedContainer& container = **found;
-  if (container.end) return answer({});  // A short command can end before its client comes.
+  // This is not an error, because a short command can end before its client attaches.
+  if (container.end) return answer({});
   if (!container.session && !container.has_terminal()) {
     return answer(refused(409, "The container has no input: it was launched without tty_info"));
   }

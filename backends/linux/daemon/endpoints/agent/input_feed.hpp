@@ -1,10 +1,11 @@
-// InputFeed passes the body of ATTACH_CONTAINER_INPUT on to a container, while it arrives.
+// InputFeed streams the request body of ATTACH_CONTAINER_INPUT to a container as the body arrives.
 //
-//     CONTAINER_ID --> data, window size, heartbeat, ... --> end of the body or of the container:
-//     200
+// The first record has the CONTAINER_ID. Later records carry data, a window size or a heartbeat.
+// The client gets status 200 when the body ends or the container ends.
 //
-// It reads the next record when the container has taken the last. Empty data end the container's
-// input, unless it has a terminal. The end of the body does not, so another client can go on.
+// The next record is read only after the container has accepted the previous one. A record with
+// empty data closes the container's standard input, unless the container has a terminal. The end of
+// the body does not close the input, so another client can attach and continue.
 #pragma once
 
 #include <functional>
@@ -19,14 +20,15 @@ namespace meseta {
 
 class InputFeed : public std::enable_shared_from_this<InputFeed> {
  public:
-  // The container that the first record names. An error is the answer to the client.
+  // A function that returns the container that the first record names, or the error response for
+  // the client.
   using Find = std::function<tl::expected<std::shared_ptr<NamedContainer>, HttpResponse>(
       const api::AgentCall&)>;
 
   InputFeed(std::shared_ptr<HttpExchange> exchange, api::Encoding encoding, Find find)
       : exchange_(std::move(exchange)), encoding_(encoding), find_(std::move(find)) {}
 
-  // Handles the records that have come, and waits for more.
+  // Handles the records that have been received so far, and then waits for more of the body.
   void go_on();
 
  private:
@@ -35,12 +37,14 @@ class InputFeed : public std::enable_shared_from_this<InputFeed> {
   void pass_on(const std::string& record);
   void answer(HttpResponse response);
 
-  std::shared_ptr<HttpExchange> exchange_;  // Null once it is answered.
+  // The client's request. Null after it has been answered.
+  std::shared_ptr<HttpExchange> exchange_;
   api::Encoding encoding_;
   Find find_;
-  std::shared_ptr<NamedContainer> container_;  // Null before the first record.
+  // The container that receives the input. Null until the first record has named it.
+  std::shared_ptr<NamedContainer> container_;
   std::string unread_;
-  bool complete_ = false;  // The body has ended.
+  bool complete_ = false;  // True once the whole request body has been received.
   bool writing_ = false;
 };
 

@@ -7,7 +7,8 @@
 
 namespace meseta {
 
-// Older clients accept the type of the records, and get the same stream.
+// Older clients put the media type of the individual records into the Accept header, instead of
+// application/recordio. They get the same stream with different headers.
 tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request) {
   const std::string accept = request.header_list("Accept");
   const bool framed = accept.find(api::kRecordIoType) != std::string_view::npos;
@@ -37,7 +38,8 @@ void OutputFeed::add(HttpExchange& exchange, const StreamFormat& format,
                          std::to_string(kClientsMax) + " can"));
   }
   HttpResponse head{.headers = format.headers};
-  head.headers.emplace_back("Connection", "close");  // Or the client sends its next call here.
+  // Without this header, the client would send its next call on this connection.
+  head.headers.emplace_back("Connection", "close");
   const std::shared_ptr<HttpStream> stream = exchange.stream(std::move(head));
   if (open_ == 0) return stream->close();
   clients_.push_back({stream, format.encoding});

@@ -1,7 +1,8 @@
-// OutputFeed sends the output of a container to clients, as records of ProcessIO.
+// OutputFeed streams the output of a container to clients as ProcessIO records.
 //
-// It reads the next part when all clients have got the last, so it keeps one part of each stream,
-// and a session waits for its slowest client. It exists as long as it has a client.
+// The feed reads the next chunk of stdout or stderr only after the previous chunk has been sent to
+// all clients. So it buffers at most one chunk of each, and a session container is slowed down to
+// its slowest client. The feed exists as long as it has at least one client.
 #pragma once
 
 #include <array>
@@ -19,7 +20,8 @@ struct StreamFormat {
   api::Encoding encoding = api::Encoding::Json;
   HttpHeaders headers;
 };
-// What the client accepts. An error is the answer to it.
+// Chooses the format of the output stream from the request's Accept and Message-Accept headers.
+// Returns a 406 response if the client accepts no supported format.
 [[nodiscard]] tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request);
 
 class OutputFeed : public std::enable_shared_from_this<OutputFeed> {
@@ -28,7 +30,8 @@ class OutputFeed : public std::enable_shared_from_this<OutputFeed> {
 
   OutputFeed(Reactor& reactor, const std::shared_ptr<NamedContainer>& container);
 
-  // Answers the exchange. `left` is called if the client disconnects before the output has ended.
+  // Adds a client, and answers `exchange` with the output stream. `left` is called if the client
+  // disconnects before the output has ended.
   void add(HttpExchange& exchange, const StreamFormat& format, std::function<void()> left = {});
 
  private:
@@ -43,8 +46,9 @@ class OutputFeed : public std::enable_shared_from_this<OutputFeed> {
   void await_heartbeat();
 
   Reactor& reactor_;
-  std::array<ReadOutput, 2> sources_;  // Of stdout and stderr.
-  std::size_t open_ = 2;               // Sources that have not ended.
+  // The readers of the container's stdout and stderr, in this order.
+  std::array<ReadOutput, 2> sources_;
+  std::size_t open_ = 2;  // The number of `sources_` that have not reached their end.
   std::vector<Client> clients_;
   bool begun_ = false;
 };

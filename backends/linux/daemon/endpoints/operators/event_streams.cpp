@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kEventsPerStep = 64;
 
-// Empty if the client may not see it.
+// Returns the encoded event for `news`, or an empty string if the client may not see the event.
 std::string event_for(const MasterReader& reader, const MasterNews& news, api::Encoding encoding) {
   const StatusUpdate& status = news.status;
   const FrameworkRecord owner{.id = status.framework, .info = news.framework};
@@ -49,13 +49,17 @@ std::string event_for(const MasterReader& reader, const MasterNews& news, api::E
 struct EventStreams::Subscriber {
   Subject client;
   api::Encoding encoding = api::Encoding::Json;
-  Epoch epoch;                      // At the instant of its state, as is
-  std::uint64_t acls = 0;           // the version of the ACLs.
-  std::uint64_t next = UINT64_MAX;  // The number of its next news, from that instant on.
+  Epoch epoch;             // The master's epoch at the time of this subscriber's snapshot.
+  std::uint64_t acls = 0;  // The version of the ACLs at the time of the snapshot.
+  // The sequence number of the next event to send. It is UINT64_MAX until the snapshot is taken.
+  std::uint64_t next = UINT64_MAX;
   UnreadAnswer state;
   std::shared_ptr<HttpStream> stream;
-  bool heartbeat_due = true;       // Some clients process a record only when the next one arrives.
-  std::optional<Time> busy_since;  // Set while something is being written or sent.
+  // Initially true, so that a heartbeat follows the snapshot. Some clients process a record only
+  // when the next record arrives.
+  bool heartbeat_due = true;
+  // The time at which the current write to the client began. Unset if no write is in progress.
+  std::optional<Time> busy_since;
 };
 
 EventStreams::EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
@@ -127,7 +131,10 @@ void EventStreams::send_heartbeats() {
   reactor_.after(sources_.heartbeat_interval, [this] { send_heartbeats(); });
 }
 
-// With other ACLs the client would get events of objects that its state lacks, and miss others.
+// Returns true if the subscriber's stream can go on: the master still leads in the same epoch, the
+// ACLs are unchanged, and the subscriber's next event is still stored. After a change of the ACLs,
+// the client would get events about objects that are missing from its snapshot, and would miss
+// other events.
 bool EventStreams::can_continue(const Subscriber& subscriber) const {
   return master_.leading() && master_.epoch() == subscriber.epoch &&
          master_.authorizer().version() == subscriber.acls && subscriber.next >= news_begin_;

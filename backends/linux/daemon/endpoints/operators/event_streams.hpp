@@ -1,12 +1,12 @@
-// EventStreams are the streams of operators that have called SUBSCRIBE.
+// EventStreams serves the event streams of operators that have called SUBSCRIBE.
 //
-//     news of the master   ... 17 18 19 20 21 22      one list for all subscribers
-//                              ^slow          ^fast   each is at its own place
+//     events of the master   ... 17 18 19 20 21 22      one list for all subscribers
+//                                ^slow          ^fast   each subscriber has its own position
 //
-// A subscriber gets the state, then all news since the instant of that state. They are written
-// between the engine's events, and only when the client has read the previous ones. So a slow
-// client costs no memory of its own. It is disconnected if it falls too far behind or stops
-// reading.
+// A subscriber first gets a snapshot of the state, and then all events (MasterNews) since that
+// snapshot. Events are written between the turns of the engine's event loop, and only after the
+// previous ones have been sent. A slow client therefore needs no buffer of its own. A client is
+// disconnected if it falls too far behind or stops reading.
 #pragma once
 
 #include <cstddef>
@@ -21,13 +21,15 @@ namespace meseta {
 
 class EventStreams {
  public:
-  static constexpr std::size_t kBehindMax = 250'000;  // Events.
+  // The maximum number of events by which a subscriber may fall behind before it is disconnected.
+  static constexpr std::size_t kBehindMax = 250'000;
 
-  // All must outlive it. It must outlive the run of the reactor.
+  // All arguments must outlive this object, and this object must exist as long as the reactor runs.
   EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
                StateAnswers& answers);
 
-  // Without the state SUBSCRIBED has an empty one, and does not wait for other clients.
+  // Handles a SUBSCRIBE call. If `with_state` is false, the SUBSCRIBED event has an empty state,
+  // and is sent without queueing behind other clients that wait for a snapshot.
   void subscribe(StateAnswers::Request request, bool with_state);
   [[nodiscard]] std::size_t subscribers() const { return open_.size(); }
 
@@ -48,10 +50,11 @@ class EventStreams {
   const Master& master_;
   const MasterSources& sources_;
   StateAnswers& answers_;
-  std::vector<std::weak_ptr<Subscriber>> all_;  // With those that wait for their state.
-  std::vector<Shared> open_;                    // Those with a stream.
+  // All subscribers, including those that are still waiting for their snapshot.
+  std::vector<std::weak_ptr<Subscriber>> all_;
+  std::vector<Shared> open_;  // The subscribers whose stream is open.
   std::deque<MasterNews> news_;
-  std::uint64_t news_begin_ = 0;  // The number of the first.
+  std::uint64_t news_begin_ = 0;  // The sequence number of the first event in `news_`.
 };
 
 }  // namespace meseta

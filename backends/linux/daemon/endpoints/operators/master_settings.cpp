@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-// To go on with the flag could bring back permissions that an operator has revoked.
+// Returns the error for a saved setting that cannot be read. The master must not fall back to the
+// flag's value, because that could restore permissions that an operator has revoked.
 tl::unexpected<Refusal> damaged_setting(const std::string& folder, const SavedSetting& setting,
                                         const Refusal& why) {
   if (folder.empty()) {
@@ -46,7 +47,8 @@ Result<void> MasterSettings::set_acls(const std::string& json) {
   });
 }
 
-// A value for another flag is removed.
+// Returns the saved value of the setting, if there is one. A value that was saved while the flag
+// had a different value is stale, and is removed from the registry.
 Result<std::optional<std::string>> MasterSettings::load(const SavedSetting& setting,
                                                         const RegistryEntries& entries) {
   auto value = setting.value_in(entries);
@@ -89,7 +91,8 @@ Result<void> MasterSettings::recover(const std::shared_ptr<RegistryStore>& regis
   if (!whitelist) return damaged_setting(options_.folder, saved_whitelist(), whitelist.error());
   whitelist_ = *std::move(whitelist);
   if (options_.folder.empty()) return {};
-  // The file of an earlier release moves into the database only now, as it has proved to be sound.
+  // Earlier releases saved each setting in a file of its own. Move the values into the registry's
+  // database only at this point, after they have been parsed successfully.
   for (const SavedSetting& setting : {saved_acls(), saved_whitelist()}) {
     const auto value = setting.value_in(entries).value_or(std::nullopt);
     if (value) store(setting.with(*value));
@@ -131,7 +134,8 @@ HttpResponse MasterSettings::get(std::string_view path, const Subject& client) c
 
 void MasterSettings::put(std::string_view path, const std::string& json, const Subject& client,
                          const OperatorSession::Answer& answer) {
-  // get() could not show a name with invalid bytes.
+  // Refuse a body that is not valid UTF-8, because get() could not show a name that contains
+  // invalid bytes.
   for (std::string_view rest = json; !rest.empty();) {
     const std::size_t size = first_character_size(rest);
     if (size == 0) return answer(refused(400, "The body is not encoded in UTF-8; expected UTF-8"));
@@ -145,7 +149,8 @@ void MasterSettings::put(std::string_view path, const std::string& json, const S
     }
     if (auto done = set_acls(json); !done) return answer(refused(400, done.error().message));
     session_.log_change("update_acls", client, {});
-    reactor_.turn();  // Ends the streams of subscribers.
+    // After this turn, EventStreams notices the new ACLs and closes the streams of all subscribers.
+    reactor_.turn();
     return save(saved_acls(), json, answer);
   }
   if (path == "/rate-limits") {

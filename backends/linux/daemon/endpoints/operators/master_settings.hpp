@@ -1,12 +1,14 @@
-// MasterSettings are the flags of a master that operators can replace at run time.
+// MasterSettings serves the settings of a master that come from flags, but that operators can
+// replace at run time.
 //
 //     GET, PUT /acls  /rate-limits  /whitelist
 //
-// Rate limits are a record of the registry, and the other two are entries of it
-// (saved_setting.hpp).
+// The rate limits are stored as a record in the registry. The ACLs and the whitelist are stored as
+// named registry entries (see saved_setting.hpp).
 //
-// A client that can replace the ACLs can do everything. So no ACL grants that, but only a list of
-// principals in the master's options, which no call can change.
+// A client that can replace the ACLs can do everything. So this permission does not come from an
+// ACL. It comes only from a list of principals in the master's options (--acl-admins), which no
+// call can change.
 #pragma once
 
 #include <memory>
@@ -23,29 +25,36 @@ namespace meseta {
 class MasterSettings {
  public:
   struct Options {
-    std::string folder;  // Of the registry. Empty: it is in no folder.
+    // The folder that holds the registry. Empty if the registry is not stored in a local folder.
+    std::string folder;
     std::set<std::string> acl_admins;
-    // Runs a write to the registry, in any thread.
+    // Wraps each write to the registry: it must run the write and return the result. It may be
+    // called from any thread.
     std::function<Result<void>(const std::function<Result<void>()>&)> run_write =
         [](const auto& write) { return write(); };
-    RegistryEntries* memory = nullptr;  // Takes the place of the registry, if that is simulated.
+    // In a simulated cluster, the in-memory entries that replace the registry. Null otherwise.
+    RegistryEntries* memory = nullptr;
     bool has_accounts = false;
   };
 
-  // All references must outlive it. It must outlive the run of the reactor.
+  // All reference arguments must outlive this object, and this object must exist as long as the
+  // reactor runs.
   MasterSettings(Reactor& reactor, Master& master, NodeId node, OperatorSession& session,
                  Options options);
 
-  // Reads what earlier leaders have saved. Call it before the master is told of its election, and
-  // send_whitelist() after that.
+  // Loads the settings that earlier leaders have saved. Call it before the engine's Master learns
+  // that it was elected, and call send_whitelist() after the Master has learned it.
   [[nodiscard]] Result<void> recover(const std::shared_ptr<RegistryStore>& registry,
                                      const RegistryEntries& entries);
   void send_whitelist();
-  [[nodiscard]] std::uint64_t registry_bytes() const;  // 0 unless the master leads.
-  // The file of the flag --whitelist has changed.
+  // Returns the size of the registry, or 0 if this master is not the leader.
+  [[nodiscard]] std::uint64_t registry_bytes() const;
+  // Applies the new `hostnames` after the file named by --whitelist has changed. They replace any
+  // whitelist that an operator has set.
   void configure_whitelist(const std::vector<Text>& hostnames);
 
-  // `path` is one of the three above. The master must be the leader.
+  // get() and put() answer GET and PUT requests. `path` must be /acls, /rate-limits or /whitelist,
+  // and the master must be the leader.
   [[nodiscard]] HttpResponse get(std::string_view path, const Subject& client) const;
   void put(std::string_view path, const std::string& json, const Subject& client,
            const OperatorSession::Answer& answer);
@@ -66,7 +75,9 @@ class MasterSettings {
   NodeId node_;
   OperatorSession& session_;
   Options options_;
-  std::weak_ptr<RegistryStore> registry_;  // A standby must not keep it open.
+  // The registry. The pointer is weak because a master must not keep the registry open after it has
+  // become a standby.
+  std::weak_ptr<RegistryStore> registry_;
   Acls configured_acls_;
   Whitelist configured_whitelist_;
   Whitelist whitelist_;

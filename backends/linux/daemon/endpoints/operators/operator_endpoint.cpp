@@ -17,10 +17,17 @@ namespace meseta {
 struct OperatorRoute {
   std::string_view path;
   std::string_view methods;
-  std::optional<api::PolicyQuery> query;  // What GET answers, if that is a call of the API.
-  std::string_view call;  // The call of the API that the other method makes, if any.
-  std::string_view id;    // If the body is a form: its parameter with the id,
-  std::string_view list;  // and that with the JSON.
+  // The operator API query that a GET request of this path stands for, if there is one.
+  std::optional<api::PolicyQuery> query;
+  // The operator API call that a request with another method than GET stands for. Empty if there is
+  // none.
+  std::string_view call;
+  // The name of the form parameter that holds the agent or framework id. Empty if the body is not a
+  // form.
+  std::string_view id;
+  // The name of the form parameter that holds the JSON list of resources or volumes. Empty if there
+  // is none.
+  std::string_view list;
 };
 
 namespace {
@@ -52,7 +59,8 @@ constexpr auto kOperatorRoutes = std::to_array<OperatorRoute>({
 });
 
 const OperatorRoute* find_operator_route(std::string_view path, const HttpRequest& request) {
-  // Clients of the previous release can kill tasks with the prefix of the first agent.
+  // Paths that begin with `/slave(` belong to agents. The exception is /slave(1)/tasks/kill, which
+  // clients of the previous release may use to kill tasks.
   if (request.path.starts_with("/slave(") && request.path != "/slave(1)/tasks/kill") return nullptr;
   if (path.starts_with(kQuotaOfRole)) path = kQuotaOfRole;
   if (path.ends_with(".json")) path.remove_suffix(5);
@@ -78,7 +86,9 @@ Result<api::MasterChange> kill_in(const HttpRequest& request) {
 Result<api::MasterChange> change_in(const OperatorRoute& route, std::string_view path,
                                     const HttpRequest& request) {
   if (route.path == kQuotaOfRole) {
-    std::string role;  // Unlike in a query, `+` is no space in a path.
+    // percent_decoded() turns `+` into a space, which is right for a query but not for a path. So
+    // escape each `+` first.
+    std::string role;
     for (const char c : path.substr(kQuotaOfRole.size()))
       role += c == '+' ? "%2B" : std::string(1, c);
     if (request.method == "PATCH") return read_quota_patch(percent_decoded(role), request.body);
@@ -96,7 +106,10 @@ Result<api::MasterChange> change_in(const OperatorRoute& route, std::string_view
                                   .source = form.parameter("source")});
 }
 
-// `permissive` does not let one team end the services of another, or destroy their data.
+// Returns an error response if the change would tear down another principal's namespace, kill one
+// of its tasks, or destroy a volume of its services. Such a change needs an ACL that explicitly
+// grants it. `permissive` ACLs are not enough, so that one team cannot end the services of another
+// or destroy their data.
 std::optional<HttpResponse> refusal_by_namespace(const OperatorEndpoint::Parts& parts,
                                                  const api::MasterChange& change,
                                                  const HttpRequest& request) {

@@ -7,7 +7,7 @@
 //     GET /why                                    see why_page.hpp
 //     POST /tasks/kill?framework_id=F&task_id=T   200: the agent will kill the task
 //
-// It finds the call. The other files of this folder answer.
+// This class only routes each request. The other classes in this folder produce the answers.
 #pragma once
 
 #include <cstddef>
@@ -38,7 +38,8 @@ class OperatorEndpoint {
 
   [[nodiscard]] std::size_t subscribers() const { return streams_.subscribers(); }
 
-  // False if the path is not one of this endpoint.
+  // Answers the request and returns true if `path` is an operator endpoint. Returns false without
+  // answering for any other path.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
 

@@ -18,14 +18,17 @@ bool is_change(const api::MasterChange& change) {
   return std::holds_alternative<Message>(change.message);
 }
 
-// The error for an id that the master does not know, or empty. The master's own would not have the
-// text that the client wrote.
+// Returns an error message if the master does not know the agent or framework that `message` names,
+// and an empty string otherwise. The message quotes `id` as the client wrote it, which the master's
+// own error message cannot do.
 template <class Message>
 std::string unknown_subject(const Master& master, Message& message, const std::string& id) {
   if constexpr (requires { message.agent; }) {
     if (master.agents().find(message.agent) != kNoSlot || master.registry().gone(message.agent))
       return {};
-    message.agent = {};  // The registry would take the id of another cluster for one of its own.
+    // Clear the id, because the registry could mistake an agent id from another cluster for one of
+    // its own.
+    message.agent = {};
     return "agent: '" + id + "' is unknown";
   } else if constexpr (std::is_same_v<Message, TeardownFramework>) {
     if (master.frameworks().find(message.framework) == kNoSlot)
@@ -34,14 +37,17 @@ std::string unknown_subject(const Master& master, Message& message, const std::s
   return {};
 }
 
-// SET_QUOTA does not replace a quota, and REMOVE_QUOTA needs one. Their clients know no priorities,
-// so these do not count as a quota, and they stay.
+// Checks the precondition of the older quota calls: SET_QUOTA fails if the role already has a
+// quota, and REMOVE_QUOTA fails if it has none. Clients of these calls do not know about
+// priorities. So priorities alone do not count as a quota, and the role's priorities are copied
+// into `change` to preserve them.
 Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
                                const Subject& client) {
   if (!change.has_quota) return {};
   QuotaConfig& config = std::get<UpdateQuotas>(change.message).configs.front();
   const Text& role = config.role;
-  // The master denies such a call, which reveals nothing.
+  // Skip the check for an unauthorized client, so that it learns nothing about the quota. The
+  // master will deny the call.
   if (!master.authorizer().permits(client, Action::UpdateQuotas, {.value = role})) return {};
   const Quota* const former = master.allocator()->quotas().find(role);
   if (former != nullptr) {
@@ -55,10 +61,12 @@ Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
                            : "' has no quota"));
 }
 
-// Completes a patch. Returns false if the role has no quota before and after it.
+// Completes a quota patch with the settings of the role's current quota. Returns false if the role
+// has no quota, and the patch would not give it one.
 bool complete_quota(const Master& master, api::MasterChange& change, const Subject& client) {
   QuotaConfig& config = std::get<UpdateQuotas>(change.message).configs.front();
-  // The master denies such a call, which reveals nothing.
+  // Leave the patch unchanged for an unauthorized client, so that it learns nothing about the
+  // quota. The master will deny the call.
   if (!master.authorizer().permits(client, Action::UpdateQuotas, {.value = config.role}))
     return true;
   const Quota* const present = master.allocator()->quotas().find(config.role);
@@ -67,7 +75,7 @@ bool complete_quota(const Master& master, api::MasterChange& change, const Subje
   return true;
 }
 
-// Whether `change` needs to know a quota that `other` sets.
+// Returns true if `change` depends on the current quota of a role whose quota `other` sets.
 bool depends_on(const api::MasterChange& change, const api::MasterChange& other) {
   const auto* const update = std::get_if<UpdateQuotas>(&other.message);
   if (!(change.has_quota || change.kept_quota) || update == nullptr) return false;
@@ -90,7 +98,9 @@ Result<void> check_storable(const api::MasterChange& change, std::uint32_t encod
   return {};
 }
 
-// The quota of a role that is no longer listed can be removed.
+// Checks that a change of weights or quotas names only roles that `roles` allows. Removing a quota
+// is exempt, so that the quota of a role can still be removed after the role was taken off the
+// list.
 Result<void> check_listed(const api::MasterChange& change, const ListedRoles& roles) {
   if (const auto* const weights = std::get_if<UpdateWeights>(&change.message)) {
     for (const RoleWeight& one : weights->weights) TRY(roles.check(one.role));
@@ -102,7 +112,8 @@ Result<void> check_listed(const api::MasterChange& change, const ListedRoles& ro
   return {};
 }
 
-// Returns true if the operation itself is invalid, and not only too large for its agent.
+// Returns true if the operation is invalid in itself, as opposed to needing resources that are not
+// free on its agent.
 bool is_invalid_operation(const Master& master, const OperateOnAgent& call) {
   const auto slot = master.agents().find(call.agent);
   if (slot == kNoSlot || master.agents()[slot].state != AgentState::Registered) return false;
@@ -110,7 +121,9 @@ bool is_invalid_operation(const Master& master, const OperateOnAgent& call) {
   return !master::conversion_of(call.operation, {.is_operator = true}, {total, total});
 }
 
-// A reply does not say whether the call was invalid, or only lacked resources.
+// Returns the HTTP status for a change that the master has refused. The master's reply does not say
+// whether the call was invalid (400) or only lacked resources (409), so this function works that
+// out.
 unsigned refusal_status(const Master& master, const api::MasterChange& change,
                         std::string_view error) {
   if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
@@ -125,7 +138,7 @@ unsigned refusal_status(const Master& master, const api::MasterChange& change,
 OperatorSession::OperatorSession(Reactor& reactor, SessionRouter& router, EventLog& log,
                                  const Master& master, NodeId node)
     : reactor_(reactor), router_(router), log_(log), master_(master), node_(node) {
-  // A master that is deposed ignores the calls that were on their way to it.
+  // A master that has lost the leadership ignores the calls that are in flight, so fail them here.
   reactor_.after_turns([this] {
     if (!master_.leading()) give_up();
   });
@@ -175,7 +188,8 @@ void OperatorSession::forward(std::uint64_t call) {
   reactor_.turn();
 }
 
-// An answer can add and remove calls, so no iterator is kept.
+// Sends the waiting quota calls that are not blocked any more. forward() may run an answer callback
+// that adds or removes calls, so the loop looks up its position again after each call.
 void OperatorSession::forward_quota_calls() {
   for (auto next = waiting_.begin(); next != waiting_.end() && master_.leading();) {
     const std::uint64_t call = next->first;

@@ -1,10 +1,13 @@
-// OperatorSession is the session on which the changes of all operators go to the master.
+// OperatorSession is the single session through which the changes of all operators are sent to the
+// master.
 //
-// The master authorizes and checks each change, and replies when it is durable. The reply becomes
-// the status that Mesos has for it. Each change that was made is logged with its principal.
+// The master authorizes and validates each change, and replies when the change is durable. The
+// reply is translated to the HTTP status that Mesos uses in the same case. Each successful change
+// is logged with the principal that made it.
 //
-// SET_QUOTA and REMOVE_QUOTA depend on the stored quota of their role. So they are never on their
-// way to the master together with another change of that quota: the later call waits for the reply.
+// SET_QUOTA, REMOVE_QUOTA and quota patches depend on the stored quota of their role. Such a call
+// is therefore never in flight together with another change to the same quota: the later call waits
+// until the master has replied to the earlier one.
 #pragma once
 
 #include <cstdint>
@@ -27,16 +30,20 @@ class OperatorSession final : public RemoteSession {
  public:
   using Answer = std::function<void(HttpResponse)>;
 
-  // All references must outlive it. It must outlive the run of the reactor.
+  // All reference arguments must outlive this object, and this object must exist as long as the
+  // reactor runs.
   OperatorSession(Reactor& reactor, SessionRouter& router, EventLog& log, const Master& master,
                   NodeId node);
 
-  // The master must be the leader. Calls `answer` once, now or later.
+  // Sends the change to the master, which must be the leader. `answer` is called exactly once with
+  // the HTTP response, either immediately or later.
   void submit(api::MasterChange change, const Subject& client, Answer answer);
-  // Changes that the registry cannot hold are refused.
+  // Sets the version of the registry's storage format. Changes that this version cannot store are
+  // refused.
   void set_registry_encoding(std::uint32_t encoding) { registry_encoding_ = encoding; }
   void set_roles(ListedRoles roles) { roles_ = std::move(roles); }
-  // For a change that is no message of the engine.
+  // Writes the audit line for a change to the log. submit() logs its own changes; call this for a
+  // change that bypasses the session, such as replacing the ACLs.
   void log_change(std::string_view call, const Subject& client, const std::string& id);
 
   void send(const Body& message) override;
@@ -46,7 +53,9 @@ class OperatorSession final : public RemoteSession {
   struct Waiting {
     api::MasterChange change;
     Subject client;
-    std::string unknown;  // The error, if the master does not know the agent or framework.
+    // The error message for the client if the master does not know the agent or framework that the
+    // call names. Empty otherwise.
+    std::string unknown;
     Answer answer;
     bool sent = false;
   };
@@ -65,7 +74,8 @@ class OperatorSession final : public RemoteSession {
   std::uint32_t registry_encoding_ = kEncoding;
   ListedRoles roles_;
   std::uint64_t calls_ = 0;
-  std::map<std::uint64_t, Waiting> waiting_;  // By number of the call.
+  // The calls that have not been answered yet, keyed by their sequence number.
+  std::map<std::uint64_t, Waiting> waiting_;
 };
 
 }  // namespace meseta

@@ -32,7 +32,7 @@ bool PresentTasks::note_newer(const FrameworkRecord& framework, std::size_t most
     if (!master_.task_table().lives(*next)) continue;
     const TaskRecord& task = master_.task_table()[next->slot];
     noted.tasks.push_back(present_task_of(task));
-    // It is removed without an update.
+    // A terminal task can be removed without a further update, so finish() must look at it again.
     if (is_terminal(task.state)) updated_->insert({framework.id, task.name});
   }
   return next != all.end();

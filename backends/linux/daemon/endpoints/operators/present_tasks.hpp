@@ -1,10 +1,12 @@
-// PresentTasks are the tasks that a master has at one instant, copied in steps before that instant.
+// PresentTasks is a snapshot of the master's current tasks. The tasks are copied in small steps so
+// that the master is not blocked, but the result reflects a single instant: the call of finish().
 //
-//     note_some() ... note_some()   finish()   take() ... take()
-//        the engine runs between    the instant
+//     note_some() ... note_some()     finish()       take() ... take()
+//     the engine runs in between      the snapshot
 //
-// Tasks that are launched or updated during the copy are read at its end; MasterHistory names the
-// updated ones. The master must lead in the same epoch until then.
+// finish() reads the tasks that were launched or updated during the copy. MasterHistory records
+// which tasks were updated. The master must remain the leader in the same epoch until finish() has
+// been called.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +24,8 @@ namespace meseta {
 class PresentTasks {
  public:
   struct Task {
-    Ref<TaskInfo> info;  // Null: it had been removed at the instant.
+    // The task's description. Null if the task had been removed by the time of the snapshot.
+    Ref<TaskInfo> info;
     Uuid status_uuid;
     std::uint32_t launch = 0;
     TaskState state = TaskState::Staging;
@@ -33,29 +36,33 @@ class PresentTasks {
     Task task;
   };
 
-  // A history serves one of them at a time.
+  // Starts a snapshot. A MasterHistory can record updates for only one PresentTasks at a time.
   PresentTasks(const Master& master, MasterHistory& master_history);
 
-  // False: it is time for finish().
+  // Copies the next batch of tasks. Returns false when nothing is left to copy, and finish() should
+  // be called.
   bool note_some();
   void finish();
-  // By framework, and in the order of their launch. None after the last.
+  // Removes and returns the next task of the snapshot, ordered by framework and then by launch.
+  // Returns nullopt after the last task.
   [[nodiscard]] std::optional<Taken> take();
 
  private:
-  // Copies at most so many tasks that are newer than those it has. False: there are no more.
+  // Copies up to `most` tasks of the framework that were launched after the tasks already copied.
+  // Returns true if more tasks remain.
   bool note_newer(const FrameworkRecord& framework, std::size_t most);
 
   struct OfFramework {
     std::deque<Task> tasks;
-    std::uint32_t launch = 0;  // The latest that was looked at.
+    // The launch number (generation) of the newest task that has been examined.
+    std::uint32_t launch = 0;
   };
 
   const Master& master_;
   std::vector<FrameworkId> unread_;
   std::map<FrameworkId, OfFramework> noted_;
   std::shared_ptr<std::set<TaskId>> updated_ = std::make_shared<std::set<TaskId>>();
-  Lookup<TaskId, Task> latest_;  // Of `updated_`, at the instant.
+  Lookup<TaskId, Task> latest_;  // The state of each task in `updated_` at the time of finish().
 };
 
 }  // namespace meseta

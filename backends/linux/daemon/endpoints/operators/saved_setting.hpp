@@ -1,8 +1,8 @@
-// SavedSetting is a value that an operator has set at run time in place of that of a flag.
+// SavedSetting is a value that an operator has set at run time to override a flag of the master.
 //
-// Its entry in the registry has a line with what the flag said at that time, then the new value.
-// The value holds only while the flag says the same. So of an edited flag and a call, the later one
-// wins.
+// The registry entry has one line with the flag's value at the time of the change, followed by the
+// new value. The saved value applies only as long as the flag still has that same value. So the
+// most recent change wins, whether it was made by editing the flag or by an API call.
 #pragma once
 
 #include <optional>
@@ -14,12 +14,13 @@ namespace meseta {
 
 struct SavedSetting {
   std::string name;
-  std::string configured;  // The value of the flag, in one line.
+  std::string configured;  // The current value of the flag, as a single line.
 
   [[nodiscard]] EntryChange with(const std::string& value) const {
     return {name, configured + "\n" + value};
   }
-  // None if there is no value for this flag.
+  // Returns the value that is saved in `entries`. Returns nullopt if there is none, or if it was
+  // saved while the flag had a different value. Returns an error if the entry is damaged.
   [[nodiscard]] Result<std::optional<std::string>> value_in(const RegistryEntries& entries) const;
 };
 

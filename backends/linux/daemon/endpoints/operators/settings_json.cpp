@@ -11,7 +11,8 @@ namespace meseta {
 
 namespace {
 
-// The rate with the fewest decimals that gives this interval, by long division.
+// Returns the rate in queries per second, with the fewest decimal places that parse_qps() converts
+// back to `interval`. The digits are computed by long division.
 std::string qps_text(Duration interval) {
   constexpr unsigned kDecimalsMax = 18;
   std::int64_t digits = seconds(1).ns / interval.ns;

@@ -1,4 +1,4 @@
-// The JSON of the settings is what /rate-limits and /whitelist take and answer.
+// These functions read and write the JSON of the endpoints /rate-limits and /whitelist.
 #pragma once
 
 #include <optional>
@@ -10,13 +10,16 @@
 
 namespace meseta {
 
-using Whitelist = std::optional<std::vector<Text>>;  // Absent: all agents are offered.
+// The hostnames of the agents whose resources may be offered. Unset means that all agents are
+// offered.
+using Whitelist = std::optional<std::vector<Text>>;
 
-// An array of hostnames, or null. It is written in one line.
+// The JSON of a whitelist is an array of hostnames, or null for all agents. whitelist_json() writes
+// it as a single line.
 [[nodiscard]] Result<Whitelist> parse_whitelist_json(std::string_view text);
 [[nodiscard]] std::string whitelist_json(const Whitelist& whitelist);
 
-// parse_rate_limits_json() reads it as the same limits.
+// Returns the limits as JSON that parse_rate_limits_json() reads back as exactly the same limits.
 [[nodiscard]] std::string rate_limits_json(const RateLimits& limits);
 
 }  // namespace meseta

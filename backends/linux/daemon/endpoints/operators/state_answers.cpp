@@ -57,7 +57,8 @@ bool StateAnswers::advance(const Request& request) {
   if (!master.leading() || (epoch_ && master.epoch() != *epoch_)) {
     return refuse_it("This master is no longer the leader");
   }
-  // Else a client that gives up and tries again would wait behind its own requests.
+  // Drop a large request whose client has disconnected. Otherwise a client that times out and
+  // retries would wait behind its own abandoned requests.
   if (master.tasks() >= kLongAnswerFrom && request.exchange->disconnected())
     return refuse_it("The client has closed its connection");
   if (!epoch_) {

@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-// The frameworks of the master that the client may see.
+// Calls `visit` for each of the master's frameworks that the client may see.
 template <class Visit>
 void for_each_visible(const Master& master, const View& view, Visit visit) {
   for (const Slot slot : master.frameworks().ordered()) {
@@ -23,7 +23,7 @@ void for_each_recent(const Recent<T>& all, Visit visit) {
   for (std::uint64_t n = all.added() - all.size(); n < all.added(); ++n) visit(*all.nth(n));
 }
 
-// The resources that an operation names.
+// A visitor that returns the resources or volumes that an operation acts on.
 struct OperationSubject {
   template <class Content>
   Resources operator()(const Content& content) const {
@@ -34,7 +34,9 @@ struct OperationSubject {
   }
 };
 
-// The master does not keep the role of the offer. Empty if several roles can have been it.
+// Infers the role of the offer on which the operation was made, because the master does not store
+// that role. Returns an empty text unless exactly one of the framework's roles can use the
+// operation's resources.
 Text allocation_role(const FrameworkRecord& owner, const Operation& operation) {
   const Resources subject = std::visit(OperationSubject(), operation.content);
   std::vector<Text> roles = owner.roles;
@@ -67,7 +69,7 @@ StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client
   if (query == Query::Operations) add_part("get_operations", &StateSnapshot::note_operations);
 }
 
-// One step for each entry, which also frees it.
+// Adds the steps that write the list `field`. Each step writes one entry and then frees it.
 template <class Entry, class Write>
 void StateSnapshot::add_list(const char* field, std::deque<Entry> entries, Write write) {
   steps_.once([this, field] { text_.begin_list(field); });
@@ -103,7 +105,8 @@ void StateSnapshot::note_tasks() {
   };
   for_each_visible(master_, reader_.view(), note);
   for_each_recent(master_history_.completed_frameworks(), [&](const auto& ended) {
-    // The master's history has a framework as soon as its removal begins.
+    // A framework enters the master's history as soon as its removal begins. Skip it while it is
+    // still among the current frameworks, so that its tasks are not listed twice.
     if (master_.frameworks().find(ended.framework.id) == kNoSlot) note(ended.framework);
   });
   const auto write = [this](const Task& task) { write_task(task); };
@@ -134,13 +137,15 @@ void StateSnapshot::write_task(const Task& task) {
   }
   shown.changes = master_history_.changes(task.owner->id, task.info->name);
   auto last = std::ranges::find(shown.changes, task.state, &api::StateChange::state);
-  // The master learns of a state before its update, if an earlier one is not acknowledged.
+  // The master learns a task's latest state before the update for that state, if an earlier update
+  // is still unacknowledged. In that case, use the state of the last update.
   if (last == shown.changes.end() && task.status_uuid.valid()) {
     last = std::ranges::find(shown.changes, task.status_state, &api::StateChange::state);
   }
   std::vector<api::StateChange> reported;
   if (last != shown.changes.end()) {
-    shown.changes = {shown.changes.begin(), last + 1};  // Later ones came after the snapshot.
+    // Leave out the state changes that happened after the snapshot.
+    shown.changes = {shown.changes.begin(), last + 1};
   } else if (is_terminal(task.state)) {
     reported = api::changes_in(task.info->payload);
     shown.changes = reported;
@@ -250,7 +255,8 @@ void StateSnapshot::note_operations() {
   add_list("operations", std::move(all), [this](const auto& one) { write_operation(one); });
 }
 
-// The client must be allowed to see all of its framework and of its resources.
+// Writes the operation only if the client may see all details of its framework, and all resources
+// that it involves.
 void StateSnapshot::write_operation(const OperationRecord& record) {
   const View& view = reader_.view();
   const auto hidden = [&](const Resources& some) { return reader_.visible(some) != some; };

@@ -1,10 +1,10 @@
-// StateSnapshot is the answer to a StateQuery while it is being written.
+// StateSnapshot builds the answer to a StateQuery in small steps.
 //
-// Its constructor notes which objects exist. That takes one reference for each, except for the
-// present tasks, which were copied before. The text is written later, in steps between the engine's
-// events. So the lists are those of one instant, and the events of a subscriber continue exactly
-// there. Only details, such as the offers of a framework and the resources in use on an agent, are
-// those at the time of writing.
+// The constructor records which objects exist, by taking one reference to each. The current tasks
+// are the exception: PresentTasks has copied them beforehand. The text is written later, in steps
+// between the engine's events. The lists therefore reflect a single instant, and a subscriber's
+// events continue from exactly that instant. Only details, such as a framework's offers and the
+// resources in use on an agent, reflect the time at which they are written.
 #pragma once
 
 #include <deque>
@@ -18,7 +18,8 @@ namespace meseta {
 
 class StateSnapshot {
  public:
-  // `tasks` must outlive it, and is null unless the query has_tasks().
+  // `tasks` must outlive this object. It is required if has_tasks(query) is true, and null
+  // otherwise.
   StateSnapshot(const MasterSources& sources, const Subject& client, api::StateQuery query,
                 api::Encoding encoding, PresentTasks* tasks);
   StateSnapshot(const StateSnapshot&) = delete;
@@ -29,16 +30,19 @@ class StateSnapshot {
     return query == Query::State || query == Query::Subscribe || query == Query::Tasks;
   }
 
-  // They may run only while the master leads in the same epoch. After them the text is complete.
+  // Returns the steps that write the answer. They may run only while the master is still the leader
+  // in the same epoch. text() is complete when all steps have run.
   [[nodiscard]] Steps& steps() { return steps_; }
   [[nodiscard]] api::LongMessage& text() { return text_; }
 
  private:
   struct Task {
-    const FrameworkRecord* owner;  // In `owners_`.
+    const FrameworkRecord* owner;  // The task's framework, which points into `owners_`.
     Ref<TaskInfo> info;
     TaskState state;
-    SharedRemovedTask removed;  // Null unless it was removed with its agent.
+    // The history's record of the task if the task was removed together with its agent. Null
+    // otherwise.
+    SharedRemovedTask removed;
     Uuid status_uuid = {};
     TaskState status_state = TaskState::Staging;
   };
@@ -60,7 +64,8 @@ class StateSnapshot {
   PresentTasks* tasks_;
   MasterReader reader_;
   api::LongMessage text_;
-  std::deque<FrameworkRecord> owners_;  // Copies with only id, info and session.
+  // Partial copies of framework records, in which only `id`, `info` and `session` are set.
+  std::deque<FrameworkRecord> owners_;
   Steps steps_;
 };
 

@@ -1,4 +1,5 @@
-// WhyAnswers is the queue of clients of /why whose answers need more than one step.
+// WhyAnswers answers requests for /why. A request that cannot be answered in one step is queued,
+// and computed in steps between the engine's events.
 #pragma once
 
 #include <cstddef>
@@ -13,13 +14,14 @@ namespace meseta {
 
 class WhyAnswers {
  public:
-  static constexpr std::size_t kWaitingMax = 256;  // Clients.
+  static constexpr std::size_t kWaitingMax = 256;  // The maximum number of clients in the queue.
 
-  // Both must outlive it. It must outlive the run of the reactor.
+  // Both arguments must outlive this object, and this object must exist as long as the reactor
+  // runs.
   WhyAnswers(Reactor& reactor, const MasterSources& sources)
       : reactor_(reactor), sources_(sources) {}
 
-  // The master must be the leader.
+  // Answers a request for /why, either immediately or later. The master must be the leader.
   void add(const HttpRequest& request, Subject client, std::shared_ptr<HttpExchange> exchange);
 
  private:
@@ -32,7 +34,8 @@ class WhyAnswers {
   };
 
   void step();
-  [[nodiscard]] bool advance(Question& question);  // True when it is answered.
+  // Does one step of work on the question. Returns true when the question has been answered.
+  [[nodiscard]] bool advance(Question& question);
 
   Reactor& reactor_;
   const MasterSources& sources_;

@@ -28,7 +28,8 @@ constexpr std::size_t kCramMessageBytesMax = 4'096;
 constexpr Duration kCramSweepInterval = milliseconds(250);
 constexpr Duration kCramLastMessageDelay = milliseconds(500);
 
-// None: OpenSSL is set up without MD5.
+// Returns the HMAC-MD5 of the challenge in hexadecimal, or nullopt if OpenSSL is configured without
+// MD5.
 std::optional<std::string> cram_digest(const std::string& secret, std::string_view challenge) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
   unsigned size = 0;
@@ -42,7 +43,9 @@ std::optional<std::string> cram_digest(const std::string& secret, std::string_vi
   return text;
 }
 
-// The principal must not matter here (rule 4). Empty: the credential is just wrong.
+// Returns a hint for the client about why authentication may have failed, or an empty string if a
+// wrong credential is the only possible cause. The hint must not depend on the principal, so that
+// it does not reveal which principals exist.
 std::string cram_hint(const Credentials& credentials, const Security& security) {
   if (!cram_digest("any", "any")) return "the master's OpenSSL has no MD5, which CRAM-MD5 needs";
   const std::string needed = "CRAM-MD5 needs the plain secret in --credentials of the master";
@@ -67,9 +70,11 @@ struct CramAuthenticator::Attempt {
   std::uint32_t peer_ip = 0;
   Time ends_at;
   std::unique_ptr<Messenger::Link> link;
-  std::string challenge;                 // Empty until it is sent.
-  std::string principal;                 // As the client claims it.
-  std::optional<api::v0::Message> last;  // It is decided, and this is sent at its end.
+  std::string challenge;  // The challenge for the client. Empty until it has been sent.
+  std::string principal;  // The principal that the client claims, which may not be verified.
+  // The final message for the client, which is sent at `ends_at`. It is set once the attempt has
+  // failed.
+  std::optional<api::v0::Message> last;
   std::function<void()> waiting;
 };
 
@@ -152,7 +157,8 @@ void CramAuthenticator::challenge(Attempt& attempt, const std::string& mechanism
 }
 
 void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
-  const std::size_t space = response.rfind(' ');  // A principal can have spaces.
+  // Split at the last space, because a principal can contain spaces.
+  const std::size_t space = response.rfind(' ');
   if (space == std::string::npos) return fail(attempt, "expected a principal and a digest");
   attempt.principal = response.substr(0, space);
   const auto secret = security_.any_secret ? std::optional<std::string>("any")
@@ -161,7 +167,8 @@ void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
   if (!digest) return fail(attempt, "OpenSSL has no MD5");
   const bool right = security_.any_secret || same_secret(response.substr(space + 1), *digest);
   if (!secret) return fail(attempt, "the principal is not in --credentials");
-  // Also if it is right: the hash must not serve as a password.
+  // Refuse a hashed secret even if the digest matches, because knowing the hash must not be enough
+  // to authenticate.
   if (is_secret_hash(*secret).value_or(true)) {
     return fail(attempt, "--credentials has a hash of the secret; CRAM-MD5 needs the plain secret");
   }
@@ -183,7 +190,8 @@ void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
   end(attempt);
 }
 
-// Failed has no text. A driver shows only its first error, so one with a text gets a head start.
+// Ends the attempt as failed. The Failed message carries no text, and a driver shows only the first
+// error that it receives. So an error with a hint is sent first, and Failed follows after a delay.
 void CramAuthenticator::fail(Attempt& attempt, const std::string& why) {
   log_failure(attempt, why);
   const std::string hint = cram_hint(*credentials(), security_);
@@ -194,7 +202,8 @@ void CramAuthenticator::fail(Attempt& attempt, const std::string& why) {
   end_soon(attempt, api::v0::authentication(CramStep::Failed));
 }
 
-// After an error libmesos tries again without a pause.
+// Ends the attempt with a protocol error. The error is sent after a delay, because libmesos retries
+// immediately when it receives one.
 void CramAuthenticator::break_off(Attempt& attempt, const std::string& why) {
   log_failure(attempt, why);
   end_soon(attempt, api::v0::authentication(CramStep::Error, why));
@@ -210,7 +219,8 @@ void CramAuthenticator::end(const Attempt& attempt) {
   if (ended.mapped()->waiting) ended.mapped()->waiting();
 }
 
-// One timer serves all, as those of the reactor cannot be cancelled.
+// Ends the attempts whose deadline has passed. One periodic timer serves all attempts, because the
+// reactor's timers cannot be cancelled.
 void CramAuthenticator::sweep() {
   std::vector<Pid> due;
   for (const auto& [client, attempt] : attempts_) {
@@ -218,7 +228,8 @@ void CramAuthenticator::sweep() {
   }
   for (const Pid& client : due) {
     const auto found = attempts_.find(client);
-    if (found == attempts_.end()) continue;  // A registration that waited can end others.
+    // Ending an attempt resumes its waiting registration, which can end other attempts.
+    if (found == attempts_.end()) continue;
     const Attempt& attempt = *found->second;
     const std::string late = "no answer within --authentication-v0-timeout";
     if (!attempt.last) log_failure(attempt, late);
@@ -248,7 +259,8 @@ void CramAuthenticator::log_failure(const Attempt& attempt, const std::string& w
               {"skipped", failure_lines_.take_skipped()}});
 }
 
-// A scheduler with a principal does not wait, or any sender could hold it up.
+// The registration of a scheduler that is already authenticated or connected does not wait.
+// Otherwise any sender could delay it by starting an attempt in its name.
 void CramAuthenticator::after_attempt(const Messenger::Incoming& registration,
                                       const Messenger::Receiver& proceed) {
   Attempt* latest = nullptr;

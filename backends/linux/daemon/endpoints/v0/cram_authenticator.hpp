@@ -1,15 +1,17 @@
-// CramAuthenticator is how a master learns the principal of a v0 scheduler: CRAM-MD5 (RFC 2195).
+// CramAuthenticator authenticates v0 schedulers for the master with CRAM-MD5 (RFC 2195), and
+// remembers their principals.
 //
 //     client  -- Authenticate (the scheduler's pid) -->  master
 //             <-- Mechanisms --     -- Start -->
 //             <-- Step (challenge) --     -- Step (principal, digest) -->
 //             <-- Completed, Failed or Error --
 //
-// The client has a pid of its own, so any sender can name a scheduler. Therefore:
-//   1. Only an attempt that succeeds changes what is known of a scheduler.
-//   2. While a scheduler is connected, it keeps its principal and hears of no attempt.
-//   3. A principal holds only for messages from the computer that has proved it.
-//   4. No answer tells which principals exist.
+// The authenticating client has its own libprocess pid, separate from the scheduler's, so any
+// sender can claim to authenticate any scheduler. These rules make that safe:
+//   1. Only a successful attempt changes what the master knows about a scheduler.
+//   2. A connected scheduler keeps its principal, and is sent no message about any attempt.
+//   3. A principal is valid only for messages from the IP address that has authenticated.
+//   4. No answer reveals which principals exist.
 #pragma once
 
 #include <cstddef>
@@ -30,34 +32,44 @@ namespace meseta {
 
 class CramAuthenticator {
  public:
-  // Attempts that run. Further ones are dropped, and their drivers repeat them.
+  // The maximum number of authentication attempts in progress, in total and from one IP address.
+  // Further attempts are dropped, and their drivers retry them.
   static constexpr std::size_t kAttemptsMax = 512;
   static constexpr std::size_t kAttemptsOfComputerMax = 64;
-  static constexpr std::size_t kWaitingBytesMax = 64U << 10U;  // Of a registration.
-  // Schedulers that have authenticated and are not connected. The oldest one is forgotten.
+  // The maximum size of a registration message that is kept while it waits for an authentication
+  // attempt to end.
+  static constexpr std::size_t kWaitingBytesMax = 64U << 10U;
+  // The maximum number of remembered schedulers that have authenticated but are not connected. At
+  // this limit, the oldest one is forgotten.
   static constexpr std::size_t kUnusedMax = 1'024;
   static constexpr Duration kUnusedLifetime = seconds(300);
 
-  // Whether a framework is registered from this pid.
+  // A function that returns true if a framework is currently registered from the given pid.
   using Connected = std::function<bool(const Pid& scheduler)>;
 
-  // The references must outlive it, and it must outlive the run of the reactor.
+  // All reference arguments must outlive this object, and this object must exist as long as the
+  // reactor runs.
   CramAuthenticator(Reactor& reactor, Messenger& messenger, EventLog& log, const Security& security,
                     Duration timeout, Connected connected);
   ~CramAuthenticator();
   CramAuthenticator(const CramAuthenticator&) = delete;
   CramAuthenticator& operator=(const CramAuthenticator&) = delete;
 
-  // False: the message is not one of authentication.
+  // Handles the message and returns true if it belongs to the authentication protocol. Returns
+  // false for any other message.
   [[nodiscard]] bool handle(const Messenger::Incoming& message);
-  // Calls `proceed` now, or with a copy when the attempt for the sender has ended. Drivers repeat a
-  // registration, so only the latest one waits.
+  // Calls `proceed` with the registration. If the sender's authentication is still in progress, the
+  // call is made later, with a copy of the message, when the attempt has ended. Drivers repeat
+  // their registration, so only the latest one is kept.
   void after_attempt(const Messenger::Incoming& registration, const Messenger::Receiver& proceed);
-  // Of the sender. None: it has not authenticated, or its secret was changed or removed since.
+  // Returns the principal as which the message's sender has authenticated. Returns nullopt if the
+  // sender has not authenticated, or if its secret has since been changed or removed.
   [[nodiscard]] std::optional<std::string> principal(const Messenger::Incoming& message) const;
 
   void forget(const Pid& scheduler);
-  void forget_all();  // Also attempts, and the registrations that wait.
+  // Forgets all authenticated schedulers, all attempts in progress, and the registrations that wait
+  // for them.
+  void forget_all();
 
  private:
   struct Attempt;
@@ -84,11 +96,13 @@ class CramAuthenticator {
   Messenger& messenger_;
   EventLog& log_;
   const Security& security_;
-  const std::shared_ptr<const Credentials> fixed_;  // Those that are in no file.
+  // The credentials that are used if there is no reloadable credentials file.
+  const std::shared_ptr<const Credentials> fixed_;
   const Duration timeout_;
   const Connected connected_;
-  std::map<Pid, std::unique_ptr<Attempt>> attempts_;  // By client.
-  std::map<Pid, Proof> proofs_;                       // By scheduler.
+  // The attempts in progress, keyed by the pid of the authenticating client.
+  std::map<Pid, std::unique_ptr<Attempt>> attempts_;
+  std::map<Pid, Proof> proofs_;  // The successful authentications, keyed by the scheduler's pid.
   LineLimit failure_lines_{100, seconds(1)};
   bool sweeping_ = false;
 };

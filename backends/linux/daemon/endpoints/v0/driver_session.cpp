@@ -65,7 +65,8 @@ void DriverSession::handle(const Messenger::Incoming& message, DriverCall call) 
     if (auto done = serve(call); !done) options_.messenger.drop(message, done.error().message);
     return;
   }
-  // Drivers repeat a registration until they have the answer, some without any pause.
+  // Ignore a repeated registration while the first one is unanswered. Drivers repeat a registration
+  // until they get the answer, some without any pause.
   if (call.kind == DriverCall::Kind::Subscribe && awaited_ && !awaited_->is_update) return;
   held_.push_back({std::string(message.name), std::move(call)});
   held_bytes_ += held_.back().bytes();
@@ -120,13 +121,15 @@ void DriverSession::subscribe_again(const DriverCall& call) {
     return;
   }
   if (!read->is_update) {
-    // The link may be dead without having broken, after a silent end of the driver's machine or in
-    // a firewall that has forgotten it. So a registration gets a new link. A registration that is
-    // repeated within 500 ms keeps the link, so that the answers stay in order.
+    // The link may be dead although no error was reported, for example if the driver's machine has
+    // crashed or a firewall has dropped the connection. So a registration gets a new link. A
+    // registration that is repeated within 500 ms keeps the link, so that the answers stay in
+    // order.
     constexpr Duration kRepetitionsEnd = milliseconds(500);
     const Duration age = options_.gate.options().reactor.clock().now() - linked_at_;
     if (!linked_for_id_ || age > kRepetitionsEnd) open_link(true);
-    // The driver has dropped the offers that came while it was not registered.
+    // The driver has dropped the offers that arrived while it was not registered. Deactivating the
+    // framework makes the master take those offers back.
     deliver(DeactivateFramework{});
     deactivated_ = false;
     form_.again = !call.force;
@@ -137,7 +140,9 @@ void DriverSession::subscribe_again(const DriverCall& call) {
 void DriverSession::write(const Body& message) {
   if (message.is<Subscribed>()) return answered(message);
   refused_ = refused_ || message.is<FrameworkError>();
-  if (message.is<OperationUpdateForward>()) {  // Of an earlier scheduler, which spoke v1.
+  // The v0 protocol has no operation updates, so acknowledge this one here. It belongs to an
+  // earlier scheduler of the framework that used the v1 API.
+  if (message.is<OperationUpdateForward>()) {
     const OperationStatus& status = message.as<OperationUpdateForward>().status;
     if (status.uuid.valid()) deliver(OperationAck{status.agent, status.operation, status.uuid});
     return;
@@ -181,7 +186,9 @@ void DriverSession::serve_next_held() {
 }
 
 void DriverSession::broken() {
-  while (!held_.empty()) serve_next_held();  // Such as the teardown before a process ends.
+  // Serve the held calls first. They may include a teardown that the driver sent just before its
+  // process ended.
+  while (!held_.empty()) serve_next_held();
   finish(End::Broken);
 }
 

@@ -1,7 +1,9 @@
-// DriverSession is the session of one v0 scheduler with the master, and the link to its driver.
+// DriverSession is the session of one v0 scheduler with the master, together with the connection
+// (link) to the scheduler's driver.
 //
-// A driver does not wait for the answer to an update or to a repeated registration. Its later calls
-// are held until the master has answered, so that they take effect in their order.
+// A driver sends further calls without waiting for the answer to a framework update or to a
+// repeated registration. The session holds these calls until the master has answered, so that all
+// calls take effect in the order in which they were sent.
 #pragma once
 
 #include <cstddef>
@@ -22,50 +24,61 @@ class DriverSession final : public SchedulerGate::Session,
                             public std::enable_shared_from_this<DriverSession> {
  public:
   static constexpr std::size_t kHeldBytesMax = 64U << 20U;
-  // Of all sessions. Each may hold kHeldBytesFree anyway, so that others cannot end a modest one.
+  // The limit on the held calls of all sessions together. Above this limit each session may still
+  // hold kHeldBytesFree, so that other frameworks cannot cause a session with few held calls to be
+  // ended.
   static constexpr std::size_t kAllHeldBytesMax = 256U << 20U;
   static constexpr std::size_t kHeldBytesFree = 64U << 10U;
 
   enum class End : std::uint8_t {
-    Broken,   // The link has broken.
-    Refused,  // The driver was sent an error.
-    Closed,   // By the master, without an error.
+    Broken,   // The connection to the driver has broken.
+    Refused,  // The driver was sent a FrameworkError.
+    Closed,   // The master closed the session without an error.
   };
   struct Options {
     SchedulerGate& gate;
     Messenger& messenger;
     std::size_t& all_held_bytes;
-    std::optional<std::string> principal;  // If it has authenticated.
-    bool again = false;                    // The answer is FrameworkReregistered.
-    std::string agent_pid;                 // For all offers.
+    // The scheduler's principal. Unset if the scheduler has not authenticated.
+    std::optional<std::string> principal;
+    // If true, the registration is answered with FrameworkReregistered instead of
+    // FrameworkRegistered.
+    bool again = false;
+    std::string agent_pid;  // The agent pid that all offers to this driver name.
     std::function<void(const DriverSession&)> registered;
-    std::function<void(DriverSession&, End)> ended;  // It may release the session.
+    // Called when the session has ended. The callback may release its reference to the session.
+    std::function<void(DriverSession&, End)> ended;
   };
 
-  // `call` has a Subscribe that the gate has admitted.
+  // Opens the session and subscribes the framework. `call` must contain a Subscribe that admit()
+  // has accepted.
   DriverSession(Options options, const Messenger::Incoming& message, api::SchedulerCall call);
   ~DriverSession() override { options_.all_held_bytes -= held_bytes_; }
   DriverSession(const DriverSession&) = delete;
   DriverSession& operator=(const DriverSession&) = delete;
 
-  // A call of its framework, or another registration.
+  // Handles a message from this session's driver, which is either a call of the framework or a
+  // repeated registration.
   void handle(const Messenger::Incoming& message, api::v0::DriverCall call);
   void send_error(const std::string& text);
   void closed() override { finish(refused_ ? End::Refused : End::Closed); }
 
-  // Reads a registration or an update, and lets the gate check it. A refusal is for the driver.
+  // Parses a registration or a framework update, and runs the gate's checks on it. If the call is
+  // refused, the returned error is the text to send to the driver.
   [[nodiscard]] static Result<api::SchedulerCall> admit(
       const SchedulerGate& gate, const api::v0::DriverCall& call,
       const std::optional<std::string>& principal);
 
-  // Its first registration, without name and body.
+  // Returns the driver's first registration message, with `name` and `body` cleared.
   [[nodiscard]] const Messenger::Incoming& origin() const { return origin_; }
   [[nodiscard]] const std::optional<std::string>& principal() const { return options_.principal; }
-  // Invalid while a new framework waits for its id.
+  // Returns the id of the framework that the driver has registered or is registering. The id is
+  // invalid while a new framework waits for the master to assign one.
   [[nodiscard]] FrameworkId claimed() const { return framework().valid() ? framework() : asked_; }
-  // Whether it has shown, since its first registration, that it has the id.
+  // Returns true if the driver has sent a message with its framework id, which proves that it knows
+  // the id.
   [[nodiscard]] bool heard() const { return heard_; }
-  // Whether it has asked for the end of its framework.
+  // Returns true if the driver has asked to tear down its framework.
   [[nodiscard]] bool leaving() const { return leaving_; }
 
  private:
@@ -87,7 +100,8 @@ class DriverSession final : public SchedulerGate::Session,
   [[nodiscard]] bool parses_killing() const override { return false; }
 
   [[nodiscard]] Result<void> serve(const api::v0::DriverCall& call);
-  // `for_id`: the registration that the link answers names a framework.
+  // Opens a new connection to the driver. `for_id` is true if the registration that will be
+  // answered on this connection contains a framework id.
   void open_link(bool for_id);
   void subscribe(api::SchedulerCall call);
   void subscribe_again(const api::v0::DriverCall& call);
@@ -104,7 +118,9 @@ class DriverSession final : public SchedulerGate::Session,
   api::v0::DriverForm form_;
   FrameworkId asked_;
   std::optional<Awaited> awaited_;
-  std::optional<api::v0::Message> registered_;  // For a repetition that has no id yet.
+  // The FrameworkRegistered message. It is sent again if the driver repeats its registration
+  // without a framework id.
+  std::optional<api::v0::Message> registered_;
   std::deque<Held> held_;
   std::size_t held_bytes_ = 0;
   bool deactivated_ = false;

@@ -29,7 +29,8 @@ void ExecutorLink::receive(const Messenger::Incoming& incoming, api::v0::FromExe
     if (!writer_) return messenger_.drop(incoming, "the executor has not reregistered yet");
     return deliver(std::move(message.call));
   }
-  // The answer to a repeated ReconnectExecutor. Its list can lack tasks that are on their way.
+  // If the executor is not reconnecting, this message answers a repeated ReconnectExecutor. Take
+  // only its updates, because its task list may lack tasks that are in flight.
   if (!std::exchange(reconnecting_, false)) {
     for (ExecutorUpdate& update : call->updates) deliver({.content = std::move(update)});
     return;
@@ -42,7 +43,9 @@ void ExecutorLink::receive(const Messenger::Incoming& incoming, api::v0::FromExe
   subscribe(std::move(*call));
 }
 
-// If the driver still has an earlier task of the same name, the held one has to be dropped.
+// Adds the held tasks to `known`, the tasks that the reregistering executor reports, so that the
+// agent does not drop them. If the driver still has an earlier task with the same name, the held
+// task cannot be sent. It is then discarded and removed from `known`, so that the agent drops it.
 void ExecutorLink::list_held_tasks(std::vector<Text>& known) {
   for (Held& held : std::exchange(held_, {})) {
     if (!held.task.empty()) {

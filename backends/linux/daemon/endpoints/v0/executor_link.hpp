@@ -1,12 +1,14 @@
-// An ExecutorLink is an agent's end of the exchange with one v0 executor.
+// An ExecutorLink is the agent's side of the communication with one v0 executor.
 //
 //     RegisterExecutor --> linked --the link breaks--> reconnecting <-- the agent has restarted
 //                            ^------ReregisterExecutor-------'
 //
-//   1. The session outlives a broken link: an executor's last update can arrive after its exit.
-//   2. No task is sent twice, which would abort the executor. One that was lost with the link is
-//      missing in ReregisterExecutor, so the agent drops it.
-//   3. While it reconnects, tasks and framework messages wait here. The agent repeats all else.
+//   1. The session outlives a broken link, because an executor's last update can arrive after the
+//      executor has exited.
+//   2. No task is sent twice, because that would abort the executor. A task that was lost with the
+//      link is missing from ReregisterExecutor, so the agent drops it.
+//   3. While the executor reconnects, tasks and framework messages are held here. Other messages
+//      need not be held, because the agent repeats them.
 #pragma once
 
 #include <cstddef>
@@ -31,31 +33,36 @@ class ExecutorLink final : public RemoteExecutor {
     FrameworkId framework;
     std::string container;
     Pid pid;
-    Pid agent;  // As the executor knows it.
+    Pid agent;  // The agent's pid, as the executor knows it.
   };
-  // It begins as reconnecting.
+  // A new ExecutorLink starts in the reconnecting state, until the executor registers or
+  // reregisters.
   ExecutorLink(const Host& host, Messenger& messenger, EventLog& log, Identity identity);
 
-  // A message from its pid, with its ids.
+  // Handles a message from the executor. The caller must have checked that the message has this
+  // executor's pid and ids.
   void receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
-  // Sends ReconnectExecutor if that is due.
+  // Sends ReconnectExecutor if the executor is reconnecting, at most once every two seconds.
   void remind();
-  // For when its container has ended: whether messages can still be unread. That ends with its
-  // connection, or a while after the first call.
+  // Returns true if messages from the executor may still be unread. Call it after the executor's
+  // container has ended. It returns false once the executor's connection has closed, and at the
+  // latest one second after the first call.
   [[nodiscard]] bool drain();
-  // Whether its latest message came on the same connection.
+  // Returns true if `incoming` arrived on the same connection as the executor's latest message.
   [[nodiscard]] bool has_connection_of(const Messenger::Incoming& incoming) const;
 
   [[nodiscard]] const Identity& identity() const { return identity_; }
-  // Since when it has been reconnecting because of a broken link.
+  // Returns the time at which the link broke, or nullopt unless the executor is reconnecting
+  // because of a broken link.
   [[nodiscard]] std::optional<Time> broken_at() const { return broken_at_; }
-  // The executor has subscribed in another way.
+  // Returns true if the agent has closed this session because the executor has subscribed in
+  // another way.
   [[nodiscard]] bool replaced() const { return replaced_; }
   void closed() override { replaced_ = true; }
 
  private:
   struct Held {
-    Text task;  // Empty: a framework message.
+    Text task;  // The name of the task that the message launches. Empty for a framework message.
     api::v0::Message message;
   };
 
@@ -69,8 +76,12 @@ class ExecutorLink final : public RemoteExecutor {
   Messenger& messenger_;
   EventLog& log_;
   Identity identity_;
-  std::optional<api::v0::ToExecutor> writer_;  // None: it has had no session in this process.
-  std::shared_ptr<void> incoming_;             // A driver ends if its connection is closed.
+  // Translates the agent's events into v0 messages. Unset until the executor has registered or
+  // reregistered with this agent process.
+  std::optional<api::v0::ToExecutor> writer_;
+  // Keeps the executor's incoming connection open, because a driver terminates if its connection is
+  // closed.
+  std::shared_ptr<void> incoming_;
   std::weak_ptr<HttpExchange> connection_;
   std::optional<Time> drained_at_;
   std::unique_ptr<Messenger::Link> link_;
@@ -79,7 +90,9 @@ class ExecutorLink final : public RemoteExecutor {
   std::optional<Time> broken_at_;
   Time remind_at_;
   std::vector<Held> held_;
-  std::size_t held_bytes_ = 0;  // Above the limit after a message was dropped.
+  // The total size of the held messages. It stays above kHeldBytesMax after a message has been
+  // dropped, so that later messages are dropped too.
+  std::size_t held_bytes_ = 0;
 };
 
 }  // namespace meseta

@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-// One line: the mark of the format, and the pid.
+// The file has one line, with the format version (kExecutorPidMark) followed by the pid.
 constexpr const char* kExecutorPidFile = "/v0_pid";
 constexpr std::string_view kExecutorPidMark = "1 ";
 

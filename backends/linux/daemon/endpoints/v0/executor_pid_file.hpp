@@ -1,7 +1,8 @@
-// The pid file of a v0 executor is how the next agent finds it, as a driver never calls by itself.
+// The pid file of a v0 executor stores the executor's libprocess pid. A restarted agent needs the
+// file to contact the executor, because an executor's driver never reconnects on its own.
 //
-// It is in the TaskFolder, so it goes with the container, and only the agent's user can reach it.
-// It is not synced: no executor survives a crash of the machine.
+// The file is in the TaskFolder, so it is removed with the container, and only the agent's user can
+// access it. The file is not synced to disk, because no executor survives a crash of the machine.
 #pragma once
 
 #include <optional>
@@ -12,7 +13,8 @@
 namespace meseta {
 
 [[nodiscard]] Result<void> store_executor_pid(const TaskFolder& folder, const Pid& pid);
-// None: the executor has not registered by v0.
+// Returns the stored pid, or an error if the file is damaged. Returns nullopt if there is no file,
+// which means that the executor has not registered through the v0 protocol.
 [[nodiscard]] std::optional<Result<Pid>> stored_executor_pid(const TaskFolder& folder);
 
 }  // namespace meseta

@@ -26,7 +26,8 @@ TaskId executor_process(const api::v0::ExecutorIds& ids) {
   return {api::framework_id(ids.framework), process_name(Text(ids.executor))};
 }
 
-// After a restart of the agent, each executor is in the phase Starting again.
+// Returns true if the executor has registered before. The phase alone does not show this, because
+// every executor is in the phase Starting again after the agent has restarted.
 bool has_registered(const CustomExecutor& executor) {
   const auto reported = [](const CustomExecutor::Task& task) { return task.given && !task.silent; };
   return executor.phase != CustomExecutor::Phase::Starting ||
@@ -64,7 +65,8 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
     return enroll(incoming, *std::move(message));
   if (link == links_.end() || ids.framework != sender.framework || ids.executor != sender.executor)
     return turn_away(incoming, "this executor has not registered with this pid");
-  // A container that has ended has no address any more.
+  // Check the sender's address only on a new connection. A container that has ended has no address,
+  // so the check would reject the executor's last messages.
   if (!link->second->has_connection_of(incoming)) {
     if (const auto near = check_origin(incoming, sender); !near)
       return messenger_.drop(incoming, near.error().message);
@@ -99,7 +101,8 @@ void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::From
 
 void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming, const std::string& why) {
   messenger_.drop(incoming, why);
-  // With --v0-networks another machine can claim the pid of an executor, which must not end for it.
+  // With --v0-networks, another machine can send messages under the pid of a real executor. Do not
+  // send ShutdownExecutor in that case, because it would stop the real executor.
   const bool claimed = !incoming.local && incoming.peer_ip != incoming.from.ip;
   if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_stranger());
 }
@@ -121,7 +124,8 @@ Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorI
   if (container.empty() || executor == nullptr)
     return refuse("this agent runs no executor with these ids");
   if (executor->phase == CustomExecutor::Phase::Ending) return refuse("the executor has to end");
-  // The agent may not have handled the first registration yet.
+  // Also look for an existing link, because the agent may not have handled the first registration
+  // yet.
   const bool linked = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
     return one.second->identity().container == container;
   });
@@ -137,7 +141,8 @@ Result<void> ExecutorReceiver::check_origin(const Messenger::Incoming& incoming,
   return refuse("it comes neither from the agent's machine nor from the executor's container");
 }
 
-// An executor that had this pid before has ended, or at least left its port.
+// Creates the link for an executor. An existing link with the same pid is dropped, because its
+// executor has ended or at least released its port.
 ExecutorLink& ExecutorReceiver::add(const CustomExecutor& executor, const Pid& pid,
                                     const Pid& own) {
   std::unique_ptr<ExecutorLink>& link = links_[pid];
@@ -159,7 +164,8 @@ TaskFolder ExecutorReceiver::folder_of(const CustomExecutor& executor) const {
   return {options_.work, executor.framework, process_name(executor.info->name)};
 }
 
-// The agent has an id when it has read its records.
+// Recreates the links to the executors that survived a restart of the agent. It runs once, as soon
+// as the agent has an id, which shows that the agent has read its checkpoint.
 void ExecutorReceiver::recover() {
   if (recovered_ || !agent_.id().valid()) return;
   recovered_ = true;
@@ -177,7 +183,8 @@ void ExecutorReceiver::recover() {
   }
 }
 
-// A driver does not wait for acknowledgements, so its exit can overtake its last updates.
+// A driver does not wait for acknowledgements before it exits, so the agent can notice the exit
+// before it has read the executor's last updates.
 bool ExecutorReceiver::defer(const TaskEnded& ended) {
   const bool unread = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
     const ExecutorLink::Identity& its = one.second->identity();
@@ -197,7 +204,9 @@ void ExecutorReceiver::tend_later() {
   if (!std::exchange(tending_, true)) host_.reactor.after(kTendInterval, [this] { tend(); });
 }
 
-// The end of a container need not break its link: its network can go first.
+// Runs periodically. It retries early registrations, reminds executors to reconnect, and removes
+// the links that are overdue or not needed. Polling is necessary because a container can end
+// without breaking its link, if its network is removed first.
 void ExecutorReceiver::tend() {
   tending_ = false;
   recover();
@@ -224,7 +233,9 @@ bool ExecutorReceiver::is_needed(const ExecutorLink& link) const {
              its.container;
 }
 
-// An executor that has no tasks, or is in its grace period, may stop its driver and clean up.
+// Returns true if the executor has failed to reregister in time after its link broke. An executor
+// that has no tasks, or is in its shutdown grace period, is exempt, because it may stop its driver
+// while it cleans up.
 bool ExecutorReceiver::is_overdue(const ExecutorLink& link) const {
   const Time now = host_.reactor.clock().now();
   if (now - link.broken_at().value_or(now) <= options_.reconnect_timeout) return false;
@@ -233,7 +244,8 @@ bool ExecutorReceiver::is_overdue(const ExecutorLink& link) const {
          executor->phase != CustomExecutor::Phase::Ending;
 }
 
-// The tasks of an executor that cannot be reached could never be killed.
+// Ends the executor's session, and kills the executor if it is still running. Otherwise the tasks
+// of an unreachable executor could never be killed.
 void ExecutorReceiver::give_up(ExecutorLink& link, const std::string& why) {
   link.end_session();
   if (!is_needed(link)) return;

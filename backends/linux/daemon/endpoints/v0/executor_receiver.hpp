@@ -1,12 +1,13 @@
-// ExecutorReceiver is `slave(N)`, the process of one agent that v0 executors write to.
+// ExecutorReceiver receives the messages that v0 executors send to one agent. It is the libprocess
+// process `slave(N)`.
 //
-// Their messages carry no secret. So
+// These messages carry no secret, so the following rules protect them:
 //
-//   1. an executor must write from this computer, or from an address of its own container;
-//   2. after a pid has registered for a container, other pids are refused;
-//   3. an agent that requires the tokens of executors takes none.
+//   1. An executor must send from this machine, or from an address of its own container.
+//   2. After one pid has registered for a container, other pids are refused.
+//   3. An agent that requires executor tokens accepts no v0 executors.
 //
-// A registration that is refused gets ShutdownExecutor.
+// A refused registration is answered with ShutdownExecutor.
 #pragma once
 
 #include <cstddef>
@@ -25,20 +26,22 @@ class ExecutorReceiver {
 
   struct Options {
     Pid pid;
-    std::string work;  // The agent's folder.
+    std::string work;  // The agent's work folder.
     bool tokens_required = false;
-    Duration reconnect_timeout;  // From a broken link to the kill of the executor.
+    // How long an executor has to reregister after its link has broken, before it is killed.
+    Duration reconnect_timeout;
   };
-  // The reactor must not run when this or one of the arguments is gone.
+  // This object and all reference arguments must exist as long as the reactor runs.
   ExecutorReceiver(const RemoteExecutor::Host& host, const Agent& agent, Messenger& messenger,
                    EventLog& log, Options options);
   ExecutorReceiver(const ExecutorReceiver&) = delete;
   ExecutorReceiver& operator=(const ExecutorReceiver&) = delete;
 
  private:
-  // A registration from a container whose address the launcher has yet to learn.
+  // A registration that has to wait, because it comes from a container whose IP address the
+  // launcher does not know yet.
   struct Early {
-    Messenger::Incoming incoming;  // Without the body.
+    Messenger::Incoming incoming;  // The received message, with its body cleared.
     api::v0::FromExecutor message;
   };
 
@@ -52,7 +55,9 @@ class ExecutorReceiver {
   ExecutorLink& add(const CustomExecutor& executor, const Pid& pid, const Pid& own);
   [[nodiscard]] TaskFolder folder_of(const CustomExecutor& executor) const;
 
-  // True: the agent is told later.
+  // Delays the report that an executor's process has ended while messages from that executor may
+  // still be unread. Returns true if `ended` is delayed, in which case this class posts it to the
+  // agent later.
   [[nodiscard]] bool defer(const TaskEnded& ended);
 
   void tend_later();

@@ -45,7 +45,8 @@ void V0Schedulers::end() {
 
 void V0Schedulers::handle(const Incoming& message) {
   Messenger& messenger = options_.messenger;
-  // A driver finds a new leader before that has read its registry, and is slow to try again.
+  // Handle authentication even if this master does not lead yet. A driver can find a new leader
+  // before the leader has read its registry, and a driver is slow to retry.
   if (authenticator_.handle(message)) {
     if (api::v0::authentication_named(message.name) == api::v0::Authentication::Request)
       ++authentications_;
@@ -65,7 +66,8 @@ void V0Schedulers::handle(const Incoming& message) {
     if (message.peer_ip != driver->origin().peer_ip) {
       return messenger.drop(message, "the framework has authenticated from another address");
     }
-    // Its credential was changed or removed. It must not keep its offers.
+    // The scheduler's credential was changed or removed. End its session, so that it does not keep
+    // its offers.
     send_error(message, not_authenticated(message.from));
     driver->end();
     return ended(*driver, DriverSession::End::Refused);
@@ -113,7 +115,8 @@ void V0Schedulers::open_session(const Incoming& message, const api::v0::DriverCa
       failed_over(*known, message.from)) {
     return send_error(message, master::kFailedOver);
   }
-  // Another process has got the pid, and the link has not noticed.
+  // If a session still exists for this pid, another process has taken over the pid before the old
+  // link was seen to break. End the old session.
   if (const auto earlier = drivers_.extract(message.from)) earlier.mapped()->end();
   if (!call.force && call.framework.valid() && has_session(call.framework)) {
     return options_.messenger.drop(message, "another scheduler is registering this framework");
@@ -137,7 +140,7 @@ void V0Schedulers::open_session(const Incoming& message, const api::v0::DriverCa
 
 void V0Schedulers::handle_stranger(const Incoming& message, const api::v0::DriverCall& call) {
   const auto drop = [&](const char* why) { options_.messenger.drop(message, why); };
-  // A driver sends this after each error.
+  // A driver sends Deactivate after each error, so do not answer it with another error.
   if (call.kind == DriverCallKind::Deactivate) return drop("the sender is not registered");
   const FrameworkRecord* const known = options_.gate.find(call.framework);
   if (known == nullptr || !known->info || known->state == FrameworkState::Removing) {
@@ -181,7 +184,8 @@ void V0Schedulers::ended(DriverSession& driver, DriverSession::End how) {
   const auto owner = owners_.find(driver.framework());
   if (owner != owners_.end() && owner->second.session == driver.session()) {
     const FrameworkRecord* const known = options_.gate.find(driver.framework());
-    // Its successor may speak v1.
+    // Forget the pid if another scheduler has taken over. That scheduler may use the v1 API, and
+    // would then not replace this entry.
     if (known != nullptr && failed_over(*known, pid)) owner->second.pid = {};
     if (how == End::Broken) owner->second.broken_at = now();
     owner->second.knows_id = driver.heard();
@@ -220,16 +224,21 @@ bool V0Schedulers::has_session(FrameworkId framework) const {
                      [&](const auto& one) { return one.second->claimed() == framework; });
 }
 
-// A driver keeps the pid of an offer over an election, and would write to the former leader. An
-// empty one costs a warning in the driver's log.
+// Returns the agent pid to put into this driver's offers. It is normally the master's pid, so that
+// messages for executors go through the master. But a driver keeps that pid across an election, and
+// would then write to the former leader. So the pid is empty if the leader can move, which only
+// causes a warning in the driver's log.
 std::string V0Schedulers::agent_pid(const Incoming& registration) const {
-  const bool is_pesos = registration.http_1_0 && !registration.oldest;  // It fails on an empty one.
+  // The driver pesos fails on an empty pid.
+  const bool is_pesos = registration.http_1_0 && !registration.oldest;
   Pid master = registration.to;
-  master.id = "master";  // Each leader at this address has that name too.
+  // Use the generic name `master`, to which every future leader at this address also answers.
+  master.id = "master";
   return options_.leader_moves && !is_pesos ? "" : master.str();
 }
 
-// Else a driver that the master cannot reach would leave a framework behind with each repetition.
+// Reusing the framework matters when the master cannot reach the driver. Each repeated registration
+// would otherwise leave another framework behind.
 FrameworkId V0Schedulers::unanswered(const Pid& pid, const FrameworkInfo& info) const {
   for (const auto& [id, owner] : owners_) {
     if (owner.knows_id || owner.pid != pid) continue;
