@@ -1,7 +1,9 @@
-// AgentProbes is how a standby knows which agents it reaches: each one asks it for the leader.
+// AgentProbes counts the agents that can reach a standby master. The standby knows of such an agent
+// because the agent probes it to ask for the leader.
 //
-// Agents make the connections, so no other direction matters. They ask each second while no leader
-// answers them. One that asks only for a moment has found its leader, and does not count.
+// Agents always open the connections, so only this direction matters. An agent probes each second
+// while no leader answers it. An agent that probes only briefly has found its leader, and is not
+// counted.
 #pragma once
 
 #include <algorithm>
@@ -24,7 +26,8 @@ class AgentProbes {
     agent_probes_.try_emplace(std::hash<std::string>()(process), Probes{.first = now})
         .first->second.latest = now;
   }
-  // Forgets the others.
+  // Returns the number of agents that have probed at or after `since`, and have been probing for at
+  // least 500 ms. Forgets the agents whose latest probe was before `since`.
   [[nodiscard]] std::uint32_t count_since(Time since) {
     std::erase_if(agent_probes_, [&](const auto& agent) { return agent.second.latest < since; });
     return static_cast<std::uint32_t>(
@@ -39,8 +42,9 @@ class AgentProbes {
     Time latest;
   };
 
-  std::map<std::size_t, Probes>
-      agent_probes_;  // By a hash, as the caller chooses the length of the name.
+  // The probes of each agent. The key is a hash of the agent's process name, because the sender can
+  // make the name arbitrarily long.
+  std::map<std::size_t, Probes> agent_probes_;
 };
 
 }  // namespace meseta

@@ -1,7 +1,8 @@
-// CandidateReport is what a master, or a scheduler of services, tells the others in its election.
+// CandidateReport is the status that a candidate in an election (a master, or a scheduler of
+// services) publishes to the other candidates.
 //
-// It is stored as a line of JSON, so later versions can add fields. It must stay the same while
-// nothing happens, as etcd keeps each version.
+// It is stored as one line of JSON, so that later versions can add fields. It must not change while
+// nothing happens, because etcd keeps every version of a value.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +17,18 @@ struct CandidateReport {
   bool leads = false;
   bool can_write = true;
   bool certificate_ended = false;
-  // The agents that ask a standby master for the leader; the leaders that answer a scheduler.
+  // For a standby master, the number of agents that are asking it for the leader. For a scheduler
+  // of services, 1 if it can reach the leading master, and 0 otherwise.
   std::uint32_t reached = 0;
-  std::string obstacle;   // Why it does not lead, although it is or was its turn.
-  std::uint32_t key = 0;  // SecretsKey::id(). 0 if it has no key, or its release does not tell.
-  bool current = true;    // Not stored. False: the reader cannot tell whether the rest still holds.
+  // Why the candidate does not lead, although it is or was next in line. Empty if nothing prevents
+  // it.
+  std::string obstacle;
+  // The SecretsKey::id() of the candidate's key for secrets. It is 0 if the candidate has no key,
+  // or runs a release that does not report the key.
+  std::uint32_t key = 0;
+  // False if the reader cannot tell whether the report is still up to date. The reader sets this
+  // field, and it is not stored.
+  bool current = true;
 
   bool operator==(const CandidateReport&) const = default;
 };

@@ -2,10 +2,10 @@
 //
 //     run --> leader_is --> prepare --> elected --> deposed --> leader_is --> ...
 //
-// These calls become the engine's events of leadership. Epochs come from the registry, not from
-// here.
+// These calls are turned into the engine's leadership events. Epochs come from the registry, not
+// from the election.
 //
-// A leader that hangs is replaced if it has a lease, which it must renew.
+// A leader that holds a lease must keep renewing it, and is replaced if it hangs.
 #pragma once
 
 #include <cstdint>
@@ -23,30 +23,35 @@ class Election {
  public:
   enum class Tenure : std::uint8_t { Lease, UntilItEnds };
 
-  // What a master needs to claim the registry.
+  // The information that an elected master needs to claim the registry.
   struct Mandate {
-    // In a folder: the number of leaders so far that were replaced while they hung. Each may still
-    // have files open.
+    // With an election in a folder: the number of earlier leaders that were replaced because they
+    // hung. Each of them may still have files open.
     std::uint32_t replaced = 0;
-    std::string election_entry;  // In ZooKeeper and etcd.
-    std::weak_ptr<const void>
-        lock;  // In a folder. While it exists, no other master opens the same files.
+    // With an election in ZooKeeper or etcd: the token of this master's election entry.
+    std::string election_entry;
+    // With an election in a folder: the leader lock. While the lock is held, no other master opens
+    // the same files.
+    std::weak_ptr<const void> lock;
   };
 
   struct Callbacks {
-    // This master is the leader from now on. After an error another one can be elected. The result
-    // says how long this master leads.
+    // Called when this master becomes the leader. Returns whether the master leads under a lease or
+    // until its process ends. If it returns an error, another master can be elected.
     std::function<Result<Tenure>()> elected;
-    // This master is no longer the leader. After this call it must not write.
+    // Called when this master stops being the leader. After this call, the master must not write to
+    // the registry.
     std::function<void()> deposed;
-    // Another master, at HOST:PORT, is the leader; empty: the leader is unknown.
+    // Called with the HOST:PORT of another master that is the leader, or with an empty string when
+    // the leader is unknown.
     std::function<void(const std::string& address)> leader_is;
-    // It is this master's turn. Returns work that can take long, such as to load the registry, for
-    // any thread. Then `elected` or `deposed` follows.
+    // Called when this master is about to become the leader. Returns a function that does slow
+    // work, such as loading the registry, and that may run on any thread. After that work, either
+    // `elected` or `deposed` is called.
     std::function<std::function<void()>(const Mandate&)> prepare = [](const Mandate&) {
       return [] {};
     };
-    // Whether it lets another master go first, although it is its turn.
+    // Returns true if this master, although it is next in line, should let another master lead.
     std::function<bool()> defers = [] { return false; };
   };
 
@@ -55,20 +60,22 @@ class Election {
   Election& operator=(const Election&) = delete;
   virtual ~Election() = default;
 
-  // Takes part from now on. `address` is where clients find this master when it is the leader. An
-  // error if it was elected at once, and `elected` has failed.
+  // Enters the election. `address` is where clients find this master when it is the leader. Returns
+  // an error if the master cannot take part, or if it is elected at once and `elected` fails.
   [[nodiscard]] virtual Result<void> run(std::string address, Callbacks callbacks) = 0;
-  // Gives up the leadership. The master takes part again after a while.
+  // Gives up the leadership. The master enters the election again after a pause.
   virtual void resign() = 0;
-  // False if this master may have been replaced, as its lease has ended. The leader asks after each
-  // write to the registry, before it tells anyone of that.
+  // Returns false if this master's lease has expired, so that another master may have replaced it.
+  // The leader checks this after each write to the registry, before it reports the write to anyone.
   [[nodiscard]] virtual bool holds() const = 0;
-  // False while this master cannot use ZooKeeper or etcd.
+  // Returns false while this master cannot reach or use ZooKeeper or etcd.
   [[nodiscard]] virtual bool reaches_store() const { return true; }
-  // Why this master neither leads nor knows a leader, if that is so. Empty: no reason is known.
+  // Returns the reason why this master neither leads nor knows a leader, or an empty string if no
+  // reason is known.
   [[nodiscard]] virtual std::string obstacle() const = 0;
 
-  // The others see it within a second. It can be called before run().
+  // Publishes this master's report, which the other candidates see within a second. It may be
+  // called before run().
   virtual void report(const CandidateReport& own) = 0;
   [[nodiscard]] virtual std::vector<CandidateReport> others() const = 0;
 };

@@ -15,7 +15,9 @@ namespace {
 constexpr std::int64_t kRoundsInTimeout = 10;
 constexpr Duration kRoundIntervalMax = seconds(1);
 constexpr Duration kPauseAfterError = milliseconds(100);
-constexpr Duration kPauseWithoutEntry = seconds(1);  // So that no master is elected in a busy loop.
+// How long a master waits before it creates a new entry after giving one up. The pause keeps a
+// master from being elected and resigning in a busy loop.
+constexpr Duration kPauseWithoutEntry = seconds(1);
 
 constexpr const char* kMastersOfMesos =
     "masters of Mesos use this path, and have a registry of their own; stop them, or use another "
@@ -94,7 +96,8 @@ void ElectionKeeper::keep(Sight sight, const std::function<void()>& has_seen) {
       desk_->untaken_since = lease_clock();
       has_seen();
     }
-    // A new session is a hint too, so after an error hints would cause a busy loop.
+    // After a failed round, ignore the store's change notifications and wait for the whole pause. A
+    // new session also causes a notification, so reacting to them would cause a busy loop.
     desk_->bell.wait_for(lock, std::chrono::nanoseconds(pause.ns), [&] {
       return desk_->stopping || (desk_->rung && sight.election_entries);
     });
@@ -123,7 +126,9 @@ ElectionKeeper::Sight ElectionKeeper::round() {
   return sight;
 }
 
-// A renewal counts only with the read after it: a server of etcd that is cut off can still renew.
+// Renews this master's entry, or creates one, and reads all entries into `sight`. The renewal
+// counts only if the read after it succeeds, because an etcd server that is cut off from its
+// cluster can still renew a lease.
 Result<void> ElectionKeeper::look(Sight& sight, const std::string& report) {
   const auto head = store_->head();
   TRY(head);
@@ -144,7 +149,8 @@ Result<void> ElectionKeeper::look(Sight& sight, const std::string& report) {
   TRY(election_entries);
   if (!has_entry(*election_entries, token_)) leave_election();
   confirmed_at_ = begun;
-  // To leave now would make one of them the leader.
+  // An entry without a token belongs to a Mesos master. Report that but stay in the election,
+  // because leaving could make the Mesos master the leader.
   if (has_entry(*election_entries, "")) sight.trouble = kMastersOfMesos;
   sight.election_entries = *std::move(election_entries);
   return {};

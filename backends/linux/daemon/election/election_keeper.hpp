@@ -1,9 +1,10 @@
-// ElectionKeeper is the thread that keeps a master's entry in ZooKeeper or etcd, and reads all
-// entries.
+// ElectionKeeper runs the thread that keeps a master's election entry alive in ZooKeeper or etcd,
+// and that reads the entries of all masters.
 //
-// It does a round ten times in each session timeout, and whenever the store hints at a change. If
-// the master does not fetch the result for a session timeout, it hangs. The keeper then gives up
-// the entry, as ZooKeeper's client would keep the session alive.
+// The thread runs a round at least ten times per session timeout, and whenever the store signals a
+// possible change. If the master does not take the result for about one session timeout, the master
+// is considered to hang. The keeper then removes the entry, because ZooKeeper's client library
+// would otherwise keep the session alive.
 #pragma once
 
 #include <condition_variable>
@@ -22,14 +23,19 @@ namespace meseta {
 class ElectionKeeper {
  public:
   struct Sight {
-    std::string token;  // Of this master's entry. Empty: it has none.
-    Time valid_until;   // By lease_clock(). The entry does not end before.
-    std::optional<std::vector<Coordinator::ElectionEntry>>
-        election_entries;  // None: they were not read.
+    // The token of this master's election entry. Empty if the master has no entry.
+    std::string token;
+    // The entry does not expire before this time, which is measured by lease_clock().
+    Time valid_until;
+    // The entries of all candidates, or nullopt if this round could not read them.
+    std::optional<std::vector<Coordinator::ElectionEntry>> election_entries;
     std::string trouble;
-    bool barred = false;  // The trouble is not an error of the store, but what the store holds.
+    // True if `trouble` is not a failure of the store, but means that the store's contents forbid
+    // this master to take part in the election.
+    bool barred = false;
   };
-  // Why the master must not take part, given the head of the registry. Called in each round.
+  // A function that checks the head of the registry in each round. It returns an error if the
+  // master must not take part in the election.
   using Objection = std::function<Result<void>(const Coordinator::Head&)>;
 
   [[nodiscard]] static Result<std::unique_ptr<ElectionKeeper>> of(const StoreAccess& access);
@@ -37,20 +43,23 @@ class ElectionKeeper {
   ElectionKeeper(const ElectionKeeper&) = delete;
   ElectionKeeper& operator=(const ElectionKeeper&) = delete;
 
-  // Does the first round at once. An error if the master is barred; a store that is down is none.
-  // `has_seen` is called when there is something to take().
+  // Runs the first round at once and starts the thread. Returns an error if the store's contents
+  // forbid the master to take part. An unavailable store is not an error. The thread calls
+  // `has_seen` when take() has a new result.
   [[nodiscard]] Result<void> start(std::string info, Objection objection,
                                    std::function<void()> has_seen);
   [[nodiscard]] std::optional<Sight> take();
   void set_report(std::string report);
-  // Leaves this entry, and takes the last one after a pause.
+  // Removes the election entry with this token. After a pause, the keeper creates a new entry at
+  // the end of the queue of candidates.
   void give_up(const std::string& token);
-  void stop();  // Leaves the entry.
+  void stop();  // Stops the thread and removes this master's election entry.
 
   [[nodiscard]] const std::shared_ptr<Coordinator>& store() const { return store_; }
 
  private:
-  // What the threads share. The store's own thread can outlive the keeper.
+  // The state that is shared between threads. It is held by a shared_ptr because the store's own
+  // thread can outlive the keeper.
   struct Desk {
     std::mutex mutex;
     std::condition_variable bell;
@@ -76,9 +85,9 @@ class ElectionKeeper {
   std::shared_ptr<Coordinator> store_;
   std::string info_;
   Objection objection_;
-  Duration timeout_;  // As the store has granted it.
+  Duration timeout_;  // The session timeout, as granted by the store.
   std::string token_;
-  Time confirmed_at_;  // When the latest round without an error began to renew the entry.
+  Time confirmed_at_;  // The time at which the latest successful round began to renew the entry.
   Time pause_ends_at_;
   std::thread thread_;
 };

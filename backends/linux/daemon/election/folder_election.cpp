@@ -18,18 +18,22 @@ namespace {
 
 constexpr Duration kStandbyInterval = milliseconds(200);
 constexpr Duration kLeaderInterval = seconds(1);
-constexpr Duration kResignedPause = seconds(1);    // So that another master can take over.
-constexpr std::int64_t kRenewals = 5;              // Within the timeout.
-constexpr Duration kPreparationMin = seconds(30);  // Is allowed however short the timeout is.
+// How long a master stays out of the election after resigning, so that another can take over.
+constexpr Duration kResignedPause = seconds(1);
+constexpr std::int64_t kRenewals = 5;  // The minimum number of renewals within one lease timeout.
+// A master gets at least this long to prepare to lead, however short the lease timeout is.
+constexpr Duration kPreparationMin = seconds(30);
 
-// Other text than an address may be half written, or come from another program.
+// Returns the address in the file `leader`, or an empty string if the file holds anything else.
+// Such text may be half written, or come from another program.
 std::string read_leader(const std::string& folder) {
   std::array<char, 512> line{};
   std::ifstream(folder + "/leader").getline(line.data(), line.size());
   return is_address(line.data()) ? line.data() : "";
 }
 
-// A full disk has no room for a new file, but for another first line of the old one.
+// Writes `address` to the file `leader`. If the file cannot be replaced, overwrites its first line
+// in place, which also works on a full disk.
 Result<void> write_leader(const std::string& folder, const std::string& address) {
   const std::string path = folder + "/leader";
   const std::string line = address + "\n";
@@ -49,8 +53,10 @@ struct FolderElection::Renewal {
   std::string leader;
 };
 
-// The order matters: a leader writes its lease, and then looks for a later lock. This master makes
-// the later lock, and then reads the lease of the earlier one. So one of them sees the other.
+// Reads the leases and the leader's address, and tries to take the lock file `number`. The order of
+// the steps matters. A leader first writes its lease and then looks for a later lock file, while
+// this master first creates the later lock file and then reads the lease in the earlier file. So at
+// least one of the two masters notices the other.
 Result<FolderElection::Sight> FolderElection::look(const std::string& folder, std::uint32_t number,
                                                    bool patient) {
   const std::string path = leader_lock_path(folder, number);
@@ -114,7 +120,8 @@ void FolderElection::resign() {
   release();
 }
 
-// Another master can lead from now on. Without standby there is none, and this one leads again.
+// Releases the lock, so that another master can lead. Without `standby` there is no other master,
+// so this master keeps the lock and leads again after a pause.
 void FolderElection::release() {
   if (preparation_ == Preparation::Done) {
     preparation_ = Preparation::None;
@@ -125,29 +132,32 @@ void FolderElection::release() {
   check_after(kResignedPause);
 }
 
-// Replaces a check that is already planned.
+// Schedules check() to run after `span`, and cancels any check that is already scheduled.
 void FolderElection::check_after(Duration span) {
   reactor_.after(span, [this, check = ++checks_] {
     if (check == checks_) this->check();
   });
 }
 
-// In the background, since a remote file system can be slow.
+// Takes the next step of the election. Files are accessed in the background, because a remote file
+// system can be slow.
 void FolderElection::check() {
   if (!lock_) return look_again(std::nullopt);
   if (preparation_ == Preparation::Done) return try_to_lead();
   if (!leads_ && preparation_ == Preparation::None && lease_clock() >= leads_from_)
     return prepare();
-  // Without renewals another master replaces this one.
+  // If the preparation hangs, stop renewing the lease, so that another master replaces this one.
   if (preparation_ == Preparation::Running && lease_clock() > prepared_by_) return;
   renew();
 }
 
-// The lease is renewed meanwhile, and only one thread at a time may write it.
+// Writes this master's address and loads the registry in the background. That work does not write
+// the lease, because the lease is renewed meanwhile and only one thread at a time may write it.
 void FolderElection::prepare() {
   preparation_ = Preparation::Running;
   prepared_by_ = lease_clock() + std::max(options_.timeout, kPreparationMin);
-  if (lease_) lease_->leads = true;  // The earlier lease has ended, so no successor waits for it.
+  // The previous leader's lease has expired, so a successor of this master need not wait for it.
+  if (lease_) lease_->leads = true;
   const auto announced = std::make_shared<Result<void>>();
   auto work = [announced, folder = folder_, address = address_,
                load = callbacks_.prepare({.replaced = number_, .lock = lock_})] {
@@ -193,8 +203,9 @@ void FolderElection::seen(Sight sight) {
   look_again(sight.number + 1);
 }
 
-// Compares with what was seen before. Only what was read after a change counts, as this process may
-// have hung itself.
+// Returns true if the leader's lease has not changed for longer than its timeout allows. The time
+// is measured from the end of the read that saw the last change to the start of this read, because
+// this process may itself have hung during a read.
 bool FolderElection::hangs(const Sight& sight) {
   if (sight.lease != lease_ || sight.number != number_) {
     lease_ = sight.lease;
@@ -235,7 +246,7 @@ void FolderElection::renew() {
 }
 
 void FolderElection::renewed(const Renewal& renewal) {
-  // A remote file system can lose locks.
+  // Also check the file `leader`, because a remote file system can lose a lock without notice.
   const bool other_leads = leads_ && !renewal.leader.empty() && renewal.leader != address_;
   if (renewal.replaced || other_leads || !holds()) return leads_ ? resign() : release();
   if (ends_at_ && renewal.written) ends_at_ = renewal.begun + options_.timeout;
@@ -244,7 +255,8 @@ void FolderElection::renewed(const Renewal& renewal) {
 }
 
 void FolderElection::set_leader(const std::string& leader) {
-  // With its own address here, the new holder of the lock has not written its address yet.
+  // If the file still has this master's own address, the new holder of the lock has not written its
+  // address yet, so the leader is unknown.
   const std::string other = leader == address_ ? "" : leader;
   if (other == leader_) return;
   leader_ = other;
@@ -267,7 +279,8 @@ Result<void> FolderElection::lead() {
   return {};
 }
 
-// An error if another master has replaced this one before it could begin.
+// Writes this master's lease to the lock file, or clears the file if no lease is used. Returns an
+// error if the write fails, or if another master has already replaced this master.
 Result<void> FolderElection::begin_lease(Tenure tenure) {
   const bool leased = options_.standby && tenure == Tenure::Lease;
   const Time now = lease_clock();

@@ -5,7 +5,8 @@
 //     candidates/    see folder_roster.hpp
 //
 // The folder can be local, or on a shared file system that supports locks. Standby masters poll the
-// lock: waiting for a remote lock in the kernel can take half a minute longer than it is held.
+// lock, because a blocking wait for a remote lock can return up to half a minute after the lock was
+// released.
 #pragma once
 
 #include <cstdint>
@@ -25,12 +26,16 @@ namespace meseta {
 class FolderElection final : public Election {
  public:
   struct Options {
-    bool standby = false;            // Waits while another master leads.
-    Duration timeout = seconds(10);  // Of the lease, with `standby`.
+    // If true, the master waits while another master leads. If false, it fails to start in that
+    // case.
+    bool standby = false;
+    // The duration of the leader's lease. It is used only if `standby` is true.
+    Duration timeout = seconds(10);
   };
 
-  // An error if another process holds the lock and `standby` is false, or if the lock file cannot
-  // be opened. The object must exist as long as the reactor runs.
+  // Creates the election for `folder`. Returns an error if another process holds the lock and
+  // `standby` is false, or if the lock file cannot be opened. The object must exist for as long as
+  // the reactor runs.
   [[nodiscard]] static Result<std::unique_ptr<FolderElection>> enter(Reactor& reactor,
                                                                      EventLog& log,
                                                                      std::string folder,
@@ -44,15 +49,16 @@ class FolderElection final : public Election {
   [[nodiscard]] std::vector<CandidateReport> others() const override { return roster_.others(); }
 
  private:
-  // What a standby master has found in the folder.
+  // The state of the folder, as a standby master has read it.
   struct Sight {
-    Time from;  // Between these two instants.
+    Time from;  // The folder was read between the times `from` and `to`.
     Time to;
-    std::uint32_t number = 0;  // Of the latest lock.
-    FileLock lock;             // Null if another process holds it.
+    std::uint32_t number = 0;  // The number of the lock file that was read.
+    FileLock lock;  // The lock, if this master has acquired it. Null if another process holds it.
     std::optional<Lease> lease;
-    std::optional<Lease> earlier;  // Of the lock before.
-    std::string leader;            // Empty unless the holder of the lock can lead already.
+    std::optional<Lease> earlier;  // The lease in the previous lock file, if there is one.
+    // The leader's address. Empty unless another master holds the lock and may already lead.
+    std::string leader;
     std::string trouble;
   };
   struct Renewal;
@@ -65,7 +71,9 @@ class FolderElection final : public Election {
                                           bool patient);
   void check_after(Duration span);
   void check();
-  void look_again(std::optional<std::uint32_t> number);  // At the latest lock, or at this one.
+  // Reads the folder in the background, and tries to take the lock file with this `number`, or the
+  // latest lock file if `number` is nullopt.
+  void look_again(std::optional<std::uint32_t> number);
   void seen(Sight sight);
   [[nodiscard]] bool hangs(const Sight& sight);
   void take(Sight sight);
@@ -86,22 +94,28 @@ class FolderElection final : public Election {
   std::string address_;
   Callbacks callbacks_;
 
-  FileLock lock_;             // Null while another master leads.
-  std::uint32_t number_ = 0;  // Of the lock.
+  FileLock lock_;             // The leader lock. Null while this master does not hold it.
+  std::uint32_t number_ = 0;  // The number of the lock file that this master holds or watches.
   std::optional<Lease> lease_;
-  Time leads_from_;              // An earlier leader may have a lease until then.
-  std::optional<Time> ends_at_;  // When the lease of this master ends.
+  // This master must not lead before this time, because an earlier leader may still have a lease.
+  Time leads_from_;
+  // The time at which this master's lease expires. Nullopt without a lease.
+  std::optional<Time> ends_at_;
   bool leads_ = false;
   Preparation preparation_ = Preparation::None;
-  Time prepared_by_;        // Later the preparation counts as hanging.
-  Result<void> announced_;  // Whether its address was written.
+  // The deadline of the preparation to lead. A preparation that takes longer is considered to hang.
+  Time prepared_by_;
+  Result<void> announced_;  // The result of writing this master's address to the file `leader`.
   bool renewing_ = false;
 
-  std::string leader_;        // Another master; empty: unknown.
-  Time changed_at_;           // When its lease was last seen to change.
-  std::string first_seen_;    // The leader, before run().
-  std::string trouble_;       // With the folder.
-  std::string latest_error_;  // Why this master could not lead.
+  // The address of the leader if that is another master, or empty if it is not known.
+  std::string leader_;
+  // The time at which the lease in the watched lock file was last seen to change.
+  Time changed_at_;
+  std::string first_seen_;  // The leader's address as it was read before run() was called.
+  std::string trouble_;     // The latest error in reading the folder, or empty.
+  // The reason why this master's latest attempt to lead failed, or empty.
+  std::string latest_error_;
   std::uint64_t checks_ = 0;
 };
 

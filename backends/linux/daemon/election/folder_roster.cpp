@@ -33,7 +33,8 @@ std::string roster_line(const std::string& path) {
 
 }  // namespace
 
-// One thread at a time uses it, in the background.
+// The state for reading and writing the candidates' files. It is used in the background, by one
+// thread at a time.
 struct FolderRoster::Files {
   void write_own(const std::string& report);
   void read_others();
@@ -42,10 +43,12 @@ struct FolderRoster::Files {
   std::string path;
   FileLock lock;
   std::string written;
-  std::map<std::string, Entry> others;  // By path.
+  std::map<std::string, Entry> others;  // The reports of the other candidates, keyed by file path.
 };
 
-// In place, for which a full disk has room. A remote file system sends it when the file is closed.
+// Writes this candidate's report. The file is overwritten in place, which also works on a full
+// disk. It is reopened for each write, because a remote file system sends data when a file is
+// closed.
 void FolderRoster::Files::write_own(const std::string& report) {
   const std::string line =
       std::to_string((lease_clock() - Time{}) / seconds(1)) + " " + report + "\n";
@@ -55,7 +58,8 @@ void FolderRoster::Files::write_own(const std::string& report) {
     lock = try_lock(path).value_or(nullptr);
   }
   const Descriptor file(open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOFOLLOW));
-  if (file.get() < 0 && errno == ENOENT) lock = nullptr;  // It was removed before it was locked.
+  // Another candidate has removed the file before this process locked it. Recreate it next time.
+  if (file.get() < 0 && errno == ENOENT) lock = nullptr;
   if (lock && write(file.get(), line.data(), line.size()) == std::ssize(line)) written = line;
 }
 
@@ -72,7 +76,7 @@ void FolderRoster::Files::read_others() {
     }
     Entry& entry = earlier[other];
     if (const std::string line = roster_line(other); line != entry.line) {
-      // It can be half written.
+      // The line can be half written. If it cannot be parsed, keep the previous report.
       const auto report = parse_candidate_report(line.substr(line.find(' ') + 1));
       if (report) entry = {line, *report, lease_clock()};
     }

@@ -1,9 +1,9 @@
-// FolderRoster is how the candidates on a shared folder exchange their reports.
+// FolderRoster lets the candidates of an election in a shared folder exchange their reports.
 //
-//     candidates/<random name>    a number that rises each second, and the report, in one line
+//     candidates/<random name>    one line with a number that rises each second, and the report
 //
-// Each process holds the lock of its file, and removes the files that nobody holds. A report whose
-// number stands still is not current. Earlier releases neither read nor write these files.
+// Each process holds a lock on its own file, and removes the files that nobody has locked. A report
+// whose number stops rising is not current. Earlier releases neither read nor write these files.
 #pragma once
 
 #include <memory>
@@ -17,10 +17,11 @@ namespace meseta {
 
 class FolderRoster {
  public:
-  // It must exist as long as the reactor runs.
+  // The roster must exist for as long as the reactor runs.
   FolderRoster(Reactor& reactor, const std::string& folder, Duration timeout);
 
-  void report(const CandidateReport& own);  // Nothing is read or written before the first call.
+  // Publishes this candidate's report. The roster reads and writes no files before the first call.
+  void report(const CandidateReport& own);
   [[nodiscard]] std::vector<CandidateReport> others() const;
 
  private:

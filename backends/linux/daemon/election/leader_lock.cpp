@@ -20,7 +20,8 @@ std::string leader_lock_path(const std::string& folder, std::uint32_t number) {
 
 std::uint32_t latest_leader_lock(const std::string& folder) {
   std::uint32_t number = 0;
-  // Opened, since a remote file system may answer from its memory whether a file exists.
+  // Test for each file by opening it, because a remote file system may answer stat() from its
+  // cache.
   while (std::ifstream(leader_lock_path(folder, number + 1))) ++number;
   return number;
 }
@@ -42,7 +43,8 @@ bool write_lease(const FileLock& lock, const std::optional<Lease>& lease) {
   const std::string text = std::string(lease->leads ? kLeads : kWaits) + " " +
                            std::to_string(lease->timeout / milliseconds(1)) + " " +
                            std::to_string(lease->renewals) + "\n";
-  // Synced, so that other computers see it. The end of a longer text stays behind the line feed.
+  // Sync the file, so that other computers see the lease. If the previous text was longer, its rest
+  // stays in the file after the line feed, where readers ignore it.
   return pwrite(*lock, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
          fdatasync(*lock) == 0;
 }

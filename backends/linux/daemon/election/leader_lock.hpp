@@ -1,14 +1,16 @@
-// A leader lock is the file that the leading master of a folder holds, with its lease:
+// A leader lock is a file in the masters' folder. The leader keeps the file locked, and stores its
+// lease in it:
 //
 //     daemon.lock      leads 10000 17     still held by a leader that hangs
 //     daemon-1.lock    waits 10000 3      held by the master that replaces it
 //
-// The numbers are the timeout of the lease in milliseconds, and how often it was renewed. Without a
-// lease a master leads until its process ends.
+// The two numbers are the timeout of the lease in milliseconds, and the number of renewals. A
+// master without a lease leads until its process ends.
 //
-// A standby master that sees no renewal for the timeout takes the next file, and leads when the
-// timeout has passed once more. By then the lease of the earlier leader has ended, as a leader
-// renews it only while there is no next file. Each master uses its own clock, for spans only.
+// A standby master that sees no renewal for one timeout locks the next file, and starts to lead
+// when the timeout has passed once more. By then the earlier leader's lease has expired, because a
+// leader renews its lease only while the next file does not exist. Each master uses its own clock,
+// and only to measure durations.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +23,9 @@
 namespace meseta {
 
 struct Lease {
-  bool leads = false;  // Otherwise the lease of the earlier leader may not have ended.
+  // True if the holder of the lock may lead. False while the previous leader's lease may still be
+  // valid.
+  bool leads = false;
   Duration timeout;
   std::uint64_t renewals = 0;
 
@@ -29,17 +33,21 @@ struct Lease {
 };
 
 [[nodiscard]] std::string leader_lock_path(const std::string& folder, std::uint32_t number);
-// The number of the file that counts now: the last one.
+// Returns the highest number among the lock files in `folder`. Only that lock file decides who
+// leads.
 [[nodiscard]] std::uint32_t latest_leader_lock(const std::string& folder);
 
-// Nothing if the file has no lease.
+// Returns the lease in the lock file at `path`, or nullopt if the file has no lease.
 [[nodiscard]] std::optional<Lease> read_lease(const std::string& path);
-// False if that failed. Without a lease the file becomes empty.
+// Writes `lease` to the lock file, or empties the file if `lease` is nullopt. Returns false if the
+// write fails.
 [[nodiscard]] bool write_lease(const FileLock& lock, const std::optional<Lease>& lease);
 
-// The time by which leases are measured. It goes on while the computer sleeps.
+// Returns the time of the clock that measures leases. This clock keeps running while the computer
+// is suspended.
 [[nodiscard]] Time lease_clock();
-// How long another master waits for the end of a lease. Clocks may differ by a tenth.
+// Returns how long another master waits for a lease with this timeout to expire. The extra time
+// allows the speeds of the masters' clocks to differ by a tenth.
 [[nodiscard]] inline Duration patience(Duration timeout) { return timeout + timeout / 8; }
 
 }  // namespace meseta

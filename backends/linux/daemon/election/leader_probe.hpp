@@ -1,7 +1,8 @@
-// LeaderProbe is how a standby notices that the process of the leader has ended, before its
-// election entry in the store ends: its address has answered, and now refuses connections.
+// LeaderProbe lets a standby notice that the leader's process has ended, before the leader's
+// election entry in the store expires. The process counts as ended if its address has answered
+// before and now refuses connections.
 //
-// Silence proves nothing, as masters need not reach each other.
+// A missing answer proves nothing, because masters are not required to reach each other.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +17,12 @@ namespace meseta {
 
 class LeaderProbe {
  public:
-  // It must exist as long as the reactor runs.
+  // The probe must exist for as long as the reactor runs.
   LeaderProbe(Reactor& reactor, std::shared_ptr<const Tls> tls)
       : reactor_(reactor), caller_{.tls = std::move(tls)} {}
 
-  void follow(const std::string& address);  // Empty: none.
+  // Starts to probe the leader at `address`. An empty address stops the probing.
+  void follow(const std::string& address);
   [[nodiscard]] bool has_ended() const { return ended_; }
 
  private:
@@ -29,7 +31,8 @@ class LeaderProbe {
   Reactor& reactor_;
   Caller caller_;
   std::string address_;
-  std::uint64_t followed_ = 0;  // Counts the addresses.
+  // Incremented when the address changes, so that answers from an earlier address are ignored.
+  std::uint64_t followed_ = 0;
   bool answered_ = false;
   bool ended_ = false;
 };

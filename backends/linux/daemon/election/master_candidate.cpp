@@ -11,7 +11,8 @@ namespace meseta {
 namespace {
 
 constexpr Duration kReviewInterval = milliseconds(100);
-constexpr Duration kAgentProbeLifeMin = milliseconds(1'500);  // Agents ask each second.
+// The minimum time for which an agent's probe is remembered. Agents probe once a second.
+constexpr Duration kAgentProbeLifeMin = milliseconds(1'500);
 constexpr Duration kAgentProbeLifeMax = seconds(6);
 constexpr std::int64_t kDeferredTimeoutsMax = 4;
 
@@ -32,8 +33,9 @@ MasterCandidate::MasterCandidate(Reactor& reactor, EventLog& log, const Master& 
       options_(std::move(options)),
       writes_(std::make_shared<WriteWatch>(options_.timeout)) {
   if (alone()) return;
-  // In a folder the first master leads before the reactor runs. A standby would take an earlier
-  // report of it for a resignation.
+  // With an election in a folder, the first master becomes the leader before the reactor runs, so
+  // delay its first report until then. A standby would mistake an earlier report, which says that
+  // the master does not lead, for a resignation.
   if (options_.remote_store) {
     review();
   } else {
@@ -83,14 +85,15 @@ void MasterCandidate::consider_handover(const CandidateReport& own) {
   MasterFitness fitness = fitness_in(own);
   fitness.agents = master_.agents_reached();
   auto reason = handover_.decide(fitness, master_.agents_known(), standbys(), now);
-  // After a failed write, a remote store takes no other until the next election. So the master
-  // resigns even if it has no standby.
+  // After a failed write, a remote store accepts no further writes until the next election. So the
+  // master resigns even if there is no standby.
   if (options_.remote_store && writes_->has_failed()) reason = Handover::Reason::CannotWrite;
   if (!reason) {
     no_reason_at_ = now;
     return;
   }
-  // The other standbys must have read of the valid certificate, too.
+  // Wait a second before resigning, so that all standbys have read which master has a valid
+  // certificate.
   if (reason == Handover::Reason::CertificateEnded && now - no_reason_at_ < seconds(1)) return;
   const std::string why =
       std::string(describe(*reason)) + (own.can_write ? "" : ": " + own.obstacle);
@@ -98,7 +101,8 @@ void MasterCandidate::consider_handover(const CandidateReport& own) {
   election_.resign();
 }
 
-// Not for ever, as the other one may never get to lead.
+// Returns true if this master should let a fitter master lead first. It defers only for a limited
+// time, because the other master may never manage to become the leader.
 bool MasterCandidate::defers() {
   if (!Handover::defers(fitness_in(own()), standbys())) return false;
   if (!defers_since_) defers_since_ = lease_clock();

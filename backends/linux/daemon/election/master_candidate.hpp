@@ -1,5 +1,5 @@
-// MasterCandidate is a master among the others: it reports how useful it is, reads their reports,
-// and lets a more useful one lead.
+// MasterCandidate represents this master in the election. It reports how fit the master is to lead,
+// reads the reports of the other masters, and hands the leadership over to a fitter master.
 #pragma once
 
 #include <memory>
@@ -23,28 +23,34 @@ class MasterCandidate {
  public:
   struct Options {
     std::string address;
-    bool alone = true;  // There can be no other masters.
+    bool alone = true;  // True if the cluster cannot have any other master.
     bool remote_store = false;
-    Duration timeout;  // Of the session or the lease.
+    Duration timeout;  // The timeout of the store's session, or of the lease in a folder.
     std::shared_ptr<const Tls> tls;
   };
 
-  // All references must outlive it. It must exist as long as the reactor runs.
+  // The referenced objects must outlive the candidate. The candidate must exist for as long as the
+  // reactor runs.
   MasterCandidate(Reactor& reactor, EventLog& log, const Master& master, Election& election,
                   Options options);
 
   void set_leader(const std::string& other) { other_ = other; }
-  void set_key(std::uint32_t id) { key_ = id; }  // See CandidateReport::key.
+  // Sets the id of this master's key for secrets, which is published as CandidateReport::key.
+  void set_key(std::uint32_t id) { key_ = id; }
   void note_agent_probe(const std::string& process);
   [[nodiscard]] bool alone() const { return options_.alone; }
   [[nodiscard]] const std::shared_ptr<WriteWatch>& writes() const { return writes_; }
   [[nodiscard]] bool defers();
 
-  // Another master that leads or is about to. Empty: none.
+  // Returns the address of another master that leads or is about to lead, or an empty string.
   [[nodiscard]] const std::string& other() const { return other_; }
-  [[nodiscard]] std::string leader() const;         // This one or another. Empty: none.
-  [[nodiscard]] std::string why_no_leader() const;  // Empty if there is one.
-  // Names a master that is not known to have this one's key for secrets. Empty if there is none.
+  // Returns the address of the leader, which may be this master, or an empty string if there is
+  // none.
+  [[nodiscard]] std::string leader() const;
+  // Returns the reason why there is no leader, or an empty string if there is a leader.
+  [[nodiscard]] std::string why_no_leader() const;
+  // Returns a message that names a master that is not known to have the same key for secrets as
+  // this master. Returns an empty string if all masters have the same key.
   [[nodiscard]] std::string key_obstacle() const;
   [[nodiscard]] HttpResponse page() const;
 
@@ -61,9 +67,10 @@ class MasterCandidate {
   Options options_;
   std::shared_ptr<WriteWatch> writes_;
   Handover handover_{options_.timeout};
-  Epoch epoch_;  // The latest of which handover_ knows.
+  Epoch epoch_;  // The latest epoch whose election was reported to `handover_`.
   std::optional<Time> defers_since_;
-  Time no_reason_at_;  // When it last had no reason to hand over.
+  // The latest time at which this leader had no reason to hand over the leadership.
+  Time no_reason_at_;
   AgentProbes agent_probes_;
   std::uint32_t agents_asking_ = 0;
   std::uint32_t key_ = 0;

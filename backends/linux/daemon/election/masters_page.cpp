@@ -9,7 +9,7 @@ namespace meseta {
 HttpResponse masters_page(std::vector<CandidateReport> masters, const std::string& leader,
                           const std::string& why_none) {
   const auto is_leader = [&](const CandidateReport& master) { return master.address == leader; };
-  // One of an earlier release makes no report.
+  // A leader that runs an earlier release publishes no report, so add an entry for it.
   if (!leader.empty() && std::none_of(masters.begin(), masters.end(), is_leader)) {
     masters.push_back({.address = leader});
   }

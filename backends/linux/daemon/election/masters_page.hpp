@@ -1,4 +1,4 @@
-// The page /masters is the list of all masters, as one of them knows it.
+// The page /masters lists all masters, as far as the answering master knows them.
 #pragma once
 
 #include <string>
@@ -9,10 +9,11 @@
 
 namespace meseta {
 
-// `leader`: its address, or empty.
+// Returns the page /masters. `leader` is the leader's address. If there is no leader, `leader` is
+// empty and `why_none` gives the reason.
 [[nodiscard]] HttpResponse masters_page(std::vector<CandidateReport> masters,
                                         const std::string& leader, const std::string& why_none);
-// Of a master that knows of no others.
+// Returns the page /masters for a master that knows of no other masters.
 [[nodiscard]] HttpResponse lone_master_page(const std::string& address, bool leads);
 
 }  // namespace meseta

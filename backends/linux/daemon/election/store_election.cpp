@@ -16,7 +16,8 @@ Result<void> StoreElection::run(std::string address, Callbacks callbacks) {
   return {};
 }
 
-// The keeper says nothing while it waits for the store.
+// Checks every 100 ms whether the lease has expired. Polling is needed because the keeper reports
+// nothing while it waits for the store.
 void StoreElection::watch_lease() {
   reactor_.after(milliseconds(100), [this] {
     take_sight();
@@ -43,7 +44,8 @@ void StoreElection::take_sight() {
   act();
 }
 
-// Of two entries with one address, the earlier is that of a process that has ended.
+// Extracts the other masters' reports from the election entries. If two entries have the same
+// address, the later entry is used, because the earlier entry belongs to a process that has ended.
 void StoreElection::read_reports() {
   const bool known = !election_entries_.empty() && !election_entries_.front().token.empty();
   first_ = known ? api::address_in_master_info(election_entries_.front().info) : "";
@@ -68,7 +70,8 @@ bool StoreElection::holds() const {
 
 void StoreElection::act() {
   if (!holds()) resign();
-  // An entry with its own address can also be that of its process before.
+  // An entry with this master's own address never names another leader, but it can belong to an
+  // earlier process of this master.
   const std::string other = first_ == address_ || !is_address(first_) ? "" : first_;
   probe_.follow(other);
   set_leader(probe_.has_ended() ? "" : other);
@@ -110,7 +113,8 @@ void StoreElection::set_leader(const std::string& other) {
   callbacks_.leader_is(other);
 }
 
-// Errors name one server after the other, so only the first is logged.
+// Logs when the store becomes unavailable or available. Only the first error of an outage is
+// logged, because the later errors just name one server after another.
 void StoreElection::set_trouble(const std::string& trouble) {
   if (std::exchange(trouble_, trouble).empty() == trouble.empty()) return;
   if (trouble.empty()) {

@@ -1,8 +1,8 @@
 // StoreElection elects the master that has the first entry in ZooKeeper or etcd.
 //
-// A master leads at most once with each entry, as clients of Mesos take only a new node for a new
-// leader. The lease limits how long a deposed leader answers. What keeps it from writing is the
-// fence of the registry.
+// A master leads at most once with each entry, because Mesos clients recognize a new leader only by
+// a new ZooKeeper node. The lease limits how long a deposed leader keeps answering. It is not what
+// stops a deposed leader from writing: the fence in the registry does that.
 #pragma once
 
 #include <cstdint>
@@ -22,10 +22,10 @@ namespace meseta {
 class StoreElection final : public Election {
  public:
   struct Options {
-    std::string place;  // For messages.
+    std::string place;  // The name of the store in log lines and error messages.
     std::string info;
     ElectionKeeper::Objection objection;
-    std::shared_ptr<const Tls> tls;  // For the other masters.
+    std::shared_ptr<const Tls> tls;  // The TLS settings for connections to the other masters.
   };
 
   StoreElection(Reactor& reactor, EventLog& log, ElectionKeeper& keeper, Options options)
@@ -61,15 +61,18 @@ class StoreElection final : public Election {
   Callbacks callbacks_;
 
   Role role_ = Role::Standby;
-  std::string token_;       // Of its present entry,
-  std::string used_token_;  // and of the latest with which it has had its turn.
-  std::string first_;       // The address of the first entry.
+  std::string token_;  // The token of this master's current election entry, or empty.
+  // The token of the latest entry with which this master has had its turn to lead.
+  std::string used_token_;
+  std::string first_;  // The address of the master that has the first election entry.
   std::vector<CandidateReport> others_;
   std::vector<Coordinator::ElectionEntry> election_entries_;
-  Time valid_until_;          // Of the entries.
-  std::string leader_;        // Another master; empty: unknown.
-  std::string trouble_;       // With the store.
-  std::string latest_error_;  // Why this master could not lead.
+  Time valid_until_;  // The time until which `election_entries_` can be trusted.
+  // The address of the leader if that is another master, or empty if it is not known.
+  std::string leader_;
+  std::string trouble_;  // The current problem with the store, or empty.
+  // The reason why this master's latest attempt to lead failed, or empty.
+  std::string latest_error_;
 };
 
 }  // namespace meseta

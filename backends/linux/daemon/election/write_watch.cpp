@@ -24,7 +24,8 @@ class WatchedRegistry final : public RecordSink {
       return registry_->append(records, epoch);
     });
   }
-  // A write either sees this, or has taken the lock before.
+  // Refuses all later writes, so the caller need not wait. A concurrent write either sees
+  // `abandoned_`, or already holds the leader lock.
   bool abandon() override {
     abandoned_ = true;
     static_cast<void>(registry_->abandon());
@@ -67,8 +68,8 @@ Result<void> WriteWatch::watch(const std::function<Result<void>()>& write) {
   return written;
 }
 
-// A failure during a doubt does not make the next one longer, as a master that has no rival tries
-// again each second.
+// Records a failed write. A failure while the master already counts as unable to write does not
+// lengthen the next such period, because a master without a competitor retries each second.
 void WriteWatch::failed(const std::string& why) {
   const std::lock_guard guard(mutex_);
   failure_ = why;

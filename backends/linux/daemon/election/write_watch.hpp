@@ -1,8 +1,8 @@
-// WriteWatch is what a master knows of whether it can write to the registry.
+// WriteWatch tracks whether a master is able to write to the registry. It is thread-safe.
 //
-// It cannot while a write takes longer than the timeout, and for some time after one has failed.
-// Only a leader can try again. That time grows with each failure in a row, so that the leadership
-// does not go to and fro. It is thread-safe.
+// The master counts as unable to write while a write takes longer than the timeout, and for a
+// period after a write has failed, because only a leader can try another write. That period grows
+// with each consecutive failure, so that the leadership does not keep moving between masters.
 #pragma once
 
 #include <functional>
@@ -20,25 +20,29 @@ class WriteWatch : public std::enable_shared_from_this<WriteWatch> {
  public:
   explicit WriteWatch(Duration timeout) : timeout_(timeout), doubt_(timeout) {}
 
-  // The registry is claimed. Returns it with watched writes. Each of them keeps the `lock`, so that
-  // the master need not wait for one that hangs: its successor takes a copy of the registry.
+  // Called after the master has claimed the registry. Returns a wrapper of `registry` whose writes
+  // are watched. Each write keeps `lock` held until it ends, so the master can step down without
+  // waiting for a write that hangs. The next leader then works on a copy of the registry.
   [[nodiscard]] std::shared_ptr<RecordSink> claimed(std::shared_ptr<RecordSink> registry,
                                                     std::weak_ptr<const void> lock);
   [[nodiscard]] Result<void> watch(const std::function<Result<void>()>& write);
   void failed(const std::string& why);
 
-  [[nodiscard]] bool has_failed() const;      // Lately, and after the latest claim.
-  [[nodiscard]] std::string trouble() const;  // Empty: it can write.
+  // Returns true if a write has failed recently, and after the latest claim of the registry.
+  [[nodiscard]] bool has_failed() const;
+  // Returns the reason why the master cannot write, or an empty string if it can.
+  [[nodiscard]] std::string trouble() const;
 
  private:
   const Duration timeout_;
   mutable std::mutex mutex_;
   std::weak_ptr<const void> lock_;
   std::uint64_t claims_ = 0;
-  std::multiset<Time> begun_;  // Of the writes since the latest claim that have not ended.
+  // The start times of the unfinished writes that began after the latest claim of the registry.
+  std::multiset<Time> begun_;
   std::string failure_;
   Time doubted_until_;
-  Duration doubt_;  // After the next failure.
+  Duration doubt_;  // How long the master will count as unable to write after the next failure.
 };
 
 }  // namespace meseta
