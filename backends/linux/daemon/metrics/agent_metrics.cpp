@@ -44,7 +44,9 @@ void write_executor_metrics(const Agent& agent, const std::vector<CompletedTask>
 
 CommonMetrics common_metrics_of(const Agent& agent, const std::vector<CompletedTask>& tasks,
                                 Duration uptime) {
-  Resources used = bare(agent.total().non_shared());  // What is free has no reservations.
+  // Strip the reservations from the total, because the agent tracks its free resources without
+  // reservations.
+  Resources used = bare(agent.total().non_shared());
   used.subtract_saturating(agent.free());
   if (!agent.total().shared().empty()) {
     for (const RunTask& run : agent.launched()) used += run.task->resources->shared();
@@ -60,7 +62,7 @@ CommonMetrics common_metrics_of(const Agent& agent, const std::vector<CompletedT
       .revocable = {agent.total().revocable().scalars(), used.revocable().scalars()}};
   for (std::size_t i = 0; i < common.tasks.size(); ++i)
     common.tasks[i] = agent.ends(static_cast<TaskState>(i));
-  // A task that has ended is among these until its last update is acknowledged.
+  // `tasks` also contains the tasks that have ended but whose last update is not acknowledged yet.
   for (const CompletedTask& task : tasks) ++common.tasks[static_cast<std::size_t>(task.state)];
   return common;
 }
@@ -121,7 +123,8 @@ void AgentMetrics::write(const Agent& agent, NodeId node, Duration uptime,
       "Messages between frameworks and executors. Invalid ones are dropped."};
   out.add(kFrameworkMessages, {"valid"}, counts.framework_messages.valid);
   out.add(kFrameworkMessages, {"invalid"}, counts.framework_messages.invalid);
-  // Tools fail without this key, but Meseta does not have what it counts.
+  // Monitoring tools for Mesos fail without this key. Meseta has nothing to count for it, so it is
+  // always 0.
   out.add({.key = "slave/invalid_status_updates"}, {}, 0);
 }
 

@@ -1,7 +1,7 @@
 // AgentMetrics are the metrics of the agents in a process.
 //
-// Gauges are read from an agent. For the counters this observes the events that it handles. Each
-// command counts as an executor, as it has a container of its own.
+// Gauges are read directly from an agent. Counters are computed by observing the events that the
+// agent handles. Each command task counts as an executor, because it has a container of its own.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ namespace meseta {
 
 class AgentMetrics final : public Observer {
  public:
-  // It passes all that it observes on to `next`.
+  // Every observed event is also passed on to `next`.
   explicit AgentMetrics(Observer& next) : next_(next) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;

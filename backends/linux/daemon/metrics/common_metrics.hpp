@@ -1,4 +1,5 @@
-// Common metrics are those that masters and agents both have, and the words in their keys.
+// CommonMetrics are the metrics that both masters and agents have. This file also has helpers for
+// counting messages and for building metric keys.
 #pragma once
 
 #include <array>
@@ -15,15 +16,17 @@ namespace meseta {
 
 using TasksByState = std::array<std::uint64_t, kTaskStates>;
 
-// The resources that have metrics even if there are none of them.
+// The resources that always have metrics, even if their amount is zero.
 inline constexpr std::array kMeteredResources{KnownName::Cpus, KnownName::Gpus, KnownName::Mem,
                                               KnownName::Disk};
 
 struct CommonMetrics {
-  std::string key;   // What their keys begin with: `master` or `slave`.
-  std::string name;  // What their names begin with: `master` or `agent`.
+  std::string key;   // The prefix of the metrics' Mesos keys: `master` or `slave`.
+  std::string name;  // The prefix of the metrics' Prometheus names: `master` or `agent`.
   Duration uptime;
-  TasksByState tasks{};  // The present number, or for a terminal state all so far.
+  // The current number of tasks in each state. For a terminal state, it is the number of all tasks
+  // that have ended in that state so far.
+  TasksByState tasks{};
   struct Amounts {
     Quantities total;
     Quantities used;
@@ -31,11 +34,12 @@ struct CommonMetrics {
   Amounts lasting;
   Amounts revocable;
 
-  // Adds these and the metrics of the computer.
+  // Adds these metrics to `out`, together with the machine's CPU, load and memory metrics.
   void write(MetricWriter& out) const;
 };
 
-// How many messages of a kind were passed on or applied, and how many were dropped.
+// Counts how many messages of one kind were forwarded or applied (`valid`), and how many were
+// dropped (`invalid`).
 struct MessageOutcomes {
   std::uint64_t valid = 0;
   std::uint64_t invalid = 0;
@@ -43,10 +47,12 @@ struct MessageOutcomes {
   void add(bool is_valid) { ++(is_valid ? valid : invalid); }
 };
 
-// Whether a component wants to send a message of this kind.
+// Returns true if `wants`, the actions that a component has requested, include sending a message of
+// this kind.
 [[nodiscard]] bool sends_kind(std::span<const Want> wants, Kind kind);
 
-// A name of the API in lower case, without its first word: `TASK_RUNNING` is `running`.
+// Converts the name of an API enum value for use in a metric key, by dropping its first word and
+// lowering its case. For example, `TASK_RUNNING` becomes `running`.
 [[nodiscard]] std::string metric_word(std::string_view name);
 
 }  // namespace meseta

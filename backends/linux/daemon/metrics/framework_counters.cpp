@@ -13,7 +13,8 @@ void FrameworkCounters::count(const Event& event, std::span<const Want> wants) {
   count_message(event.session, event.body);
   for (const Want& want : wants) {
     if (want.body.is<Subscribed>()) {
-      // The call that opens a session is known to be of a framework only by its answer.
+      // Count the first Subscribe call of a session here, because only the answer shows which
+      // framework the session belongs to.
       const FrameworkId framework = want.body.as<Subscribed>().framework;
       if (sessions_.insert(want.session, framework).second)
         ++counts_[framework].messages[kind_of<Subscribe>];
@@ -40,7 +41,8 @@ void FrameworkCounters::count_message(SessionId session, const Body& message) {
   const FrameworkId* const framework = sessions_.find(session);
   FrameworkCounts* const counts = framework == nullptr ? nullptr : counts_.find(*framework);
   if (counts == nullptr) return;
-  // The API has an event for each rescinded offer.
+  // Count a Rescind message once for each of its offers, because the API sends one event for each
+  // rescinded offer.
   counts->messages[message.kind()] +=
       message.is<Rescind>() ? message.as<Rescind>().offers.size() : 1;
   if (message.is<Offers>()) counts->offers_sent += message.as<Offers>().offers.size();

@@ -1,6 +1,7 @@
-// FrameworkCounters are the calls, events, offers and ended tasks of each framework of a master.
+// FrameworkCounters counts the calls, events, offers and ended tasks of each framework of a master.
 //
-// They begin with an election, and a framework's are dropped when it is no longer remembered.
+// All counts restart at zero with each election. A removed framework's counts are dropped when the
+// master stops listing it among the completed frameworks.
 #pragma once
 
 #include <array>
@@ -17,7 +18,8 @@
 namespace meseta {
 
 struct FrameworkCounts {
-  std::array<std::uint64_t, kKinds> messages{};  // Calls and events, by kind.
+  // The number of the framework's calls and events, indexed by message kind.
+  std::array<std::uint64_t, kKinds> messages{};
   std::array<std::uint64_t, std::variant_size_v<Operation::Content>> operations{};
   std::uint64_t offers_sent = 0;
   std::uint64_t offers_accepted = 0;
@@ -27,13 +29,14 @@ struct FrameworkCounts {
 
 class FrameworkCounters {
  public:
-  // The master has handled this event.
+  // Updates the counts after the master has handled `event` and requested the actions in `wants`.
   void count(const Event& event, std::span<const Want> wants);
   void task_ended(const StatusUpdate& status);
-  // Keeps those of the latest `kept` removed frameworks.
+  // Drops the counts of removed frameworks, except for the `kept` most recently removed ones.
   void forget_removed(std::size_t kept);
 
-  // Valid until the next event.
+  // Returns the framework's counts, which are all zero for an unknown framework. The reference is
+  // valid until the master handles its next event.
   [[nodiscard]] const FrameworkCounts& of(FrameworkId framework) const;
 
  private:
@@ -42,7 +45,8 @@ class FrameworkCounters {
 
   Lookup<SessionId, FrameworkId> sessions_;
   Lookup<FrameworkId, FrameworkCounts> counts_;
-  std::deque<FrameworkId> removed_;  // The oldest first.
+  // The removed frameworks whose counts are still kept, the oldest first.
+  std::deque<FrameworkId> removed_;
 };
 
 }  // namespace meseta

@@ -40,12 +40,13 @@ constexpr std::pair<Kind, const char*> kCountedEvents[] = {
     {kind_of<MessageToFramework>, "message"},
     {kind_of<FrameworkError>, "error"}};
 
-// In the order of Operation::Content.
+// The names of the operations, in the order of the alternatives of Operation::Content.
 constexpr std::array kCountedOperations{"launch", "launch_group", "reserve",     "unreserve",
                                         "create", "destroy",      "grow_volume", "shrink_volume"};
 static_assert(kCountedOperations.size() == std::variant_size_v<Operation::Content>);
 
-// It keeps whole characters, as mesos_exporter crashes at a name that is not UTF-8.
+// Truncates a framework name to kNameMax bytes. It never cuts inside a character, because
+// mesos_exporter crashes on a name that is not valid UTF-8.
 std::string_view metric_name_of(std::string_view name) {
   return whole_characters(name, FrameworkMetrics::kNameMax);
 }
@@ -68,7 +69,7 @@ FrameworkMetrics::FrameworkMetrics(const Master& master, const FrameworkRecord& 
       out_(out),
       name_(metric_name_of(framework.info->name.view())),
       id_(known_as(framework.id, framework.info)) {
-  // Tools split keys at their slashes.
+  // Percent-encode the name, because tools split metric keys at slashes.
   if (out.format() == MetricFormat::Snapshot) name_ = percent_encoded(name_);
 }
 

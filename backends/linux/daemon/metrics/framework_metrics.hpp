@@ -1,5 +1,5 @@
-// FrameworkMetrics are the metrics of one framework of the leading master, and RoleMetrics are
-// their sums by role.
+// FrameworkMetrics writes the metrics of one framework of the leading master. RoleMetrics sums up
+// the frameworks' resources and offer filters by role.
 #pragma once
 
 #include <array>
@@ -15,14 +15,17 @@ namespace meseta {
 
 class FrameworkMetrics {
  public:
-  static constexpr std::size_t kNameMax = 256;  // Bytes of the framework's name in each key.
+  // The maximum number of bytes of the framework's name that appear in a metric key.
+  static constexpr std::size_t kNameMax = 256;
 
-  // It is valid until the master's next event.
+  // The object keeps references into the master's state, so it is valid only until the master
+  // handles its next event.
   FrameworkMetrics(const Master& master, const FrameworkRecord& framework,
                    const FrameworkCounts& counts, std::uint64_t tasks_unreachable,
                    MetricWriter& out);
 
-  // Each of them adds one metric of Prometheus. See MetricWriter::flush().
+  // Each function in kParts writes exactly one Prometheus metric. This lets a caller write one
+  // metric for all frameworks before the next metric, as MetricWriter::flush() requires.
   using Part = void (FrameworkMetrics::*)() const;
   static const std::array<Part, 8> kParts;
 
@@ -48,7 +51,7 @@ class FrameworkMetrics {
 class RoleMetrics {
  public:
   void add(const Allocator& allocator, const FrameworkRecord& framework);
-  // Leaves out the roles that the reader may not see.
+  // Writes the metrics of each role that `view` allows the reader to see.
   void write(const Allocator& allocator, const View& view, MetricWriter& out) const;
 
  private:

@@ -42,7 +42,8 @@ bool is_master_alarm(const Event& event, master::AlarmKind kind) {
   return event.body.is<Alarm>() && event.as<Alarm>().kind == static_cast<std::uint32_t>(kind);
 }
 
-// The keys of Mesos call an agent a slave.
+// Converts the name of a status source or reason for use in a metric. In the Mesos format, a
+// leading `agent` becomes `slave`, as in the keys of Mesos.
 std::string status_word(std::string_view name, MetricFormat format) {
   constexpr std::string_view kAgentWord = "agent";
   std::string word = metric_word(name);
@@ -86,14 +87,17 @@ void MasterCounters::count_message(const Event& event, std::span<const Want> wan
     ++received_[event.kind()];
   }
   const MasterStats& stats = master_.stats();
-  // A call that waits for its rate limit has its outcome when it is taken from the queue.
+  // If the call was queued by a rate limit, its outcome is counted later, when the master takes it
+  // from the queue.
   if (stats.calls_queued != before_.calls_queued) return;
   const Kind kind = stats.calls_taken == before_.calls_taken ? event.kind() : master_.call_taken();
   outcomes_[kind].add(stats.ignored == before_.ignored && stats.refusals == before_.refusals &&
                       !sends_kind(wants, kind_of<FrameworkError>));
 }
 
-// An agent is marked unreachable at once, or waits for its turn. It can reregister meanwhile.
+// Counts the agents that become due to be marked unreachable, and the cancellations. An agent is
+// either marked unreachable at once, or waits in a queue. A waiting agent that reregisters counts
+// as canceled.
 void MasterCounters::count_removals(const Event& event, std::span<const Want> wants) {
   const std::uint64_t waited = std::exchange(agents_lost_, master_.agents_lost());
   std::uint64_t due = agents_lost_;

@@ -1,7 +1,7 @@
-// MasterCounters are what has happened to a master, beyond what the engine counts itself.
+// MasterCounters keeps the statistics of a master that the engine does not count itself.
 //
-// They observe the events that the master handles and what it wants done. The engine has no clock,
-// so allocation runs and writes of the registry are timed here.
+// It observes the events that the master handles and the actions that the master requests. The
+// engine has no clock, so allocation runs and registry writes are timed here.
 #pragma once
 
 #include <array>
@@ -23,18 +23,19 @@ namespace meseta {
 
 class MasterCounters final : public Observer {
  public:
-  // It passes all that it observes on to `next`.
+  // Every observed event is also passed on to `next`.
   MasterCounters(const Master& master, const Clock& clock, Observer& next)
       : master_(master), clock_(clock), next_(next) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;
-  // Must be called once for each task, with its last update.
+  // Counts a task that has ended. It must be called exactly once for each task, with the task's
+  // terminal update.
   void task_ended(const StatusUpdate& status);
 
   [[nodiscard]] const TasksByState& ends() const { return ends_; }
   [[nodiscard]] const FrameworkCounters& frameworks() const { return frameworks_; }
 
-  // Adds all but the two above.
+  // Adds all counters to `out`, except for ends() and frameworks(), which other code writes.
   void write(MetricWriter& out) const;
 
  private:
@@ -48,20 +49,24 @@ class MasterCounters final : public Observer {
   const Master& master_;
   const Clock& clock_;
   Observer& next_;
-  NodeId node_;         // That of the master. Agents of this process have others.
-  MasterStats before_;  // As they were before the present event.
+  // The master's node in the event loop. Events for other nodes, such as the agents of this
+  // process, are not counted.
+  NodeId node_;
+  MasterStats before_;  // The master's statistics as they were before the current event.
   FrameworkCounters frameworks_;
   OperationCounters operations_;
 
   TasksByState ends_{};
   std::map<std::tuple<TaskState, StatusSource, StatusReason>, std::uint64_t> reasons_;
 
-  std::array<std::uint64_t, kKinds> received_{};  // Without the next two.
+  // The number of received messages of each kind. Resubscriptions of frameworks and reregistrations
+  // of agents are counted separately.
+  std::array<std::uint64_t, kKinds> received_{};
   std::uint64_t resubscriptions_ = 0;
   std::uint64_t reregistrations_ = 0;
   std::array<MessageOutcomes, kKinds> outcomes_{};
 
-  std::uint64_t agents_lost_ = 0;  // Master::agents_lost() before the present event.
+  std::uint64_t agents_lost_ = 0;  // The value of Master::agents_lost() before the current event.
   std::uint64_t scheduled_ = 0;
   std::uint64_t canceled_ = 0;
   std::uint64_t missed_after_election_ = 0;
@@ -70,7 +75,8 @@ class MasterCounters final : public Observer {
   Time run_due_;
   Timings runs_;
   Timings run_delays_;
-  std::deque<std::pair<std::uint64_t, Time>> storing_;  // Tickets, and since when.
+  // The ticket and the start time of each registry write that is not durable yet, the oldest first.
+  std::deque<std::pair<std::uint64_t, Time>> storing_;
   Timings stores_;
 };
 

@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Tools fail without these keys, but Meseta does not have what they count.
+// Monitoring tools for Mesos fail without these keys. Meseta has nothing to count for them, so they
+// are always 0.
 constexpr std::array kAlwaysZero{
     "master/event_queue_messages",      "master/event_queue_dispatches",
     "master/event_queue_http_requests", "allocator/mesos/event_queue_dispatches",
@@ -26,7 +27,9 @@ PeerCounts count_frameworks(const Master& master) {
   return frameworks;
 }
 
-// `by_state` has each peer once, so that Prometheus can sum them up.
+// Writes the counts of agents or frameworks. In Prometheus, the metric `by_state` counts each peer
+// under exactly one label, so that its samples can be summed. The overlapping counts `connected`
+// and `disconnected` are therefore kept out of it.
 void write_peer_metrics(const Metric& by_state, const PeerCounts& peers, MetricWriter& out) {
   out.add(by_state, {"active"}, peers.active);
   out.add(by_state, {"inactive"}, peers.inactive());
@@ -53,7 +56,8 @@ void write_peer_metrics(const Master& master, MetricWriter& out) {
           {}, master.stats().agents_reregistered);
 }
 
-// Reads the tasks of those frameworks only that take revocable resources.
+// Returns the revocable resources that tasks and executors use. To save time, it looks only at
+// frameworks with the capability for revocable resources.
 Quantities revocable_in_use(const Master& master) {
   Quantities used;
   for (const Slot owner : master.frameworks().ordered()) {
@@ -71,7 +75,8 @@ Quantities revocable_in_use(const Master& master) {
   return used;
 }
 
-// Each volume counts once. Reads the tasks of those frameworks only that take shared resources.
+// Returns the shared resources that tasks and executors use, counting each volume once. To save
+// time, it looks only at frameworks with the capability for shared resources.
 Quantities shared_in_use(const Master& master) {
   std::map<Slot, Resources> by_agent;
   const auto note = [&](Slot agent, const Resources& resources) {
@@ -177,7 +182,8 @@ PeerCounts count_agents(const Master& master) {
     if (agent.state == AgentState::Admitting || agent.state == AgentState::Unreachable) continue;
     ++(agent.session.valid() ? agents.connected : agents.disconnected);
   }
-  agents.active = agents.connected;  // Less the deactivated ones, of which there are few.
+  // Start with all connected agents and subtract the deactivated ones, which are few.
+  agents.active = agents.connected;
   for (const auto& [id, known] : master.registry().agents()) {
     if (!known.deactivated) continue;
     const Slot slot = master.agents().find(id);

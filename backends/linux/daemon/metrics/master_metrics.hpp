@@ -1,6 +1,8 @@
-// MasterMetrics are the metrics of a master, but for those of single frameworks and their roles.
+// MasterMetrics writes the metrics of a master, except for the metrics of individual frameworks and
+// their roles.
 //
-// A standby has the same ones as the leader, as exporters expect. Its gauges of the cluster are 0.
+// A standby has the same metrics as the leader, because exporters expect that. On a standby, the
+// gauges that describe the cluster are 0.
 #pragma once
 
 #include <cstdint>
@@ -15,22 +17,29 @@ struct MasterMetrics {
   const Master& master;
   const MasterCounters& counters;
   Duration uptime;
-  Duration registry_read;  // How long it took at the latest election.
+  Duration registry_read;  // How long it took to read the registry after the latest election.
   std::uint64_t registry_bytes = 0;
-  std::uint64_t subscribers = 0;        // Of the operator API's events.
-  std::uint64_t pages_shared = 0;       // Requests that got the answer to an earlier one.
-  std::uint64_t tasks_unreachable = 0;  // The master itself does not keep them.
+  // The number of clients that are subscribed to the operator API's events.
+  std::uint64_t subscribers = 0;
+  // The number of page requests that were served with the answer to an earlier request.
+  std::uint64_t pages_shared = 0;
+  // The number of unreachable tasks that were removed with their agents. The engine's Master does
+  // not keep these tasks.
+  std::uint64_t tasks_unreachable = 0;
   bool knows_leader = false;
   bool reaches_store = true;
   std::uint64_t v0_authentications = 0;
   std::function<void(MetricWriter&)> security = [](MetricWriter&) {};
-  ServiceSource::Statuses statuses{};  // That the reader may see. write() leaves them to the page.
+  // The statuses of the services that the reader may see. write() ignores them; the metrics page
+  // writes their metrics itself.
+  ServiceSource::Statuses statuses{};
   ServiceSource::Measurements measurements{};
 
   void write(MetricWriter& out) const;
 };
 
-// Agents or frameworks by their connection. Active ones are connected, too.
+// The number of agents or frameworks in each connection state. `connected` includes the `active`
+// ones.
 struct PeerCounts {
   std::uint64_t active = 0;
   std::uint64_t connected = 0;
@@ -38,6 +47,7 @@ struct PeerCounts {
 
   [[nodiscard]] std::uint64_t inactive() const { return connected + disconnected - active; }
 };
-[[nodiscard]] PeerCounts count_agents(const Master& master);  // Without unreachable ones.
+// Counts the master's agents, except for those that are unreachable or still being admitted.
+[[nodiscard]] PeerCounts count_agents(const Master& master);
 
 }  // namespace meseta

@@ -30,7 +30,8 @@ constexpr std::array<TimingRank, 10> kTimingRanks{{{"min", 0},
                                                    {"p9999", 9'999},
                                                    {"max", 10'000}}};
 
-// Calls `visit(text before the label, its name, its value)`. Returns the rest of the key.
+// Calls `visit(prefix, name, value)` for each label in `key`, where `prefix` is the text between
+// the previous label and this one. Returns the text after the last label.
 template <class Visit>
 std::string_view for_each_metric_label(std::string_view key, MetricLabels values, Visit visit) {
   for (const std::string_view value : values) {
@@ -42,8 +43,9 @@ std::string_view for_each_metric_label(std::string_view key, MetricLabels values
   return key;
 }
 
-// The format has no escape for control characters other than a newline, and Prometheus drops a
-// whole page for one byte that is not UTF-8.
+// Returns true if `text` can be written as a Prometheus label value. The format has no escape for
+// control characters other than a newline, and Prometheus rejects the whole page if a single byte
+// is not valid UTF-8.
 bool fits_in_label(std::string_view text) {
   namespace utf = boost::locale::utf;
   for (const auto* next = text.begin(); next != text.end();) {

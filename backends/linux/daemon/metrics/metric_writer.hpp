@@ -1,4 +1,5 @@
-// MetricWriter is the text of a process's metrics, in the format of Mesos or of Prometheus.
+// MetricWriter writes the metrics of a process as text, in the format of Mesos (Snapshot) or of
+// Prometheus.
 //
 //     out.add({"master/tasks_{state}", "master_tasks", "Tasks."}, {"running"}, 3);
 //
@@ -7,7 +8,7 @@
 //                   # TYPE meseta_master_tasks gauge
 //                   meseta_master_tasks{state="running"} 3
 //
-// So a metric is described once, and both formats have the same numbers.
+// Each metric is thus described only once, and both formats show the same numbers.
 #pragma once
 
 #include <cstdint>
@@ -27,16 +28,20 @@ enum class MetricFormat : std::uint8_t { Snapshot, Prometheus };
 [[nodiscard]] std::string media_type_of(MetricFormat format);
 
 struct Metric {
-  std::string_view key;  // Names in braces are labels.
-  // For Prometheus, without `meseta_`. That of a counter ends in `_total`. Empty: it is left out.
+  // The metric's key in the Mesos format. A name in braces is a label, which is replaced by its
+  // value.
+  std::string_view key;
+  // The metric's Prometheus name, without the prefix `meseta_`. A name that ends in `_total` makes
+  // the metric a counter. If the name is empty, the metric is left out of the Prometheus format.
   std::string_view name;
   std::string_view help;
 };
 
-// The values of a metric's labels, in the order of its key. They can be any bytes.
+// The values of a metric's labels, in the order in which the labels appear in its key. A value may
+// contain arbitrary bytes.
 using MetricLabels = std::initializer_list<std::string_view>;
 
-// The key with these values in place of its labels.
+// Returns `key` with each label in braces replaced by the corresponding value in `labels`.
 [[nodiscard]] std::string filled_key(std::string_view key, MetricLabels labels);
 
 class MetricWriter {
@@ -50,19 +55,23 @@ class MetricWriter {
   void add(const Metric& metric, MetricLabels labels, std::uint64_t value);
   void add(const Metric& metric, MetricLabels labels, Quantity value);
   void add_ratio(const Metric& metric, MetricLabels labels, Quantity part, Quantity whole);
-  // Prometheus gets seconds, and the snapshot multiples of `unit`.
+  // Adds a duration. It is written in seconds in the Prometheus format, and as a multiple of `unit`
+  // in the snapshot format.
   void add(const Metric& metric, MetricLabels labels, Duration value, Duration unit);
-  // For Prometheus it is a summary. The snapshot has KEY, KEY/p50 and so on, in milliseconds.
+  // Adds timing statistics. In the Prometheus format they are a summary. The snapshot format has
+  // the keys KEY, KEY/p50 and so on, in milliseconds.
   void add(const Metric& metric, const Timings& timings);
 
-  // Appends what was added since the last call. Prometheus wants the samples of a metric in a row,
-  // so a metric can go on after this call only if it was added alone.
+  // Appends to `text` the metrics that were added since the last flush. Prometheus requires all
+  // samples of a metric to be adjacent. So the caller may add more samples of a metric after this
+  // call only if it was the only metric in this flush.
   void flush(std::string& text);
-  void finish(std::string& text);  // Appends the rest.
+  // Appends the remaining metrics to `text`, and ends the document.
+  void finish(std::string& text);
 
  private:
   struct Family {
-    std::string head;  // The lines HELP and TYPE.
+    std::string head;  // The metric's `# HELP` and `# TYPE` lines.
     std::string samples;
   };
 
@@ -72,8 +81,11 @@ class MetricWriter {
   MetricFormat format_;
   std::string snapshot_;
   JsonWriter json_{snapshot_};
-  std::map<std::string, Family, std::less<>> families_;  // By name.
-  std::string flushed_;                                  // The name of the latest one.
+  // The Prometheus metrics that have not been flushed yet, keyed by name.
+  std::map<std::string, Family, std::less<>> families_;
+  // The name of the metric that was flushed last. Its `# HELP` and `# TYPE` lines must not be
+  // repeated.
+  std::string flushed_;
 };
 
 }  // namespace meseta

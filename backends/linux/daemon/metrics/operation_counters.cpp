@@ -16,7 +16,8 @@ void OperationCounters::count(const Master& master, const Event& event,
     const OperationStatus& status = event.as<OperationUpdate>().status;
     const Slot slot = master.operation_table().find(status.uuid);
     if (slot != kNoSlot) {
-      open_.try_emplace(status.uuid, Open{status.agent});  // An earlier master may have sent it.
+      // The operation is not in `open_` yet if an earlier leader sent it to the agent.
+      open_.try_emplace(status.uuid, Open{status.agent});
       count_result(master.operation_table()[slot].status);
     } else {
       count_result(status);
@@ -81,7 +82,8 @@ void OperationCounters::write(MetricWriter& out) const {
             {metric_word(to_string(state))}, count);
     total += count;
   }
-  out.add({.key = kKey}, {"recovering"}, 0);  // Only resource providers have this state.
+  // This count is always 0, because only the resource providers of Mesos have this state.
+  out.add({.key = kKey}, {"recovering"}, 0);
   out.add({.key = kKey}, {"total"}, total);
 }
 

@@ -1,7 +1,8 @@
-// OperationCounters are the operations on resources that a master has seen, by their state.
+// OperationCounters counts the operations on resources that a master has seen, by their state.
 //
-// An operation counts as pending until its agent has answered, and then in the state of its result.
-// If its agent is removed before the result is acknowledged, it counts in the agent's state, too.
+// An operation counts as pending until its agent has answered, and then under the state of its
+// result. If the agent is removed before the result is acknowledged, the operation is also counted
+// as unreachable or as gone by operator, depending on the agent's state.
 #pragma once
 
 #include <array>
@@ -17,7 +18,7 @@ namespace meseta {
 
 class OperationCounters {
  public:
-  // The master has handled this event.
+  // Updates the counts after the master has handled `event` and requested the actions in `wants`.
   void count(const Master& master, const Event& event, std::span<const Want> wants);
   void write(MetricWriter& out) const;
 
@@ -31,8 +32,8 @@ class OperationCounters {
   void count_removed(const Master& master);
   void add(OperationState state) { ++ends_[static_cast<std::size_t>(state)]; }
 
-  std::map<Uuid, Open> open_;  // Those in the master's table.
-  std::size_t listed_ = 0;     // The size of that table before the present event.
+  std::map<Uuid, Open> open_;  // The operations that are currently in the master's operation table.
+  std::size_t listed_ = 0;     // The size of the master's operation table before the current event.
   std::array<std::uint64_t, static_cast<std::size_t>(OperationState::Unknown) + 1> ends_{};
 };
 

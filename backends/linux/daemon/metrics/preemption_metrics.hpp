@@ -1,4 +1,6 @@
-// The metrics of preemption are the victims, holds and loans of a master with --preemption.
+// These functions write the metrics of preemption: preempted tasks, capacity that is held for
+// waiting tasks, and loans of unused guarantees. They write nothing unless the master runs with
+// --preemption.
 #pragma once
 
 #include "backends/linux/daemon/metrics/metric_writer.hpp"

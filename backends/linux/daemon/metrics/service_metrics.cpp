@@ -31,7 +31,8 @@ MetricValue metric_if(bool applies, std::uint64_t value) {
   return applies ? MetricValue(value) : std::nullopt;
 }
 
-// The journal of a job from an earlier release lacks the runs before it.
+// Returns the time, in seconds since 1970, at which the job's latest successful run ended. It also
+// looks at `job.runs`, because the journal lacks the runs that ended under an earlier release.
 MetricValue latest_success_of(const MetricStatus& job) {
   Time latest = job.journal.succeeded;
   for (const services::JobRun& run : job.runs) {

@@ -1,4 +1,5 @@
-// The metrics of services are the numbers of `meseta ps`, for the namespaces of a leading master.
+// These functions write the numbers that `meseta ps` shows as metrics, for the services in the
+// namespaces of a leading master.
 #pragma once
 
 #include <cstddef>
@@ -20,7 +21,8 @@ namespace services {
 struct ServiceStatus;
 }
 
-// The sums over the instances that agents have measured. Processors and shares are in thousandths.
+// The resource usage of a service, over the instances that agents have measured. CPU amounts and
+// ratios (`throttled`, `fill`) are in thousandths.
 struct MeasuredService {
   using Number = std::optional<std::uint64_t>;
 
@@ -30,7 +32,7 @@ struct MeasuredService {
   Number memory;
   Number memory_request;
   Number sidecar_restarts;
-  Number fill = {};  // Of its fullest volume.
+  Number fill = {};  // The used fraction of the service's fullest volume, in thousandths.
 };
 
 struct ServiceSource {
@@ -40,20 +42,23 @@ struct ServiceSource {
       std::function<MeasuredService(const std::string& space, const services::ServiceStatus&)>;
 
   std::function<Statuses()> all = [] { return Statuses(); };
-  // Also for a namespace that has ended.
+  // Returns true if the reader may see the namespace. It also works for a namespace that has ended.
   std::function<bool(const Space&, const Subject&)> shows;
-  // For the statuses that all() returns at the same time.
+  // Returns a function that looks up the resource usage of a service. It must be used with the
+  // statuses that all() returns at the same moment.
   std::function<Measurements()> measured = [] { return Measurements(); };
 };
 
 inline constexpr std::size_t kServiceMetrics = 18;
 
-// Adds the metric with this number, if the service has it.
+// Adds the service's value of the metric with the index `number`, which must be less than
+// kServiceMetrics. Adds nothing if the metric does not apply to the service.
 void write_service_metric(std::size_t number, const std::string& space,
                           const services::ServiceStatus& service,
                           const ServiceSource::Measurements& measurements, MetricWriter& out);
 
-// Adds a sample for each kind of condition that this process has.
+// Adds the number of conditions that this process currently has, with one sample for each kind and
+// severity.
 void write_daemon_conditions(MetricWriter& out);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// Timings are how long something has taken: the latest times, and the number and sum of all.
+// Timings records how long a repeated operation takes. It keeps the most recent durations, and the
+// count and the sum of all durations.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +20,8 @@ class Timings {
     sum_ = sum_ + took;
   }
 
-  [[nodiscard]] std::vector<Duration> latest() const { return latest_.list(); }  // Oldest first.
+  // Returns the most recent durations, at most kLatestMax, the oldest first.
+  [[nodiscard]] std::vector<Duration> latest() const { return latest_.list(); }
   [[nodiscard]] std::uint64_t count() const { return latest_.added(); }
   [[nodiscard]] Duration sum() const { return sum_; }
 
