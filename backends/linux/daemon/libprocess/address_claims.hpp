@@ -1,12 +1,16 @@
-// AddressClaims is which addresses a sender can make a daemon connect to.
+// AddressClaims decides which addresses the sender of a v0 message may claim as its own. The daemon
+// connects to the claimed address to reply. A sender may claim:
 //
-//   1. That of its connection.
-//   2. If it is on this computer: all of this computer. Drivers claim what their host name resolves
-//      to, such as 127.0.1.1, while the kernel chooses the address of their connections.
-//   3. Those in the networks of the operator. Loopback and link-local addresses have services that
-//      trust this computer, so a network that is wider than they are does not include them.
+//   1. The source address of its connection.
+//   2. Any address of this computer, if the sender runs on this computer. Drivers claim the address
+//      that their host name resolves to, such as 127.0.1.1, while the kernel chooses the source
+//      address of their connections.
+//   3. Any address in the networks that the operator lists in --v0-networks. Services at loopback
+//      and link-local addresses trust this computer, so a listed network that is wider than one of
+//      these two ranges does not include that range.
 //
-// It is never the daemon's own port, nor an address that is not of one host.
+// A sender may never claim the daemon's own address and port, or an address that does not identify
+// a single host.
 #pragma once
 
 #include <cstdint>
@@ -19,17 +23,18 @@
 
 namespace meseta {
 
-// Where a daemon is. Addresses are in the byte order of this computer.
+// The address at which a daemon listens, and the address that it advertises. IP addresses are in
+// host byte order.
 struct OwnAddress {
-  std::uint32_t ip = 0;  // 0: all of this computer.
+  std::uint32_t ip = 0;  // 0 if the daemon listens on all addresses of this computer.
   std::uint16_t port = 0;
-  std::uint32_t advertised_ip = 0;    // 0: none.
-  std::uint16_t advertised_port = 0;  // 0: none.
+  std::uint32_t advertised_ip = 0;    // 0 if no separate IP address is advertised.
+  std::uint16_t advertised_port = 0;  // 0 if no separate port is advertised.
 };
 
 class AddressClaims {
  public:
-  // `clock` and `own` must outlive it.
+  // `clock` and `own` must outlive this object.
   AddressClaims(const Clock& clock, const OwnAddress& own, std::vector<V0Options::Network> networks)
       : clock_(clock), own_(own), networks_(std::move(networks)) {}
 
@@ -43,7 +48,9 @@ class AddressClaims {
   const Clock& clock_;
   const OwnAddress& own_;
   std::vector<V0Options::Network> networks_;
-  mutable std::vector<std::uint32_t> machine_;  // Asking the kernel costs more than a message.
+  // The IP addresses of this computer. They are cached, because asking the kernel costs more than
+  // handling a message.
+  mutable std::vector<std::uint32_t> machine_;
   mutable Time machine_known_until_;
 };
 

@@ -14,12 +14,14 @@ namespace {
 
 bool is_for_agent(const MessageHead& head) { return head.receiver.starts_with("slave("); }
 
-// All clients of a proxy have its address. They could act for each other, and reach the ports of
-// its computer.
+// Returns true if the request has a header that proxies add. Such requests are refused: all clients
+// of a proxy share its address, so they could impersonate each other, and make the daemon connect
+// to ports on the proxy's computer.
 bool has_passed_proxy(const HttpRequest& request) {
   constexpr std::array<std::string_view, 4> kMarks{"Forwarded", "Via", "X-Forwarded-For",
                                                    "X-Real-IP"};
-  // Also an empty one: a proxy can add its own after that of its client.
+  // A header with an empty value also counts, because a client can send an empty header before the
+  // header that the proxy adds.
   return std::any_of(request.headers.begin(), request.headers.end(), [&](const auto& header) {
     return std::any_of(kMarks.begin(), kMarks.end(),
                        [&](std::string_view mark) { return same_name(header.first, mark); });
@@ -43,7 +45,7 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
     note_drop(head, request.peer_ip, why);
     return {.refusal = refused(status, "The v0 message is refused: " + why)};
   };
-  // A browser names an origin in each POST.
+  // Refuse messages from web pages. A browser sends an Origin header with every POST.
   if (!request.header("Origin").empty()) return refusal(403, "web pages may not send one");
   if (has_passed_proxy(request)) return refusal(403, "it has passed a proxy; connect directly");
   if (request.peer_ip == 0) return refusal(400, "expected a connection over IPv4, to the port");
@@ -53,7 +55,8 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   if (!allowed) return refusal(400, allowed.error().message);
 
   HttpServer::Admission admission{.refusal = {}, .one_way = true};
-  // An executor lives on while its link is broken, but not if its own connection is closed.
+  // Do not limit the message size for an executor, even if it has no link. An executor survives a
+  // broken link from the agent, but exits if its own connection is closed.
   const bool may_be_executor = request.local && is_for_agent(head);
   if (!may_be_executor && !links_.knows(*from)) admission.body = kStrangerBodyMax;
   admission.unread = [this](const HttpRequest& part, const HttpResponse& failure) {
@@ -100,8 +103,9 @@ void HttpMessenger::handle(const MessageHead& head, const HttpRequest& request,
   exchange->answer(std::move(answer));
 }
 
-// libmesos does not say which address it has dialled. Masters are published by their advertised
-// address, while executors are told the one on which their agent listens.
+// Returns the pid under which the sender knows the receiving process. libmesos does not say which
+// address it has connected to, so the address is inferred: masters are published under their
+// advertised address, while executors are given the address on which their agent listens.
 Pid HttpMessenger::receiver_of(const MessageHead& head, const HttpRequest& request) const {
   Pid pid{.id = std::string(head.receiver), .ip = request.own_ip, .port = own_.port};
   if (is_for_agent(head)) return pid;

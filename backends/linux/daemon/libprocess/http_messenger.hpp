@@ -1,8 +1,9 @@
-// HttpMessenger is the Messenger of a daemon, on the port of its HTTP server.
+// HttpMessenger implements Messenger for a daemon, and receives messages on the port of the
+// daemon's HTTP server.
 //
 //     head  -->  admit(): is the protocol on, and is the claim allowed?  -->  body  -->  handle()
 //
-// Drivers ignore answers, so each refusal is logged, too.
+// Drivers ignore HTTP responses, so each refusal is also logged.
 #pragma once
 
 #include <cstdint>
@@ -20,17 +21,19 @@ namespace meseta {
 
 class HttpMessenger final : public Messenger {
  public:
-  // Bytes of a message whose sender has not registered.
+  // The maximum size in bytes of a message whose sender has not registered.
   static constexpr std::size_t kStrangerBodyMax = 1U << 20U;
 
-  // With `tls` outgoing connections use it.
+  // If `tls` is not null, outgoing connections use TLS.
   HttpMessenger(Reactor& reactor, EventLog& log, const V0Options& options,
                 std::shared_ptr<const Tls> tls);
 
   void set_address(const OwnAddress& own) { own_ = own; }
-  // `head` is that of the request.
+  // Decides whether to accept a v0 message, before its body is read. `head` must have been parsed
+  // from `request`.
   [[nodiscard]] HttpServer::Admission admit(const MessageHead& head, const HttpRequest& request);
-  // The request was admitted.
+  // Delivers the message to its receiver and answers the request. admit() must have accepted the
+  // request.
   void handle(const MessageHead& head, const HttpRequest& request,
               const std::shared_ptr<HttpExchange>& exchange);
   void write_metrics(MetricWriter& out) const;
@@ -56,7 +59,8 @@ class HttpMessenger final : public Messenger {
   OwnAddress own_;
   AddressClaims claims_;
   LinkPool links_;
-  std::map<std::string, Receiver, std::less<>> receivers_;  // By id.
+  // The receivers, keyed by process id, such as `master`.
+  std::map<std::string, Receiver, std::less<>> receivers_;
   std::uint64_t received_ = 0;
   std::uint64_t dropped_ = 0;
   LineLimit drop_lines_{100, seconds(1)};

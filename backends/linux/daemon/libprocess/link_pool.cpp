@@ -13,17 +13,17 @@ namespace meseta {
 struct LinkPool::Channel {
   Channel(const Pid& from, const Pid& receiver) : to(receiver), head(from, receiver) {}
 
-  // All loopback addresses count as one.
+  // Returns the key under which connections are counted. All loopback addresses count as one host.
   [[nodiscard]] std::uint32_t host() const { return is_loopback_ipv4(to.ip) ? 0 : to.ip; }
 
   Pid to;
   HeadTemplate head;
-  LinkPool* pool = nullptr;  // Null: it has ended.
+  LinkPool* pool = nullptr;  // The pool that owns the channel. Null once the channel has ended.
   Channels::iterator place;
   bool linked = false;
-  bool known = false;  // It counts in `links_to_`.
+  bool known = false;  // True if the channel is counted in `links_to_`.
   Messenger::Broken broken;
-  std::shared_ptr<OneWayStream> stream;  // From the first message on.
+  std::shared_ptr<OneWayStream> stream;  // The connection. Null until the first message is sent.
   std::size_t unsent_bytes = 0;
 };
 
@@ -46,7 +46,8 @@ class LinkPool::Handle final : public Messenger::Link {
 LinkPool::LinkPool(Reactor& reactor, EventLog& log, V0Options options,
                    std::shared_ptr<const Tls> tls)
     : reactor_(reactor), log_(log), options_(std::move(options)), tls_(std::move(tls)) {
-  // Clients can have half of the files, and tasks and the store need some.
+  // Use at most a quarter of the file descriptors. Incoming connections can take half of them, and
+  // the tasks and the store also need some.
   options_.connections_max =
       static_cast<std::uint32_t>(std::min<std::size_t>(options_.connections_max, file_limit() / 4));
 }
@@ -95,7 +96,8 @@ void LinkPool::write(Channel& channel, const api::v0::Message& message) {
   if (!channel.stream) {
     if (const auto begun = connect(channel); !begun) return end(channel, begun.error().message);
   }
-  // The longest queue is at least as long as this message, so one is enough.
+  // Ending one channel is enough to get back under the total limit, because the longest queue is at
+  // least as long as this message.
   if (std::cmp_greater(unsent_bytes_, options_.queues_bytes_max)) {
     const auto shorter = [](const auto& a, const auto& b) {
       return a->unsent_bytes < b->unsent_bytes;
@@ -181,7 +183,8 @@ void LinkPool::end(Channel& channel, const std::string& why) {
 
 void LinkPool::log_end(const Channel& channel, const std::string& why) {
   if (!lines_.allows(reactor_.clock().now())) return;
-  if (channel.unsent_bytes == 0) {  // This is also how a driver ends as it should.
+  // No data was lost. This also happens when a driver exits normally.
+  if (channel.unsent_bytes == 0) {
     log_.write(LogLevel::Info, "v0_link_closed",
                {{"to", channel.to.str()}, {"why", why}, {"skipped", lines_.take_skipped()}});
   } else {

@@ -1,10 +1,10 @@
-// LinkPool is the outgoing connections of the v0 protocol, within their limits.
+// LinkPool manages the outgoing connections of the v0 protocol, and enforces their limits.
 //
-//   1. Each link has a connection of its own: mesos-go takes the sender of a connection's first
-//      message for that of all.
-//   2. If there are too many connections, a new link replaces the oldest link that is closing. Any
-//      stranger can cause closing links.
-//   3. If all queues together are too long, the link with the longest queue breaks.
+//   1. Each link has its own connection, because mesos-go assumes that all messages on a connection
+//      come from the sender of the first message.
+//   2. If there are too many connections, a new link replaces the oldest link that is closing. This
+//      matters because any unregistered sender can cause links that are closing.
+//   3. If the send queues together exceed their limit, the link with the longest queue breaks.
 #pragma once
 
 #include <cstddef>
@@ -29,7 +29,8 @@ class LinkPool {
  public:
   enum class Peer : std::uint8_t { Known, Stranger };
 
-  // Without `tls` connections are plain. Links may outlive the pool, and then do nothing.
+  // If `tls` is null, connections are not encrypted. A link may outlive the pool, and then does
+  // nothing.
   LinkPool(Reactor& reactor, EventLog& log, V0Options options, std::shared_ptr<const Tls> tls);
   ~LinkPool();
   LinkPool(const LinkPool&) = delete;
@@ -49,7 +50,8 @@ class LinkPool {
   [[nodiscard]] std::shared_ptr<Channel> add(const Pid& from, const Pid& to);
   void write(Channel& channel, const api::v0::Message& message);
   [[nodiscard]] Result<void> connect(Channel& channel);
-  // Ends another connection in favour of this one, if one can be spared.
+  // Ends the oldest closing connection, so that `channel` can connect. If `at_its_address` is true,
+  // only connections to the same host are considered. Returns false if no connection was ended.
   [[nodiscard]] bool make_room(const Channel& channel, bool at_its_address);
   void unlink(Channel& channel);
   void close(Channel& channel);
@@ -60,9 +62,10 @@ class LinkPool {
   EventLog& log_;
   V0Options options_;
   std::shared_ptr<const Tls> tls_;
-  Channels channels_;                    // Those that have not ended, the oldest first.
-  std::map<Pid, std::size_t> links_to_;  // Known peers only.
-  std::map<std::uint32_t, std::size_t> connections_to_;  // By Channel::host().
+  Channels channels_;                    // The channels that have not ended, oldest first.
+  std::map<Pid, std::size_t> links_to_;  // The number of links to each known peer.
+  // The number of connections to each host, keyed by Channel::host().
+  std::map<std::uint32_t, std::size_t> connections_to_;
   std::size_t connections_ = 0;
   std::size_t unsent_bytes_ = 0;
   std::uint64_t messages_ = 0;

@@ -7,7 +7,8 @@ std::optional<MessageHead> MessageHead::of(const HttpRequest& request) {
   constexpr std::size_t kNone = std::string_view::npos;
   const std::string_view path = request.path;
   const std::size_t slash = path.find('/', 1);
-  // The name of a protobuf type has a dot. So a call of v1 stays one, whatever its headers are.
+  // The path of a v0 message ends with the name of a protobuf type, which contains a dot. So a v1
+  // API call is never mistaken for a v0 message, whatever its headers are.
   if (path.find('.', slash) == kNone || path.rfind('/') != slash || !path.starts_with('/') ||
       request.method != "POST") {
     return std::nullopt;
@@ -23,7 +24,7 @@ std::optional<MessageHead> MessageHead::of(const HttpRequest& request) {
                      .oldest = request.http_1_0 && from.empty()};
 }
 
-// mesos-go closes the connection unless `Keep-Alive` has exactly these letters.
+// mesos-go closes the connection unless `Keep-Alive` is spelled with exactly this capitalization.
 HeadTemplate::HeadTemplate(const Pid& from, const Pid& to)
     : before_name("POST /" + to.id + "/"),
       before_length(" HTTP/1.1\r\nUser-Agent: libprocess/" + from.str() + "\r\nLibprocess-From: " +

@@ -1,4 +1,5 @@
-// A MessageHead is what the head of an HTTP request says about a message of the v0 protocol.
+// A MessageHead holds the sender, receiver and name of a v0 message, as read from the request line
+// and headers of an HTTP request.
 //
 //     POST /master/mesos.scheduler.Call HTTP/1.1
 //     User-Agent: libprocess/scheduler(1)@10.0.0.7:40000     libmesos
@@ -14,19 +15,21 @@
 
 namespace meseta {
 
-// Its texts are parts of the request, and are not validated.
+// The string views point into the request, and their contents are not validated.
 struct MessageHead {
-  std::string_view receiver;  // An id.
+  std::string_view receiver;  // The id of the receiving process, such as `master`.
   std::string_view name;
-  std::string_view sender;  // A pid.
+  std::string_view sender;  // The pid of the sender, in the form ID@IP:PORT.
   bool wants_answer = true;
-  bool oldest = false;  // It has the form of libmesos 0.21 and earlier.
+  bool oldest = false;  // True if the request has the format of libmesos 0.21 and earlier.
 
-  // None: the request is no message. Its path must be decoded.
+  // Returns the head of the v0 message in `request`, or nullopt if the request is not a v0 message.
+  // The path of the request must already be decoded.
   [[nodiscard]] static std::optional<MessageHead> of(const HttpRequest& request);
 };
 
-// What all heads from one process to another have in common, in a form that each driver takes.
+// The constant parts of the HTTP head of every message from one process to another, in a format
+// that all drivers accept.
 struct HeadTemplate {
   HeadTemplate(const Pid& from, const Pid& to);
 

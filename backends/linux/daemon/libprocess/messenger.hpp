@@ -1,11 +1,11 @@
-// Messenger is how a daemon sends and receives the messages of the v0 protocol.
+// Messenger is the interface through which a daemon sends and receives messages of the v0 protocol.
 //
 //     driver --POST /ID/NAME, to the daemon's port--> handle() --> the receiver of ID
 //     driver <--POST, on a connection that the daemon opens-- Link::send()
 //
-//   1. A receiver gets only messages whose sender may claim its address.
+//   1. A receiver gets a message only if its sender is allowed to claim the address that it gives.
 //   2. No callback is called from within link(), send(), or a function of a Link.
-//   3. The messages of a link arrive in order, until it breaks. It is never closed for being idle.
+//   3. A link delivers its messages in order until it breaks. It is never closed for being idle.
 #pragma once
 
 #include <cstdint>
@@ -26,18 +26,21 @@ class Messenger {
  public:
   struct Incoming {
     Pid from;
-    Pid to;  // As the sender knows it. Drivers drop a reply that comes from any other.
+    // The receiver's pid as the sender knows it. Drivers drop a reply that comes from any other
+    // pid.
+    Pid to;
     std::string_view name;
     std::string_view body;
     std::uint32_t peer_ip = 0;
-    bool local = false;   // The sender is on this computer.
-    bool oldest = false;  // It has the form of libmesos 0.21 and earlier.
+    bool local = false;   // True if the sender runs on this computer.
+    bool oldest = false;  // True if the message has the format of libmesos 0.21 and earlier.
     std::weak_ptr<HttpExchange> connection;
     bool http_1_0 = false;
   };
   using Receiver = std::function<void(const Incoming&)>;
 
-  // A connection to a process. After the destructor it sends what is queued, and closes.
+  // An outgoing connection to a process. When a Link is destroyed, its queued messages are still
+  // sent, and then the connection is closed.
   class Link {
    public:
     Link() = default;
@@ -47,7 +50,8 @@ class Messenger {
 
     virtual void send(const api::v0::Message& message) = 0;
   };
-  // Called at most once, and never after the link's destructor, which it may call.
+  // The callback that reports a broken link. It is called at most once, and never after the link
+  // has been destroyed. The callback may destroy the link.
   using Broken = std::function<void(const std::string& why)>;
 
   Messenger() = default;
@@ -55,24 +59,30 @@ class Messenger {
   Messenger& operator=(const Messenger&) = delete;
   virtual ~Messenger() = default;
 
-  // `id`: such as `master` or `slave(1)`.
+  // Registers `receiver` for the messages to the process `id`, such as `master` or `slave(1)`.
   virtual void receive_at(std::string id, Receiver receiver) = 0;
-  // Whether the sender of `message` may make the daemon connect to a pid in its body.
+  // Returns an error unless the sender of `message` may make the daemon connect to `pid`, which the
+  // sender has named in the body of the message.
   [[nodiscard]] virtual Result<void> may_claim(const Incoming& message, const Pid& pid) const = 0;
-  // It connects with its first message. A limit that is reached breaks it.
+  // Creates a link, which connects when its first message is sent. The link breaks if it exceeds a
+  // limit on connections or on queued bytes.
   [[nodiscard]] virtual std::unique_ptr<Link> link(const Pid& from, const Pid& to,
                                                    Broken broken) = 0;
-  // The same for a process that has proved nothing yet, so it cannot send long messages.
+  // Works like link(), but for a process that has not yet authenticated or registered. Such a link
+  // does not allow the process to send large messages to the daemon.
   [[nodiscard]] virtual std::unique_ptr<Link> link_to_stranger(const Pid& from, const Pid& to,
                                                                Broken broken) = 0;
-  // On a connection of its own.
+  // Sends a single message on a new connection, which is closed afterwards.
   virtual void send(const Pid& from, const Pid& to, const api::v0::Message& message) = 0;
-  // The sender is no stranger. If there are too many connections, its own is among the last to go.
+  // Marks the incoming connection of `message` as that of a known client. If there are too many
+  // connections, this connection is among the last to be closed.
   virtual void trust(const Incoming& message) = 0;
-  // The connection of `message` is not closed for being idle while the result exists: an executor
-  // would end itself. Strangers must not be able to cause this.
+  // Keeps the incoming connection of `message` from being closed as idle for as long as the
+  // returned handle exists. An executor would exit if its connection were closed. Do not call this
+  // for a sender that has not registered.
   [[nodiscard]] virtual std::shared_ptr<void> keep(const Incoming& message) = 0;
-  // Logs and counts a message that has no effect. The protocol cannot tell its sender.
+  // Logs and counts a message that is ignored. The protocol has no way to report this to the
+  // sender.
   virtual void drop(const Incoming& message, const std::string& why) = 0;
 };
 

@@ -9,9 +9,11 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kPidPartMax = 255;  // Bytes of the id, and of the host.
+// The maximum length in bytes of the id of a pid, and of its host.
+constexpr std::size_t kPidPartMax = 255;
 
-// An id becomes a segment of a path, so it must not be able to name another one.
+// Returns true if `text` is valid as the id or host of a pid. An id becomes a segment of a URL
+// path, so it must not be able to refer to another path, as `..` or `/` would.
 bool is_pid_part(std::string_view text) {
   const auto is_plain = [](char c) {
     return ('a' <= c && c <= 'z') || ('0' <= c && c <= '9') || ('A' <= c && c <= 'Z') ||

@@ -13,18 +13,18 @@ namespace meseta {
 
 struct Pid {
   std::string id;
-  std::uint32_t ip = 0;  // In the byte order of this computer.
+  std::uint32_t ip = 0;  // The IPv4 address, in host byte order.
   std::uint16_t port = 0;
 
-  // The id of the result is safe in a header. A host name is not resolved: it stands for
-  // `ip_of_names`, and is refused without that.
+  // Parses ID@HOST:PORT. The id of the result is safe to use in an HTTP header. A host name is not
+  // resolved, but replaced by `ip_of_names`. If `ip_of_names` is 0, a host name is an error.
   [[nodiscard]] static Result<Pid> parse(std::string_view text, std::uint32_t ip_of_names = 0);
   [[nodiscard]] std::string str() const;
-  [[nodiscard]] std::string address() const;  // IP:PORT
+  [[nodiscard]] std::string address() const;  // Returns IP:PORT.
   auto operator<=>(const Pid&) const = default;
 };
 
-// Addresses are in the byte order of this computer.
+// These functions represent IPv4 addresses as integers in host byte order.
 [[nodiscard]] std::optional<std::uint32_t> parse_ipv4(std::string_view text);
 [[nodiscard]] std::string ipv4_text(std::uint32_t ip);
 [[nodiscard]] constexpr bool is_loopback_ipv4(std::uint32_t ip) { return ip >> 24U == 127; }
