@@ -26,9 +26,11 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   json.key("pid").text("slave(" + std::to_string(index + 1) + ")@" + info.ip + ":" +
                        std::to_string(info.port));
   if (!info.master.empty()) json.key("master").text(info.master);
-  // Any master will do for tools, as a standby redirects them.
+  // Name only the first master. Any master works for tools, because a standby redirects them to the
+  // leader.
   const std::string master = info.master.substr(0, info.master.find(','));
-  if (!is_store_url(master)) {  // Else the store has listed none yet.
+  // If `master` is still the URL of ZooKeeper or etcd, the agent has not found a master there yet.
+  if (!is_store_url(master)) {
     json.key("master_hostname")
         .text(master.empty() ? info.hostname : master.substr(0, master.rfind(':')));
   }
@@ -51,7 +53,8 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   json.close();
 }
 
-// The agent counts what is free without reservations. Only its tasks say which they use.
+// Returns the resources that are in use on the agent, with their reservations. The agent tracks its
+// free resources without reservations, so the reserved part is taken from its tasks.
 Resources allocated_on(const Agent& agent) {
   Resources reserved;
   for (const RunTask& run : agent.launched()) reserved += run.task->resources->reserved();
@@ -61,7 +64,8 @@ Resources allocated_on(const Agent& agent) {
   return others + reserved;
 }
 
-// Reservations name their roles, so `roles` decides which of them the reader sees.
+// Writes the agent's reserved and unreserved resources. A reservation reveals its role, so it is
+// left out unless `roles` permits the reader to see that role.
 void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWriter& json) {
   const auto is_visible = [&](const Resource& resource) {
     return !resource.reserved() || roles.permits({.value = resource.reservations->back().role});
@@ -72,7 +76,9 @@ void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWri
   write_reservations(allocated_on(agent).filter(is_visible), "_allocated", json);
 }
 
-// The sum of a group tells of all its tasks, so the viewer must be allowed to see each of them.
+// Removes from `runs` the containers that `viewer` may not see. Unless `by_task` is set, a task
+// group is shown as one sum, which reveals something about each of its tasks. So the whole group is
+// removed if any of its tasks is hidden.
 void hide_containers(const Approver& viewer, bool by_task, std::vector<RunTask>& runs) {
   std::set<TaskId> groups;
   std::erase_if(runs, [&](const RunTask& run) {

@@ -8,10 +8,10 @@
 //     /containers             the same, with the process of each container
 //     /volumes                its persistent volumes, and data that belong to none
 //
-// Objects that the reader may not see are left out. Only /monitor/statistics shows all containers
-// to every reader who may get the page.
+// Objects that the reader may not see are left out. The exception is /monitor/statistics, which
+// shows all containers to every reader who may get that page.
 //
-// Sandboxes are listed from the disk, and the usage comes from the kernel.
+// The list of sandboxes is read from the disk, and the resource usage is read from the kernel.
 #pragma once
 
 #include <cstddef>
@@ -42,9 +42,10 @@ struct AgentStateSources {
   const Subject& reader;
   NodeId node;
   const Clock& clock;
-  Time since;  // The start of the agent's process.
+  Time since;  // The time at which the agent's process started.
 };
-// The page /state of the agent with this index in its process. It still lacks its sandboxes.
+// Begins the page /state for `agent`, which has the given index among the agents of its process.
+// The caller must still give the page its sandboxes.
 [[nodiscard]] std::shared_ptr<AgentStatePage> begin_agent_state(const Agent& agent,
                                                                 std::size_t index,
                                                                 const DaemonInfo& info,
@@ -53,7 +54,7 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out);
 
 class AgentPages {
  public:
-  // All arguments must outlive it.
+  // All arguments must outlive this object.
   AgentPages(const std::vector<std::unique_ptr<Agent>>& agents, const SandboxFiles& files,
              HostLauncher& launcher, const Authorizer& authorizer, const Clock& clock)
       : agents_(agents),
@@ -63,13 +64,15 @@ class AgentPages {
         clock_(clock),
         since_(clock.now()) {}
 
-  // The returned observer must be attached to the loop before metrics are read. It passes all that
-  // it observes on to `next`.
+  // Returns the observer that counts the agents' metrics. It must be attached to the event loop
+  // before metrics are read. It passes every observed event on to `next`.
   [[nodiscard]] Observer& observer(Observer& next) { return metrics_.emplace(next); }
-  // `node`: of the next agent.
+  // Registers the event loop node of the next agent. Call it for each agent, in the order of their
+  // indexes.
   void add_agent(NodeId node) { nodes_.push_back(node); }
 
-  // The page of the agent with the index `agent`. None if the page is unknown.
+  // Returns the page at `path` for the agent with the index `agent`, or nullopt if there is no such
+  // page or agent.
   [[nodiscard]] std::optional<AnyPage> get(std::string_view path, std::size_t agent,
                                            const DaemonInfo& info, const Subject& reader,
                                            const ContainerQuery& query = {});
@@ -79,19 +82,21 @@ class AgentPages {
                                const Subject& reader) const;
   [[nodiscard]] AnyPage metrics(std::size_t agent, const DaemonInfo& info,
                                 MetricFormat format) const;
-  // The containers that `viewer` may see, with their status; null: all, without status.
+  // Returns the page that lists the containers that `viewer` may see, each with its status. If
+  // `viewer` is null, the page lists all containers, without their status.
   [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer,
                                        const ContainerQuery& query);
 
   const std::vector<std::unique_ptr<Agent>>& agents_;
   const SandboxFiles& files_;
   HostLauncher& launcher_;
-  std::vector<NodeId> nodes_;  // Of each agent.
+  std::vector<NodeId> nodes_;  // The event loop node of each agent, in the order of `agents_`.
   const Authorizer& authorizer_;
   const Clock& clock_;
   Time since_;
   std::optional<AgentMetrics> metrics_;
-  std::map<std::size_t, GroupUsage> groups_;  // By agent.
+  // The usage of each agent's task groups, keyed by the agent's index.
+  std::map<std::size_t, GroupUsage> groups_;
 };
 
 }  // namespace meseta

@@ -37,11 +37,14 @@ AgentStatePage::AgentStatePage(const Agent& agent, Reader reader, Changes change
     const TaskInfo& task = *run.task;
     Executor& executor = executor_of(run.framework, task);
     if (executor.run == nullptr && task.executor && task.command) {
-      executor.resources = task.executor->resources;  // Tasks of a group have their own.
+      // The executor of a task group has resources in addition to those of its tasks. Count them
+      // once.
+      executor.resources = task.executor->resources;
     }
     executor.run = &run;
     executor.resources.add(*task.resources);
-    // With an earlier version each task of a group had a sandbox like an executor.
+    // An earlier version gave each task of a group its own sandbox, like an executor. Mark such a
+    // sandbox as running, too.
     if (!task.command || !task.executor) continue;
     executors_[{encoded_file_name(ids_[run.framework]), encoded_file_name(task.name.view())}].run =
         &run;
@@ -62,7 +65,8 @@ AgentStatePage::Executor& AgentStatePage::executor_of(FrameworkId framework, con
   return executor;
 }
 
-// DIR/FRAMEWORK/executors/EXECUTOR/runs/RUN
+// Extracts the framework's and the executor's folder names from the sandbox path, which has the
+// form DIR/FRAMEWORK/executors/EXECUTOR/runs/RUN.
 AgentStatePage::Key AgentStatePage::key_of(const SandboxFiles::Sandbox& sandbox) {
   const std::filesystem::path executor =
       std::filesystem::path(sandbox.directory).parent_path().parent_path();
@@ -83,7 +87,9 @@ HttpPart AgentStatePage::write(std::string& text) {
   return steps_.write_part(clock_, text_, text);
 }
 
-// The framework may be unknown by now, so both ACLs are checked for the users of the sandbox.
+// Returns true if the reader may see the sandbox's framework and executor. The agent may have
+// forgotten the framework, so both ACLs are checked against the users that are recorded for the
+// sandbox.
 bool AgentStatePage::sees(const SandboxFiles::Sandbox& sandbox) const {
   return std::all_of(sandbox.users.begin(), sandbox.users.end(), [&](const std::string& name) {
     const Object user{.value = Text(name), .container = {}};
@@ -91,7 +97,7 @@ bool AgentStatePage::sees(const SandboxFiles::Sandbox& sandbox) const {
   });
 }
 
-// Each in a step of its own.
+// Adds steps that call `visit` for each element of `all`, one element per step.
 template <class All, class Visit>
 void AgentStatePage::for_each(const All& all, Visit visit) {
   steps_.add([&all, visit, next = all.begin()]() mutable {
@@ -205,7 +211,8 @@ void AgentStatePage::write_executor(const SandboxFiles::Sandbox& sandbox) {
   json_.close();
 }
 
-// A task whose last update is not acknowledged has ended, too.
+// Writes the executor's ended tasks or its current tasks, depending on `ended`. A task in a
+// terminal state counts as ended even if its last update is not acknowledged yet.
 void AgentStatePage::write_tasks(const char* key, const Executor& executor, bool ended) {
   json_.key(key).open_array();
   for (const CompletedTask* const one : executor.tasks) {
@@ -219,7 +226,7 @@ void AgentStatePage::write_tasks(const char* key, const Executor& executor, bool
 
 void AgentStatePage::write_task(const CompletedTask& task) {
   const TaskInfo& info = *task.task;
-  // A task names no user if its executor does.
+  // A task that names no user runs as its executor's user.
   const Text& user = info.user.empty() && info.executor ? info.executor->user : info.user;
   if (!reader_.tasks.permits({.value = user, .container = {}})) return;
   json_.open_object(JsonWriter::Shape::Flat);
@@ -227,7 +234,8 @@ void AgentStatePage::write_task(const CompletedTask& task) {
   json_.key("role").text(role_of(encoded_file_name(ids_[task.framework]), info));
   json_.key("user").text(user.view());
   std::span<const api::StateChange> changes = changes_({task.framework, info.name});
-  // They may be those of a later task with the same name.
+  // The recorded state changes may belong to a later task with the same name. Drop them if they do
+  // not end in this task's terminal state.
   if (!changes.empty() && is_terminal(task.state) && changes.back().state != task.state)
     changes = {};
   std::vector<TaskState> states;

@@ -1,14 +1,15 @@
-// AgentStatePage is the page /state of an agent, as JSON: the agent, and the executors and tasks of
-// each framework.
+// AgentStatePage writes the page /state of an agent as JSON. The page describes the agent, and the
+// executors and tasks of each framework.
 //
 //     "frameworks": [{"id": ..., "name": "web", "executors": [{"id": ..., "directory": ...,
 //                     "tasks": [...], "completed_tasks": [...]}], "completed_executors": [...]}]
-//     "completed_frameworks": [...]    those without running executors; `frameworks` has them, too
+//     "completed_frameworks": [...]    frameworks without running executors; also in `frameworks`
 //
-// An executor is listed while its sandbox is a recent one, which a background thread finds out, and
-// so is the description of its framework. Its tasks, and the latest ones that have ended, are known
-// until the agent's process ends. The rest is written in parts by the engine's thread, as the pages
-// of a master are.
+// An executor, and with it the description of its framework, is listed as long as the executor's
+// sandbox is among the recent sandboxes, which a background thread lists from the disk. The current
+// tasks and the most recently ended tasks are kept in memory, so they are known only until the
+// agent's process ends. After the sandboxes are listed, the engine's thread writes the page in
+// parts, like the pages of a master.
 #pragma once
 
 #include <cstddef>
@@ -33,44 +34,48 @@ namespace meseta {
 
 class AgentStatePage {
  public:
-  // What the reader may see.
+  // The approvers that decide which frameworks, executors and tasks the reader may see.
   struct Reader {
     Approver frameworks;
     Approver executors;
     Approver tasks;
   };
 
-  // When a task reached its states, as far as that is known.
+  // A function that returns the known state changes of a task, with their times.
   using Changes = std::function<std::span<const api::StateChange>(const TaskId&)>;
 
-  // `clock` must outlive it.
+  // `clock` must outlive this object.
   AgentStatePage(const Agent& agent, Reader reader, Changes changes, const Clock& clock);
   AgentStatePage(const AgentStatePage&) = delete;
   AgentStatePage& operator=(const AgentStatePage&) = delete;
 
-  // For the members of the agent itself, before the first part.
+  // Returns the writer to which the caller adds the fields of the agent itself. Use it only before
+  // the first call of write().
   [[nodiscard]] JsonWriter& json() { return json_; }
-  // Must be set before the first part. Any thread may do so.
+  // Sets the sandboxes to list. It must be called before the first call of write(), and may be
+  // called from any thread.
   void set_sandboxes(std::vector<SandboxFiles::Sandbox> all) { sandboxes_ = std::move(all); }
-  // In its place, for an agent without a disk: each known executor has one below `work`.
+  // Replaces set_sandboxes() for an agent that has no disk, such as a simulated agent. It assumes
+  // that each known executor has a sandbox below the folder `work`.
   void assume_sandboxes(const std::string& work);
   void set_completed_max(std::size_t of_framework) { completed_max_ = of_framework; }
 
-  // Appends the next part.
+  // Appends the next part of the page to `text`, and returns whether more parts follow.
   HttpPart write(std::string& text);
 
  private:
-  // Names of the folders of a framework and its executor. They are made of the ids, see
-  // file_name.hpp.
+  // The folder names of a framework and of one of its executors. The names are derived from their
+  // ids; see file_name.hpp.
   using Key = std::pair<std::string, std::string>;
   struct Owner {
-    std::string id;  // As clients know it.
+    std::string id;  // The framework's id, as clients know it.
     Ref<FrameworkInfo> info;
   };
   struct Executor {
     std::string id;
-    const RunTask* run = nullptr;  // One of its containers; null: it has ended.
-    Resources resources;           // Of all its containers.
+    // The launch of one of the executor's running containers. Null if the executor has ended.
+    const RunTask* run = nullptr;
+    Resources resources;  // The sum of the resources of all the executor's containers.
     std::vector<const CompletedTask*> tasks;
     std::vector<const CompletedTask*> completed;
   };
@@ -87,7 +92,8 @@ class AgentStatePage {
   void add_executors(const char* key, std::span<const SandboxFiles::Sandbox* const> all);
   [[nodiscard]] bool sees(const SandboxFiles::Sandbox& sandbox) const;
   [[nodiscard]] static Key key_of(const SandboxFiles::Sandbox& sandbox);
-  // `folder`: that of the task's framework.
+  // Returns the task's role, or its framework's default role if the task names none. `folder` is
+  // the folder name of the task's framework.
   [[nodiscard]] std::string_view role_of(const std::string& folder, const TaskInfo& task) const;
   void write_owner(const SandboxFiles::Sandbox& sandbox);
   void write_executor(const SandboxFiles::Sandbox& sandbox);
@@ -100,11 +106,13 @@ class AgentStatePage {
   std::vector<RunTask> runs_;
   std::vector<CompletedTask> tasks_;
   std::vector<CompletedTask> completed_;
-  std::map<FrameworkId, std::string> ids_;  // As clients know them.
-  std::map<std::string, Owner> owners_;     // By folder, as far as they are known.
+  std::map<FrameworkId, std::string> ids_;  // The id of each framework, as clients know it.
+  // The frameworks that the agent still knows, keyed by their folder name.
+  std::map<std::string, Owner> owners_;
   std::map<Key, Executor> executors_;
   std::vector<SandboxFiles::Sandbox> sandboxes_;
-  std::map<std::string, Executors> frameworks_;  // By folder.
+  // The sandboxes of each framework's executors, keyed by the framework's folder name.
+  std::map<std::string, Executors> frameworks_;
   std::string text_;
   JsonWriter json_{text_};
   Steps steps_;

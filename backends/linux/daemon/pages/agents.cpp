@@ -22,7 +22,8 @@ void write_agent_identity(const api::AgentDescription& agent, JsonWriter& json) 
   write_attributes(info.attributes, json);
 }
 
-// With what operators have requested for the agent.
+// Writes whether the agent is active and connected, when it registered, and whether an operator has
+// deactivated it or is draining it.
 void write_standing(const api::AgentDescription& agent, JsonWriter& json) {
   json.key("active").boolean(agent.active);
   json.key("connected").boolean(agent.connected);
@@ -42,7 +43,8 @@ void write_trouble(const Page& page, const AgentRecord& agent, const api::AgentD
   if (shown.connected && !why.empty()) page.json.key("degraded").text(why);
 }
 
-// The tasks that a drain leaves time to move.
+// Writes the number of the agent's tasks that belong to namespaces, and names the first few. A
+// drain gives these tasks time to move to other agents.
 void write_service_tasks(const Page& page, const AgentRecord& agent) {
   constexpr std::size_t kNamedMax = 10;
   std::uint64_t count = 0;

@@ -1,5 +1,6 @@
-// ClusterTimeline is the page /timeline: the totals of the cluster over the last hour in which this
-// master has led. A sample reads counters, and walks over no tasks and no agents.
+// ClusterTimeline provides the page /timeline, which shows the cluster's totals over the last hour,
+// for the times at which this master was the leader. Taking a sample is cheap, because it reads
+// counters and does not iterate over tasks or agents.
 #pragma once
 
 #include <cstdint>
@@ -21,24 +22,26 @@ class ClusterTimeline : public std::enable_shared_from_this<ClusterTimeline> {
   static constexpr Duration kInterval = seconds(10);
   static constexpr Duration kKept = hours(1);
 
-  // All references must outlive it.
+  // All reference arguments must outlive this object.
   ClusterTimeline(const Master& master, const RemovedTasks& removed, const ServiceSource& source)
       : master_(master), removed_(removed), source_(source) {}
 
-  // Takes a sample in each interval, for as long as it exists.
+  // Takes a sample now, and then once every kInterval for as long as this object exists.
   void keep(Reactor& reactor);
-  // The master must lead. The last sample is that of `now`.
+  // Returns the page, with an additional last sample that is taken at `now`. The master must be the
+  // leader.
   [[nodiscard]] HttpResponse page(const HttpRequest& request, const Subject& reader,
                                   Time now) const;
 
  private:
   struct Sample {
     Time at;
-    std::int64_t cpus = 0;  // Thousandths of the total, as is
-    std::int64_t mem = 0;   // this.
+    std::int64_t cpus = 0;  // The allocated CPUs, in thousandths of the cluster's total.
+    std::int64_t mem = 0;   // The allocated memory, in thousandths of the cluster's total.
     std::uint64_t running = 0;
     std::uint64_t waiting = 0;
-    std::vector<std::pair<ServiceSource::Space, std::uint64_t>> unplaced;  // Where there are any.
+    // The number of instances that wait for an agent, for each namespace that has any.
+    std::vector<std::pair<ServiceSource::Space, std::uint64_t>> unplaced;
   };
 
   [[nodiscard]] Sample sample(Time now) const;

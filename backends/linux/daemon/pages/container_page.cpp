@@ -31,7 +31,8 @@ ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task) {
     usage.mem_limit_bytes = static_cast<std::uint64_t>(mem / kThousandths) << 20U;
   }
   usage.cpus_soft_limit = static_cast<double>(asked.get(KnownName::Cpus).milli) / kThousandths;
-  // Some kernels ignore the soft limit of a cgroup, and show the largest number of whole pages.
+  // Some kernels ignore a cgroup's soft memory limit, and report the largest possible value
+  // instead. Use the requested memory in that case.
   if (usage.mem_soft_limit_bytes.value_or(kNone) > kNone / 2) {
     usage.mem_soft_limit_bytes =
         static_cast<std::uint64_t>(asked.get(KnownName::Mem).milli / kThousandths) << 20U;
@@ -53,7 +54,8 @@ struct StatisticsWriter {
   }
 };
 
-// As in Mesos, the entry without `persistence` is that of the sandbox.
+// Writes the disk usage of the sandbox and of each persistent volume. As in Mesos, the sandbox's
+// entry is the one without a `persistence` field.
 void write_disk_statistics(const ContainerUsage& usage, JsonWriter& json) {
   json.key("disk_statistics").open_array();
   if (usage.disk_used_bytes) {
@@ -123,8 +125,8 @@ void ContainerPage::write(const RunTask& run, const HostLauncher::RunningContain
     return;
   }
   TaskInfo titled = *run.task;
-  if (titled.command)
-    titled.executor = nullptr;  // The entry of one task of a group names the task.
+  // An entry for a single task of a group is named after the task, not after its executor.
+  if (titled.command) titled.executor = nullptr;
   const api::ExecutorTitle title = api::executor_title(titled);
   json.open_object();
   json.key("container_id").text(container.id);

@@ -4,8 +4,8 @@
 //                              "statistics": {"timestamp": 1766075820.5, "mem_rss_bytes": ...}}]
 //     /containers            the same, each with its `status`
 //
-// The names are those of Mesos. Values that are not measured are left out. A container without
-// network statistics has the reason in `network_unavailable`.
+// The field names are the same as in Mesos. Values that are not measured are left out. If a
+// container has no network statistics, its field `network_unavailable` gives the reason.
 #pragma once
 
 #include <string>
@@ -19,22 +19,25 @@
 
 namespace meseta {
 
-// The parameters of a request for such a list. Empty ids select all.
+// The parameters of a request for the container list. An empty id matches all containers.
 struct ContainerQuery {
-  bool by_task = false;  // The list has the tasks of a group instead of its executor.
+  // If true, each task of a task group gets its own entry. Otherwise the group has one entry, for
+  // its executor.
+  bool by_task = false;
   std::string container;
   std::string framework;
   std::string executor;
 };
 
 struct ContainerPage {
-  std::vector<RunTask> runs;                   // Tasks of the agent,
-  HostLauncher::RunningContainers containers;  // and the container of each.
+  std::vector<RunTask> runs;  // The tasks that the agent has launched.
+  // The container of each element of `runs`, in the same order.
+  HostLauncher::RunningContainers containers;
   Time now;
   bool with_status = false;
   ContainerQuery query;
 
-  // Thread-safe.
+  // Returns the page as an HTTP response. It may be called from any thread.
   [[nodiscard]] HttpResponse make() const;
 
  private:
@@ -42,9 +45,10 @@ struct ContainerPage {
              JsonWriter& json) const;
 };
 
-// Adds the limits that the framework asked for, where the isolators of the agent have none.
+// Returns `usage` with the CPU and memory limits that the task asked for, wherever the agent's
+// isolators report no limit.
 [[nodiscard]] ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task);
-// In the format of ResourceStatistics.
+// Writes `usage` as a JSON object in the format of Mesos' ResourceStatistics.
 void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json);
 
 }  // namespace meseta

@@ -12,7 +12,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kCallbackMax = 128;  // Bytes of its name.
+constexpr std::size_t kCallbackMax = 128;  // The maximum length of a JSONP callback name, in bytes.
 
 // Removes `/slave(N)` from the path. Returns N - 1, the index of the agent.
 std::optional<std::size_t> take_agent(std::string_view& path) {
@@ -35,7 +35,8 @@ bool is_callback(std::string_view name) {
          });
 }
 
-// Maps the path of each sandbox that the reader may access to its folder.
+// Returns the page /files/debug, which maps the path of each sandbox that the reader may access to
+// its folder on disk.
 HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reader, bool with_logs) {
   std::map<std::string, std::string> folders;
   if (with_logs) {
@@ -73,8 +74,9 @@ HttpResponse version_page() {
 }
 
 HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback) {
-  // A page that hides its origin can look like a program, but its browser obeys this. It also keeps
-  // pages from running a file of a sandbox as a script.
+  // A web page that hides its origin cannot be told apart from a client that is not a browser. This
+  // header makes the browser itself refuse such a page the response. It also stops web pages from
+  // running a sandbox file as a script.
   if (!callback.for_known_page)
     response.headers.emplace_back("Cross-Origin-Resource-Policy", "same-origin");
   const auto type = std::find(response.headers.begin(), response.headers.end(),
@@ -132,16 +134,19 @@ void DaemonPages::show(const HttpRequest& request, const Subject& reader,
 void DaemonPages::answer(const DiskPage& make, const ScriptCallback& callback,
                          const std::shared_ptr<HttpExchange>& exchange) {
   const auto response = std::make_shared<HttpResponse>();
+  // This callback holds a copy of `make`, so that the page's data are freed on the engine's thread,
+  // as DiskPage requires.
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [response, make] { *response = make(); },
-      [response, exchange, callback, make] {  // Freed here, see DiskPage.
+      [response, exchange, callback, make] {
         exchange->answer(with_callback(std::move(*response), callback));
       });
 }
 
 std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<std::size_t> agent,
                                          const HttpRequest& request, const Subject& reader) {
-  if (path.ends_with(".json")) path.remove_suffix(5);  // Their former names.
+  // Accept the older names of the pages, such as /state.json.
+  if (path.ends_with(".json")) path.remove_suffix(5);
   const Authorizer& authorizer = observed_.authorizer();
   const std::string_view endpoint =
       path == "/metrics" || path == "/timeline" ? "/metrics/snapshot" : path;
@@ -162,7 +167,7 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
                : refused(403, "Not authorized to view the flags");
   }
   if (master_ && !agent) {
-    // The first agent of this process answers for the pages that only agents have.
+    // If the master has no such page, fall through to the first agent of this process.
     if (auto page = master_->get(path, request, reader)) return *std::move(page);
   }
   if (!agents_) return std::nullopt;

@@ -1,9 +1,10 @@
-// DaemonPages are all pages of a daemon that show data, and the one that sets its log level.
+// DaemonPages serves all pages of a daemon that show data, and the page that sets the daemon's log
+// level.
 //
 //     /health  /healthz  /version  /flags            of every daemon
 //     /logging/toggle                                see log_toggle.hpp
 //     /files/browse  /files/read  /files/download    of sandboxes; see sandbox_files.hpp
-//     /files/debug                                   the paths that these three know
+//     /files/debug                                   the paths that the three file pages accept
 //     /state  /tasks  /metrics/snapshot  ...         of the master in this process, or else of the
 //                                                    agent; see master_pages.hpp, agent_pages.hpp
 //
@@ -31,12 +32,14 @@
 
 namespace meseta {
 
-// For web pages of other origins, which may load scripts but not data.
+// The JSONP callback that a request asks for. JSONP serves web pages of other origins, which a
+// browser allows to load scripts but not JSON data.
 struct ScriptCallback {
   explicit ScriptCallback(const HttpRequest& request)
       : name(request.parameter("jsonp")), for_known_page(request.from_known_page) {}
 
-  std::string name;  // Empty: the request is for data.
+  // The name of the JavaScript function to call. Empty if the request asks for plain data.
+  std::string name;
   bool for_known_page;
 };
 [[nodiscard]] HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback);
@@ -44,13 +47,13 @@ struct ScriptCallback {
 
 class DaemonPages {
  public:
-  // All references must outlive it.
+  // All reference arguments must outlive this object.
   DaemonPages(Reactor& reactor, EventLog& log, const Master& master,
               const std::vector<std::unique_ptr<Agent>>& agents, HostLauncher& launcher)
       : DaemonPages(reactor, log, master) {
     agents_.emplace(agents, files_, launcher, master.authorizer(), reactor.clock());
   }
-  // For a process that cannot have agents.
+  // Creates the pages for a process that cannot have agents.
   DaemonPages(Reactor& reactor, EventLog& log, const Master& master)
       : reactor_(reactor), log_toggle_(reactor, log), observed_(master) {}
 
@@ -58,26 +61,26 @@ class DaemonPages {
   [[nodiscard]] const DaemonInfo& info() const { return info_; }
   [[nodiscard]] LogToggle& log_toggle() { return log_toggle_; }
   [[nodiscard]] const SandboxFiles& sandbox_files() const { return files_; }
-  // Shows the master, which is in this process. The returned observer must be attached to the loop.
-  // It passes all that it observes on to `next`.
+  // Adds the pages of the master, which must run in this process. The returned observer must be
+  // attached to the event loop. It passes every observed event on to `next`.
   [[nodiscard]] Observer& add_master(Observer& next);
-  // The same for the agents of this process.
+  // Returns the observer that counts the metrics of this process's agents. It must be attached to
+  // the event loop, and passes every observed event on to `next`.
   [[nodiscard]] Observer& agent_observer(Observer& next) { return agents_->observer(next); }
   void add_agent(std::string folder, NodeId node) {
     files_.add(std::move(folder));
     agents_->add_agent(node);
   }
 
-  [[nodiscard]] MasterHistory& master_history() {
-    return master_->master_history();
-  }  // After add_master().
+  // Returns the master's history. It may be called only after add_master().
+  [[nodiscard]] MasterHistory& master_history() { return master_->master_history(); }
   void follow_services(ServiceSource source) { master_->follow(reactor_, std::move(source)); }
 
   void show(const HttpRequest& request, const Subject& reader,
             const std::shared_ptr<HttpExchange>& exchange);
 
  private:
-  // Makes the page in the background.
+  // Runs `make` on a background thread, and answers `exchange` with the result.
   void answer(const DiskPage& make, const ScriptCallback& callback,
               const std::shared_ptr<HttpExchange>& exchange);
   [[nodiscard]] std::optional<AnyPage> find(std::string_view path, std::optional<std::size_t> agent,

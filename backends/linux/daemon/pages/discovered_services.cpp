@@ -1,5 +1,6 @@
-// The services of /summary: the tasks of a framework that have the same name for discovery. Those
-// of namespaces are left out, as /services knows more of them.
+// This file writes the list `services` of /summary. Here a service is the set of a framework's
+// tasks that have the same discovery name. The services of namespaces are left out, because
+// /services describes them in more detail.
 #include <map>
 #include <memory>
 #include <set>
@@ -10,14 +11,16 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kDiscoveredMax = 10'000;  // Services of one framework.
+// The maximum number of services that are listed for one framework.
+constexpr std::size_t kDiscoveredMax = 10'000;
 constexpr std::size_t kDiscoveredVersionsMax = 10;
 
 struct DiscoveredService {
   std::uint64_t launched = 0;
   std::uint64_t healthy = 0;
   std::set<std::string> versions;
-  std::optional<api::StateChange> ended;  // Of the task that has ended last.
+  // The final state change of the service's most recently ended task. Unset if no task has ended.
+  std::optional<api::StateChange> ended;
 };
 using DiscoveredServices = std::map<std::string, DiscoveredService, std::less<>>;
 

@@ -1,4 +1,5 @@
-// DiskPage is a page that reads the disk, so it is made in the background.
+// DiskPage is a function that produces a page by reading the disk, and therefore runs on a
+// background thread.
 #pragma once
 
 #include <functional>
@@ -8,12 +9,14 @@
 
 namespace meseta {
 
-// Called once, in any thread, perhaps after the end of the daemon: it owns all it needs. It only
-// reads objects of the engine, and is destroyed in the engine's thread.
+// A DiskPage is called once, on any thread, and possibly after the daemon has been destroyed. So it
+// must own everything that it needs. It may read objects of the engine but not change them, and it
+// must be destroyed on the engine's thread.
 using DiskPage = std::function<HttpResponse()>;
 
-// A page whose data must be requested first, such as the usage of containers. It is called on the
-// reactor's thread, and calls back there with the rest of the work.
+// A page whose data must first be requested asynchronously, such as the resource usage of
+// containers. It is called on the reactor's thread. When the data have arrived, it calls its
+// argument on that same thread with a DiskPage that does the rest of the work.
 using PendingPage = std::function<void(std::function<void(DiskPage)>)>;
 
 using AnyPage = std::variant<HttpResponse, DiskPage, PendingPage>;

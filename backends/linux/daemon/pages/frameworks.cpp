@@ -7,7 +7,8 @@ namespace meseta {
 
 namespace {
 
-// Writes tasks until `left` is used up.
+// Returns a visitor that writes each task and decrements `*left`. It skips all further tasks once
+// `*left` is 0.
 VisitTask task_writer(const Page& page, const std::shared_ptr<std::uint64_t>& left) {
   return [&page, left](const ShownTask& task) {
     if (*left == 0) return;
@@ -22,7 +23,9 @@ void write_completed_tasks(const Page& page, FrameworkId framework, std::uint64_
   end(page);
 }
 
-// Unreachable tasks come last, also if they become reachable meanwhile.
+// Writes the lists `tasks` and `unreachable_tasks`, each with at most `limit` entries. A task that
+// was unreachable while the first list was written goes into the second list, even if it has become
+// reachable in the meantime.
 void write_live_tasks(const Page& page, FrameworkId framework, std::uint64_t limit) {
   const auto unreachable = std::make_shared<std::vector<Roster::Entry>>();
   const auto left = std::make_shared<std::uint64_t>(limit);
@@ -44,7 +47,7 @@ void write_live_tasks(const Page& page, FrameworkId framework, std::uint64_t lim
   end(page);
 }
 
-// Offers that the framework has not answered.
+// Writes the list of the offers that the framework has not answered yet.
 void write_offers(const Page& page, FrameworkId framework) {
   begin_list(page, "offers");
   walk_offers(page, framework, [&page](OfferId id, const OfferRecord& offer) {
@@ -84,7 +87,8 @@ void write_executors(const Page& page, FrameworkId framework) {
 void write_framework(const Page& page, const FrameworkRecord& framework, std::uint64_t task_limit) {
   page.json.open_object();
   write_framework_info(page.state.framework(framework, framework.session.valid()), page.json);
-  // A task that ends meanwhile is shown in the list of completed tasks.
+  // Write the live tasks first, so that a task that ends while the page is being written still
+  // appears among the completed tasks.
   write_live_tasks(page, framework.id, task_limit);
   write_completed_tasks(page, framework.id, task_limit);
   if (task_limit == UINT64_MAX) {
@@ -146,7 +150,8 @@ void write_completed_frameworks(const Page& page, std::uint64_t task_limit) {
   begin_list(page, "completed_frameworks");
   walk_completed_frameworks(
       page, [&page, task_limit](const MasterHistory::CompletedFramework& ended) {
-        // The history has a framework as soon as its removal begins.
+        // A framework enters the history as soon as its removal begins. Skip it while it is still
+        // among the current frameworks.
         if (page.master.frameworks().find(ended.framework.id) != kNoSlot) return;
         const api::FrameworkDescription shown = page.state.framework(ended);
         if (!page.wants("framework_id", shown.id)) return;

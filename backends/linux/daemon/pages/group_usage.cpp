@@ -35,7 +35,8 @@ void add_usage_counters(const ContainerUsage& from, ContainerUsage& to) {
   add_link_counters(from.network->sent, to.network->sent);
 }
 
-// The sum has the time of the latest complete sample.
+// Adds the counts of `from` to `to`. The sum takes the start time and duration of the longest
+// sample, and among equally long samples of the most recent one.
 void add_perf_sample(const PerfSample& from, PerfSample& to) {
   if (std::pair(from.duration, from.began) > std::pair(to.duration, to.began)) {
     to.began = from.began;
@@ -63,7 +64,7 @@ void add_usage_gauges(const ContainerUsage& from, ContainerUsage& to) {
   to.network->tcp_time_wait += from.network->tcp_time_wait;
 }
 
-// With one task that has no limit, the group has none.
+// Adds a task's limit to the group's limit. If any task has no limit, the group has no limit.
 template <class Number>
 void add_usage_limit(const std::optional<Number>& from, std::optional<Number>& to) {
   to = from && to ? std::optional(*from + *to) : std::nullopt;
@@ -105,7 +106,7 @@ void GroupUsage::merge(ContainerPage& page) {
     if (!is_member(*run.task) || !container) continue;
     const auto group = groups_.find({run.framework, run.task->executor->name});
     if (group == groups_.end() || !group->second.members.contains(container->id)) {
-      container.reset();  // It has ended while it was measured.
+      container.reset();  // The task ended while it was being measured, so leave it out.
       continue;
     }
     group->second.members[container->id] = container->usage;
@@ -124,7 +125,8 @@ void GroupUsage::merge(Group& group, const std::vector<std::size_t>& places, Con
   HostLauncher::RunningContainer sum{
       .id = group.container, .status = {}, .usage = with_limits(group.ended, executor)};
   for (const auto& [id, usage] : group.members) add_usage_counters(usage, sum.usage);
-  ContainerUsage once;  // Only the network that the tasks share.
+  // The usage of the network that the tasks share, which must be added to the sum only once.
+  ContainerUsage once;
   for (const std::size_t place : places) {
     const auto member = std::exchange(page.containers[place], std::nullopt);
     if (!member) continue;
@@ -137,14 +139,17 @@ void GroupUsage::merge(Group& group, const std::vector<std::size_t>& places, Con
       once.network = usage.network;
       once.network->shared = false;
     } else if (!sum.usage.network) {
-      sum.usage.network = usage.network;  // The reason.
+      // Copy the error that says why there are no network statistics.
+      sum.usage.network = usage.network;
     }
     if (!sum.status.pid) sum.status = member->status;
     if (sum.id.empty()) sum.id = member->id;
   }
   add_usage_counters(once, sum.usage);
   add_usage_gauges(once, sum.usage);
-  executor.resources = nullptr;  // The limits are complete.
+  // The sum already has its limits. Clear the resources, so that with_limits() does not fill in
+  // other limits later.
+  executor.resources = nullptr;
   first.task = make_ref(std::move(executor));
   page.containers[places.front()] = std::move(sum);
 }

@@ -1,4 +1,5 @@
-// ListedRoles are the only roles that can subscribe, or have a weight or a quota: `--roles`.
+// ListedRoles holds the value of the master's flag `--roles`. If the flag is set, frameworks can
+// subscribe only with these roles, and only these roles can have a weight or a quota.
 #pragma once
 
 #include <set>
@@ -9,7 +10,8 @@
 namespace meseta {
 
 struct ListedRoles {
-  std::set<Text> names;  // With `*`. Empty: all roles are allowed.
+  // The allowed roles, including `*`. If the set is empty, all roles are allowed.
+  std::set<Text> names;
 
   [[nodiscard]] Result<void> check(const Text& role) const {
     if (names.empty() || names.contains(role)) return {};

@@ -23,7 +23,8 @@ const MasterHistory::Registration* registration_of(
   return found == all.end() ? nullptr : &found->second;
 }
 
-// The latest launch of a task with this name. 0: there is none now.
+// Returns the launch number of the master's current task with this id, or 0 if the master has no
+// such task.
 std::uint32_t launch_in(const Master& master, const TaskId& task) {
   const Slot framework = master.frameworks().find(task.framework);
   if (framework == kNoSlot) return 0;
@@ -63,7 +64,8 @@ const Time* MasterHistory::reached_at(FrameworkId framework, const Text& task,
 TaskHistory MasterHistory::history(FrameworkId framework, const Text& task, TaskState end) const {
   TaskHistory history;
   const std::span<const StateChange> all = changes(framework, task);
-  // A later task may have had the same name.
+  // Use the recorded changes only if they end in `end`. Otherwise they may belong to a later task
+  // with the same name.
   if (!all.empty() && all.back().state == end) {
     for (const StateChange& one : all) history.add(one.state);
   } else {
@@ -81,7 +83,8 @@ Ref<PreemptionCause> MasterHistory::preemption(FrameworkId framework, const Text
   return gone || !is_terminal(state) ? found->preemption : nullptr;
 }
 
-// No status update has the cause before the victim ends, so the news get one of their own.
+// Records that the master is killing a task to preempt it. No status update carries the cause until
+// the task has ended, so this function adds a news item with the cause for subscribers.
 void MasterHistory::note_victim(const KillTask& kill, Time now) {
   if (!kill.preemption) return;
   const Slot owner = master_.frameworks().find(kill.framework);
@@ -112,7 +115,7 @@ void MasterHistory::note_victim(const KillTask& kill, Time now) {
 void MasterHistory::handled(const Handled& what, std::span<const Want> wants) {
   if (what.event.kind() == kind_of<Elected>) {
     elected_ = what.now;
-    // Another master may have led meanwhile.
+    // Forget the removed tasks, because another master may have been the leader in the meantime.
     removed_ = {};
     unacknowledged_.clear();
     deleted_.clear();
@@ -163,7 +166,8 @@ void MasterHistory::note_sent(const Body& message, Time now) {
     case kind_of<KillTask>:
       return note_victim(message.as<KillTask>(), now);
     case kind_of<AckForward>:
-      // The master may have completed a task of an agent that is being marked gone.
+      // The acknowledgement may have completed a task on an agent that is being marked gone, so
+      // refresh the unacknowledged tasks of such agents.
       for (const AgentId agent : deleted_) note_unacknowledged(agent);
       return;
     case kind_of<RunTask>: {
@@ -181,7 +185,8 @@ void MasterHistory::note_sent(const Body& message, Time now) {
     case kind_of<UpdateForward>: {
       const StatusUpdate& status = message.as<UpdateForward>().status;
       if (precedes_cause(status)) return;
-      // The time of this answer is not that of the state.
+      // The answer to a reconciliation does not say when the task reached its state, so do not
+      // record it.
       if (status.reason == StatusReason::Reconciliation && !is_terminal(status.state)) return;
       if (reached_at(status.framework, status.task, status.state) != nullptr) return;
       return note_update(status, now);
@@ -191,8 +196,9 @@ void MasterHistory::note_sent(const Body& message, Time now) {
   }
 }
 
-// After a failover only the agents know since when tasks run. After its upgrade an agent can know
-// more about their containers.
+// Records the task states that a registering agent reports. After a master failover, only the
+// agents know since when their tasks have been running. An agent that was upgraded may also report
+// more details about the containers than before.
 void MasterHistory::note_reported(const RegisterAgent& message) {
   for (const RegisterAgent::Running& task : message.tasks) {
     if (!task.task || is_terminal(task.state)) continue;
@@ -211,7 +217,8 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
         present.source = earlier.source;
         present.reason = earlier.reason;
       } else if (is_new && !is_terminal(earlier.state)) {
-        if (task.details) earlier.known = task.details->known;  // Tools look for the container.
+        // Copy the details to the earlier states too, because tools look for the container in them.
+        if (task.details) earlier.known = task.details->known;
         note_state({task.framework, task.task->name}, earlier);
       }
     }
@@ -228,7 +235,8 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
 }
 
 void MasterHistory::note_update(const StatusUpdate& status, Time at) {
-  // A victim ends once, though an older agent calls it killed, and an older framework lost.
+  // Record the end of a preempted task as TASK_GONE, so that it is counted only once. An older
+  // agent reports this end as TASK_KILLED, and an older framework is sent TASK_LOST.
   const bool renamed =
       status.state == TaskState::Killed
           ? status.source != StatusSource::Master
@@ -242,7 +250,8 @@ void MasterHistory::note_update(const StatusUpdate& status, Time at) {
   StateChange change = api::change_of(status);
   change.at = at;
   const bool ended = note_state({status.framework, status.task}, change);
-  // A framework that asks for an unknown task can be told that it is lost.
+  // Do not count the answer to a reconciliation as an ended task. A framework that asks about an
+  // unknown task can get TASK_LOST for it.
   const bool answer =
       status.source == StatusSource::Master && status.reason == StatusReason::Reconciliation;
   if (ended && !answer) ended_(status);
@@ -252,7 +261,8 @@ bool MasterHistory::note_state(const TaskId& task, const StateChange& change) {
   const TaskState state = change.state;
   Known& its = tasks_[task];
   std::vector<StateChange>& states = its.changes;
-  if (state == TaskState::Staging) its = {};  // An earlier task may have had the same name.
+  // TASK_STAGING begins a new task. Discard the record of any earlier task with the same name.
+  if (state == TaskState::Staging) its = {};
   if (states.empty() || its.launch == 0) its.launch = launch_in(master_, task);
   const auto before = std::find_if(states.begin(), states.end(),
                                    [&](const StateChange& one) { return one.state == state; });
@@ -280,9 +290,11 @@ void MasterHistory::forget(const TaskId& task) {
   if (its != nullptr && is_terminal(its->changes.back().state)) tasks_.erase(task);
 }
 
-// It waits for a quarter of new tasks, so each task is looked at a few times only.
+// Forgets the ended tasks that no page shows any more. The scan runs only when at least a quarter
+// of the ended tasks are new since the last scan, so that its amortized cost per task is small.
 void MasterHistory::forget_unshown(Time now) {
-  // Agents report the tasks of a removed framework when they have ended them.
+  // Keep the tasks of a removed framework for this long, because agents still report those tasks
+  // after killing them.
   constexpr Duration kLateUpdateMax = minutes(10);
   if (ends_unchecked_ < std::max(kSpareEndedTasks, ended_tasks_.size() / 4)) return;
   ends_unchecked_ = 0;
@@ -292,7 +304,9 @@ void MasterHistory::forget_unshown(Time now) {
   for (std::uint64_t n = all.added() - all.size(); n < all.added(); ++n)
     completed.insert(all.nth(n)->framework.id);
   Lookup<FrameworkId, std::size_t> newer;
-  Lookup<TaskId, bool> listed;  // The completed tasks of the frameworks that have too many.
+  // The completed tasks that the master still lists. It is filled only for frameworks that have
+  // more ended tasks than the limit.
+  Lookup<TaskId, bool> listed;
   const auto is_needed = [&](const TaskId& task) {
     const std::size_t rank = newer[task.framework]++;
     const bool recent = rank < shown_max + kSpareEndedTasks;
@@ -317,7 +331,8 @@ void MasterHistory::forget_unshown(Time now) {
   ended_tasks_ = std::move(kept);
 }
 
-// Its tasks are killed with it. Their last updates go to no framework.
+// Moves a framework that is being removed to the completed frameworks. Its running tasks are
+// recorded as killed here, because their final updates will not be forwarded to any framework.
 void MasterHistory::note_completed(FrameworkId id, Time now) {
   const Slot slot = master_.frameworks().find(id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) return;
@@ -330,7 +345,7 @@ void MasterHistory::note_completed(FrameworkId id, Time now) {
     const TaskRecord& task = master_.task_table()[task_slot];
     const TaskState state = is_terminal(task.state) ? task.state : TaskState::Killed;
     completed.framework.completed.add({id, task.info, state}, tasks_max);
-    // The update with which a task has ended says why, and must not be replaced.
+    // If the task has already ended, keep its recorded terminal update, which has the reason.
     if (is_terminal(task.state) && reached_at(id, task.name, state) != nullptr) return;
     note_update(
         {.framework = id,

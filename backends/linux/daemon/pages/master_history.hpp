@@ -1,8 +1,9 @@
-// MasterHistory is what pages show of the past of a master: when things happened, which frameworks
-// have completed, and which tasks were removed with their agents.
+// MasterHistory records the past events that a master's pages show: when things happened, which
+// frameworks have completed, and which tasks were removed together with their agents.
 //
-// It observes what the master handles and what it wants done. So it knows nothing from before this
-// process: for an agent that reregisters with a new master it has the time of that registration.
+// It observes the events that the master handles and the actions that the master requests. So it
+// knows nothing from before this process started. For example, if an agent reregisters with a new
+// master, the time of that reregistration counts as its registration time.
 #pragma once
 
 #include <cstddef>
@@ -27,65 +28,79 @@ namespace meseta {
 
 class MasterHistory final : public Observer {
  public:
-  static constexpr std::size_t kEndedTasksMax = 100'000;  // Of all frameworks.
-  // It knows so many more ended tasks of a framework than the master keeps, for repeated updates.
+  // The maximum number of ended tasks whose state changes are remembered, over all frameworks.
+  static constexpr std::size_t kEndedTasksMax = 100'000;
+  // For each framework, the history remembers this many more ended tasks than the master keeps, so
+  // that it recognizes repeated updates.
   static constexpr std::size_t kSpareEndedTasks = 200;
 
-  // It passes all that it observes on to `next`, and calls `ended` once for each task that ends.
+  // The constructor's callback `ended` is called exactly once for each task that ends. Every
+  // observed event is also passed on to `next`.
   using Ended = std::function<void(const StatusUpdate&)>;
   MasterHistory(const Master& master, Observer& next, Ended ended)
       : master_(master), next_(next), ended_(std::move(ended)) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;
 
-  // From then on it takes the news of the master, from which alone it learns of removed tasks.
+  // Makes the history consume the master's news (MasterNews) after each event. The news are its
+  // only source of information about tasks that were removed with their agents.
   void follow_news(Master& master) { source_ = &master; }
-  // As those of the master. The news also have the changes of removed tasks.
+  // These work like the Master's functions of the same names. The news that take_news() returns
+  // also include the state changes of tasks that were removed with their agents.
   void keep_news(bool wanted) { keeps_news_ = wanted; }
   [[nodiscard]] std::vector<MasterNews> take_news() { return std::exchange(news_, {}); }
-  // `reader` gets each event with the master's own news of it.
+  // share_news() sets a function that is called for each handled event, with the news that the
+  // master itself has produced for that event.
   using NewsReader =
       std::function<void(const Handled&, std::span<const Want>, std::span<const MasterNews>)>;
   void share_news(NewsReader reader) { news_reader_ = std::move(reader); }
 
-  // Adds each task that has an update to this set, as long as it exists.
+  // From this call on, adds the id of each task that gets a status update to `tasks`, for as long
+  // as that set exists.
   void note_updates_in(std::weak_ptr<std::set<TaskId>> tasks) { updated_ = std::move(tasks); }
 
   [[nodiscard]] const RemovedTasks& removed() const { return removed_; }
-  // `framework` is a record of the master or of completed_frameworks(), not a copy.
+  // Returns the framework's completed tasks. `framework` must be a record in the master's table or
+  // in completed_frameworks(), not a copy, because it is identified by its address.
   [[nodiscard]] CompletedTasks completed_tasks(const FrameworkRecord& framework) const;
 
   [[nodiscard]] Time elected() const { return elected_; }
 
   struct Registration {
     Time first;
-    Time latest;    // The same if it has not reregistered.
-    Time draining;  // When an operator last asked this master to drain the agent. Zero: never.
+    // The time of the latest registration. It equals `first` if there has been no reregistration.
+    Time latest;
+    // The time at which an operator last asked this master to drain the agent. Zero if that never
+    // happened.
+    Time draining;
   };
-  // Null if it has not registered.
+  // These return the registration times of an agent or framework, or null if it has not registered
+  // with this master.
   [[nodiscard]] const Registration* agent(AgentId id) const;
   [[nodiscard]] const Registration* framework(FrameworkId id) const;
 
   using StateChange = api::StateChange;
-  // The known states of the task, in order.
+  // Returns the known state changes of the task, the oldest first.
   [[nodiscard]] std::span<const StateChange> changes(FrameworkId framework, const Text& task) const;
-  // Orders tasks by their launch: later tasks have higher numbers, over all frameworks. They are
-  // those of Roster::Entry::generation. 0 if the launch is unknown.
+  // Returns the task's launch number, which is its Roster::Entry::generation, or 0 if the launch is
+  // unknown. Tasks that were launched later have higher numbers, across all frameworks.
   [[nodiscard]] std::uint32_t launch_of(FrameworkId framework, const Text& task) const;
 
-  // When the task reached that state; null if unknown.
+  // Returns the time at which the task reached `state`, or null if that time is unknown.
   [[nodiscard]] const Time* reached_at(FrameworkId framework, const Text& task,
                                        TaskState state) const;
 
-  // Null unless the task, which is in this state, is being preempted or has ended by that.
+  // Returns the cause of the preemption if the task, which is currently in `state`, is being
+  // preempted or has ended by preemption. Returns null otherwise.
   [[nodiscard]] Ref<PreemptionCause> preemption(FrameworkId framework, const Text& task,
                                                 TaskState state) const;
 
-  // The states of a task that has ended in the state `end`.
+  // Returns the sequence of states of a task that has ended in the state `end`.
   [[nodiscard]] TaskHistory history(FrameworkId framework, const Text& task, TaskState end) const;
 
-  // The latest frameworks that have completed, the newest last. The master's options limit their
-  // number. All their tasks are in completed_tasks(), with the same numbers as before.
+  // A framework that has completed. The history keeps the most recent ones, the newest last, up to
+  // the limit in the master's options. completed_tasks() returns all tasks of such a framework,
+  // with the same sequence numbers that they had before it completed.
   struct CompletedFramework {
     FrameworkRecord framework;
     Registration registration;
@@ -107,7 +122,8 @@ class MasterHistory final : public Observer {
   void note_sent(const Body& message, Time now);
   void note_victim(const KillTask& kill, Time now);
   void note_reported(const RegisterAgent& message);
-  // True: the task has ended with this change.
+  // Records a state change of the task. Returns true if the change puts the task into a terminal
+  // state that was not recorded for it before.
   bool note_state(const TaskId& task, const StateChange& change);
   void note_completed(FrameworkId id, Time now);
   void forget_later(const TaskId& task);
@@ -116,7 +132,8 @@ class MasterHistory final : public Observer {
   void note_record(const Want& want, Time now);
 
   void read_news(const Handled& what, std::span<const Want> wants);
-  // Without a time in `last`, the task has reached that state before.
+  // Builds the record of a removed task from its `last` update. If `last` has no timestamp, the
+  // task reached that state earlier, and the change that was recorded then is used.
   [[nodiscard]] RemovedTask removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const;
   void note_task_removed(const MasterNews& news);
   void note_unacknowledged(AgentId agent);
@@ -136,19 +153,26 @@ class MasterHistory final : public Observer {
   std::map<AgentId, Registration> agents_;
   std::map<FrameworkId, Registration> frameworks_;
   Lookup<TaskId, Known> tasks_;
-  std::deque<TaskId> ended_tasks_;  // In the order in which `tasks_` forgets them.
-  std::size_t ends_unchecked_ = 0;  // Since forget_unshown() has looked at them.
+  // The ended tasks, in the order in which they will be erased from `tasks_`.
+  std::deque<TaskId> ended_tasks_;
+  // The number of tasks that have ended since forget_unshown() last scanned `ended_tasks_`.
+  std::size_t ends_unchecked_ = 0;
   Recent<CompletedFramework> completed_frameworks_;
-  Master* source_ = nullptr;  // Of the news.
+  // The master whose news are consumed. Null until follow_news() is called.
+  Master* source_ = nullptr;
   NewsReader news_reader_;
   std::weak_ptr<std::set<TaskId>> updated_;
   bool keeps_news_ = false;
   std::vector<MasterNews> news_;
   RemovedTasks removed_;
-  // The ended tasks that the master has on each agent whose removal is being stored.
+  // For each agent whose removal is being written to the registry, the tasks on it that have ended
+  // but are not acknowledged yet.
   std::map<AgentId, std::vector<RemovedTask>> unacknowledged_;
-  std::deque<AgentId> deleted_;          // Agents that are being stored as gone or forgotten.
-  std::vector<StatusUpdate> uncounted_;  // Ends of removed tasks in the present event.
+  // The agents that are being recorded in the registry as gone or forgotten.
+  std::deque<AgentId> deleted_;
+  // The terminal updates of removed tasks that arose during the current event, and that
+  // count_removed() has yet to count.
+  std::vector<StatusUpdate> uncounted_;
 };
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// The part of the MasterHistory that follows the master's news, for the tasks of removed agents.
+// This file has the part of MasterHistory that consumes the master's news, in order to track the
+// tasks of removed agents.
 #include <algorithm>
 #include <utility>
 
@@ -17,7 +18,9 @@ bool is_removal_with_agent(const MasterNews& news) {
           status.reason == StatusReason::AgentRemovedByOperator);
 }
 
-// The news have no message, and a framework that is not connected gets no update.
+// Returns the state change of a task whose agent or framework was removed. The message is built
+// here, because the master's news carry no message, and no update is sent to a disconnected
+// framework.
 api::StateChange change_by_removal(TaskState state, StatusReason reason, Time at) {
   const char* message = "Agent was removed";
   if (state == TaskState::Unreachable) message = kAgentIsUnreachable;
@@ -30,7 +33,8 @@ api::StateChange change_by_removal(TaskState state, StatusReason reason, Time at
           reason};
 }
 
-// A task that has ended keeps its state.
+// Returns the task with `state` appended to its changes. A task that has already ended is returned
+// unchanged.
 RemovedTask changed_to(RemovedTask task, TaskState state, StatusReason reason, Time now) {
   if (!is_terminal(task.state())) task.changes.push_back(change_by_removal(state, reason, now));
   return task;
@@ -53,7 +57,8 @@ CompletedTasks MasterHistory::completed_tasks(const FrameworkRecord& framework) 
 
 void MasterHistory::read_news(const Handled& what, std::span<const Want> wants) {
   if (source_ == nullptr) return;
-  source_->keep_news(true);  // Each election turns it off.
+  // Turn the news on again after every event, because each election turns them off.
+  source_->keep_news(true);
   std::vector<AgentId> added;
   const Time now = what.now;
   std::vector<MasterNews> all = source_->take_news();
@@ -75,7 +80,8 @@ void MasterHistory::read_news(const Handled& what, std::span<const Want> wants) 
     }
     if (keeps_news_) news_.push_back(std::move(news));
   }
-  // These agents have reported their tasks by now. The states are those that reconciliation gives.
+  // These agents have reported their tasks by this point, so their remaining unreachable tasks have
+  // ended. The states used here and below are the ones that reconciliation would report.
   for (const AgentId agent : added) {
     end_unreachable(agent, TaskState::Gone, StatusReason::AgentReregistered, now);
   }
@@ -96,7 +102,8 @@ RemovedTask MasterHistory::removed_task(const StatusUpdate& last, const Ref<Task
   StateChange end = change_by_removal(last.state, last.reason, last.timestamp);
   for (const StateChange& change : changes(last.framework, last.task)) {
     if (change.state == last.state && last.timestamp == Time{}) end = change;
-    // The others are from an earlier time at which the agent was unreachable.
+    // Skip terminal and unreachable states, which are left over from an earlier time at which the
+    // agent was unreachable.
     if (!is_terminal(change.state) && change.state != TaskState::Unreachable)
       task.changes.push_back(change);
   }
@@ -124,7 +131,8 @@ void MasterHistory::add_ended(RemovedTask task) {
                      master_.options().completed_tasks_per_framework_max);
 }
 
-// No news tell of these tasks when they are removed, as their state stays the same.
+// Remembers the agent's tasks that have ended but are not acknowledged yet. The master produces no
+// news for these tasks when it removes the agent, because their state does not change.
 void MasterHistory::note_unacknowledged(AgentId agent) {
   const Slot slot = master_.agents().find(agent);
   if (source_ == nullptr || slot == kNoSlot) return;
@@ -145,7 +153,8 @@ void MasterHistory::note_agent_removed(AgentId agent) {
   const Registry::Agent* const known = master_.registry().agent(agent);
   for (RemovedTask& task : noted.mapped()) {
     if (master_.frameworks().find(task.framework) == kNoSlot) continue;
-    // An agent that reregisters reports the task again, and it must not be completed twice.
+    // If the agent can still reregister, it will report the task again. Keep the task as
+    // unreachable, so that it is not listed as completed twice.
     if (known != nullptr && !known->shut_down) {
       removed_.add_unreachable(std::move(task));
     } else {
@@ -161,7 +170,8 @@ void MasterHistory::note_framework_removed(const MasterNews& news, Time now) {
   removed_.erase(news.status.framework);
 }
 
-// The tasks are forgotten if the state is not terminal.
+// Moves the agent's unreachable tasks to `state`. If `state` is terminal, the tasks join the
+// completed tasks; otherwise they are forgotten.
 void MasterHistory::end_unreachable(AgentId agent, TaskState state, StatusReason reason, Time now) {
   for (const SharedRemovedTask& task : removed_.take_unreachable(agent)) {
     const Slot owner = master_.frameworks().find(task->framework);
@@ -190,7 +200,8 @@ void MasterHistory::announce(const RemovedTask& task, const Ref<FrameworkInfo>& 
                    .status = status});
 }
 
-// A task counts once. If its framework was told that it is lost, it has counted as that.
+// Counts the ends of removed tasks, each task only once. A task that was reported to its framework
+// as lost has already been counted in that state.
 void MasterHistory::count_removed() {
   for (const StatusUpdate& status : std::exchange(uncounted_, {})) {
     const std::span<const StateChange> all = changes(status.framework, status.task);
@@ -199,7 +210,8 @@ void MasterHistory::count_removed() {
   }
 }
 
-// The unreachable tasks are killed with the framework, like its others.
+// Adds to `completed` the framework's tasks that were removed with their agents. Unreachable tasks
+// are recorded as killed, like the framework's other tasks.
 void MasterHistory::add_removed_tasks(CompletedFramework& completed) const {
   const RemovedTasks::OfFramework& its = removed_.of(completed.framework.id);
   completed.removed = its.ended;

@@ -21,7 +21,8 @@ constexpr std::array<std::string_view, 8> kPages{"/state",         "/slaves",   
                                                  "/summary",       "/tasks",     "/roles",
                                                  "/state-summary", kRegistryPage};
 
-// All that these pages depend on. Browsers add others, which differ in each request.
+// All query parameters that affect the content of these pages. Only these go into the key of a
+// shared answer, because browsers add other parameters that differ in each request.
 constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",    "limit", "offset",
                                      "order",    "agent",        "task_limit", "show",  "state",
                                      "service",  "search",       "details",    "part"};
@@ -46,7 +47,7 @@ std::string master_pid(const DaemonInfo& info) {
   return info.process + "@" + info.ip + ":" + std::to_string(info.port);
 }
 
-// As in the event SUBSCRIBED.
+// Writes the master's capabilities, which are the same as in the SUBSCRIBED event.
 void write_capabilities(JsonWriter& json) {
   json.key("capabilities").open_array(JsonWriter::Shape::Flat);
   for (const char* const capability : api::kMasterCapabilities) json.text(capability);
@@ -151,7 +152,8 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
   }
   HttpResponse response = own_page(path, request, reader);
   if (!response.rest) return response;
-  // With other ACLs the first reader may see more than those that have joined it.
+  // Abort the answer if the epoch or the ACLs change. With new ACLs, the first reader might be
+  // allowed to see more than the readers that share its answer.
   const auto current = [this, epoch = master_.epoch(), acls = master_.authorizer().version()] {
     return master_.epoch() == epoch && master_.authorizer().version() == acls;
   };
@@ -185,14 +187,17 @@ void MasterPages::add_steps(std::string_view path, const Page& page) const {
     write_sums(page, parts);
   }
   if (all || path == "/slaves") {
-    write_recovered_slaves(page);  // An agent that reregisters meanwhile is in the next list.
+    // Write the recovered agents first, so that an agent that reregisters in the meantime still
+    // appears in the list `slaves`.
+    write_recovered_slaves(page);
     write_slaves(page, !all);
   }
   if (path == "/slaves") write_unreachable_slaves(page);
   if (all || path == "/frameworks") {
     const std::uint64_t task_limit = all ? UINT64_MAX : *task_limit_of(page.request);
     write_frameworks(page, task_limit);
-    // A framework that completes meanwhile is in this list.
+    // Write the completed frameworks second, so that a framework that completes in the meantime
+    // still appears in this list.
     write_completed_frameworks(page, task_limit);
     write_empty_list("unregistered_frameworks", page);
   }

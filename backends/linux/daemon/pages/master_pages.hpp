@@ -15,12 +15,13 @@
 //     /leaderz            whether it is the leader
 //     /redirect           redirects to the leading master
 //
-// Pages and fields have the names that the tools of Mesos read. Objects that the reader may not see
-// are left out.
+// Pages and fields have the names that Mesos tools expect. Objects that the reader may not see are
+// left out.
 //
-// They are written in parts, as fast as the client reads, while the engine runs; see
-// page_writer.hpp. At most kPagesMax of the first seven can be written at the same time. In a large
-// cluster readers with the same permissions share them; see shared_answers.hpp.
+// Pages are written in parts, as fast as the client reads them, while the engine keeps running; see
+// page_writer.hpp. For the pages from /state to /summary, at most kPagesMax answers can be in
+// progress at the same time. In a large cluster, readers with the same permissions share these
+// answers; see shared_answers.hpp.
 #pragma once
 
 #include <cstddef>
@@ -47,13 +48,16 @@ class MasterPages {
  public:
   static constexpr std::size_t kPagesMax = 64;
   static constexpr Duration kStalledFrom = seconds(1);
-  // Agents and tasks. With fewer a page is cheap, so each reader gets the very latest state.
+  // Answers are shared between readers if the cluster has at least this many agents and tasks in
+  // total. In a smaller cluster a page is cheap, so each reader gets the very latest state.
   static constexpr std::size_t kSharedFrom = 1'000;
 
-  // master_history() must observe the master. It passes all that it observes on to `next`.
+  // The caller must attach master_history() to the event loop as an observer of the master. Every
+  // observed event is also passed on to `next`.
   MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next)
       : MasterPages(master, clock, std::move(info), next, clock) {}
-  // Pages are written by `clock`, and show the time of `loop_clock`.
+  // `clock` measures the time spent on writing pages. `loop_clock` is the event loop's clock, which
+  // gives the times that the pages show.
   MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next,
               const Clock& loop_clock)
       : master_(master),
@@ -65,21 +69,24 @@ class MasterPages {
         master_history_(master, counters_,
                         [this](const StatusUpdate& end) { counters_.task_ended(end); }) {}
 
-  // None if the page is unknown.
+  // Returns the response for the page at `path`, or nullopt if the master has no such page.
   [[nodiscard]] std::optional<HttpResponse> get(std::string_view path, const HttpRequest& request,
                                                 const Subject& reader);
 
   [[nodiscard]] MasterHistory& master_history() { return master_history_; }
-  // Begins the timeline, and adds the services to it and to the metrics.
+  // Starts sampling for /timeline. `source` provides the services that the timeline and the metrics
+  // include.
   void follow(Reactor& reactor, ServiceSource source);
 
  private:
   struct OpenPage {
-    std::shared_ptr<PageWriter> writer;  // Null: another page has taken its place.
-    Time read;                           // When its reader last asked for a part.
+    // The page's writer. Null if the page was aborted to free its slot for another page.
+    std::shared_ptr<PageWriter> writer;
+    Time read;  // The time at which the reader last asked for a part of the page.
   };
 
-  // Whether one more page can be written, perhaps in place of one whose reader has stalled.
+  // Returns true if one more page can be written. At the limit, it aborts a page whose reader has
+  // stalled for at least kStalledFrom, and returns false if there is no such page.
   [[nodiscard]] bool make_room();
   [[nodiscard]] HttpResponse own_page(std::string_view path, const HttpRequest& request,
                                       const Subject& reader);

@@ -183,7 +183,7 @@ MasterReader::Roles MasterReader::configured_roles() const {
   return all;
 }
 
-// Its resources count also if the client may not see the framework.
+// The framework's resources count toward its roles even if the client may not see the framework.
 void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) const {
   if (!framework.info) return;
   for (const Text& role : framework.roles) {
@@ -191,7 +191,7 @@ void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) 
     roles[role].offered += master_.allocator()->offered(framework.id, role);
   }
   if (!view_.sees(framework)) return;
-  // A framework that has left a role stays in it with its tasks.
+  // A framework that has left a role is still listed in that role while it uses resources there.
   std::set<Text> its(framework.info->roles.begin(), framework.info->roles.end());
   for (const Text& role : framework.roles) {
     if (!master_.allocator()->used(framework.id, role).empty()) its.insert(role);

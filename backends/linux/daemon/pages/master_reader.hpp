@@ -1,7 +1,7 @@
 // MasterReader describes a leading master's objects as one client may see them, for the pages and
-// the operator API. It is valid while the master leads, and keeps the ACLs from the time of its
-// creation. The ACLs decide which objects the client sees. A team sees only some fields of the
-// objects of others, see api/team_view.hpp.
+// the operator API. It is valid only while the master leads, and it keeps using the ACLs from the
+// time of its creation. The ACLs decide which objects the client sees. If the client is a team, it
+// sees only some fields of other teams' objects; see api/team_view.hpp.
 #pragma once
 
 #include "api/master/policy_responses.hpp"
@@ -27,9 +27,11 @@ class MasterReader {
 
   [[nodiscard]] const View& view() const { return view_; }
 
-  // Returns true if the client sees only the team view of the framework and its tasks.
+  // Returns true if the client is a team that does not own the framework, and so sees only some
+  // fields of the framework and its tasks.
   [[nodiscard]] bool hides_details(const FrameworkRecord& owner) const;
-  // Returns the part that the client may see, with the fields that it may see.
+  // Returns the part of `resources` that the client may see, without the hidden fields of other
+  // teams' reservations.
   [[nodiscard]] Resources visible(const Resources& resources) const;
   // Returns all the resources, but without the hidden fields of other teams' reservations.
   [[nodiscard]] Resources without_details(const Resources& resources) const;
@@ -38,16 +40,19 @@ class MasterReader {
   void show(const FrameworkRecord& owner, const api::TaskDescription& task,
             const std::function<void(const api::TaskDescription&)>& write) const;
 
-  // These also work for objects that the master has removed.
+  // Describes an agent. This function, agent_without_use() and framework() also work for objects
+  // that the master has already removed.
   [[nodiscard]] api::AgentDescription agent(AgentId id, const Ref<AgentInfo>& info) const;
-  // It lacks the present resources, which cost a look at all tasks of the agent.
+  // Like agent(), but leaves out the allocated and offered resources, because computing them
+  // requires a pass over all of the agent's tasks.
   [[nodiscard]] api::AgentDescription agent_without_use(AgentId id,
                                                         const Ref<AgentInfo>& info) const;
   [[nodiscard]] api::FrameworkDescription framework(const FrameworkRecord& known,
                                                     bool connected) const;
   [[nodiscard]] api::FrameworkDescription framework(
       const MasterHistory::CompletedFramework& ended) const;
-  // The result has all fields, so it must be written through show().
+  // Describes a task without hiding any fields. The result must therefore be written through
+  // show().
   [[nodiscard]] static api::TaskDescription task(const FrameworkRecord& owner, const TaskInfo& info,
                                                  TaskState state);
 
@@ -55,13 +60,19 @@ class MasterReader {
   [[nodiscard]] std::vector<QuotaConfig> quotas() const;
   [[nodiscard]] std::vector<api::DrainingMachine> draining_machines() const;
 
-  // The visible roles with a weight, a quota, a framework or an allocation.
+  // Returns the roles that the client may see and that have a weight, a quota, a framework or an
+  // allocation.
   [[nodiscard]] Roles roles() const;
-  // The steps of that, for pages. They also add roles that are not visible, or not in use.
+  // configured_roles() and add_to_roles() are the individual steps of roles(), for pages that are
+  // written in parts. Their result can include roles that the client may not see or that are
+  // unused, which the caller must filter out.
   [[nodiscard]] Roles configured_roles() const;
   void add_to_roles(const FrameworkRecord& framework, Roles& roles) const;
-  void add_to_roles(const AgentRecord& agent, Roles& roles) const;  // Only pages show reservations.
-  // Lists the roles above each of these roles, without any amounts of their own.
+  // Adds the agent's reservations to `roles`. Only pages show reservations, so roles() does not
+  // call this overload.
+  void add_to_roles(const AgentRecord& agent, Roles& roles) const;
+  // Adds the ancestors of each role in `roles` and marks them as listed. An added ancestor has no
+  // resource amounts of its own.
   static void add_ancestors(Roles& roles);
 
  private:
@@ -72,10 +83,11 @@ class MasterReader {
   const DaemonInfo& info_;
   Subject client_;
   View view_;
-  DaemonInfo::Team team_;  // Null unless the client is a team.
+  DaemonInfo::Team team_;  // The client's account if the client is a team. Null otherwise.
 };
 
-// Loads the tasks of an agent and their resources side by side. They lie all over the memory.
+// Prefetches the agent's tasks and their resources into the CPU cache. They are scattered in
+// memory, so loading them in parallel is faster than loading them one by one.
 void prefetch_tasks(const Master& master, const AgentRecord& agent);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// MasterSources is what the operator API shows.
+// MasterSources bundles the data sources and settings from which the operator API builds its
+// answers.
 #pragma once
 
 #include "backends/linux/daemon/pages/master_reader.hpp"
@@ -7,12 +8,15 @@ namespace meseta {
 
 struct MasterSources {
   const Master& master;
-  MasterHistory& master_history;  // Also the source of events.
+  // The master's history, which is also the source of the events for subscribers.
+  MasterHistory& master_history;
   const DaemonInfo& info;
   api::MasterAddress address;
   Time started;
   Duration heartbeat_interval;
-  Duration stalled_max;  // Of a subscriber that does not read. Checked with each heartbeat.
+  // How long a subscriber may go without reading before it is disconnected. This is checked at each
+  // heartbeat.
+  Duration stalled_max;
 
   [[nodiscard]] MasterReader read_as(const Subject& client) const {
     return {master, master_history, info, client};

@@ -63,7 +63,8 @@ class MetricsPageWriter {
     std::vector<FrameworkRecord> left;
     for (std::uint64_t n = all.added() - all.size(); n < all.added(); ++n) {
       const FrameworkRecord& ended = all.nth(n)->framework;
-      // The history has a framework as soon as its removal begins.
+      // A framework enters the history as soon as its removal begins. Skip it while it is still
+      // among the current frameworks.
       if (master_.frameworks().find(ended.id) != kNoSlot) continue;
       left.push_back({.id = ended.id, .info = ended.info});
     }
@@ -94,7 +95,8 @@ class MetricsPageWriter {
     }
   }
 
-  // Each in a step of its own, if it still exists.
+  // Adds steps that call `visit` for each framework in `frameworks_`, one per step. A framework
+  // that has been removed in the meantime is skipped.
   void for_each_framework(std::function<void(const FrameworkRecord&)> visit) {
     steps_.add([this, visit = std::move(visit), next = frameworks_.begin()]() mutable {
       if (next == frameworks_.end() || !master_.leading()) return false;
@@ -110,7 +112,8 @@ class MetricsPageWriter {
   ServiceSource::Statuses statuses_;
   ServiceSource::Measurements measurements_;
   MetricWriter out_;
-  std::optional<View> view_;  // With the ACLs at the time of the request.
+  // Decides what the reader may see, using the ACLs from the time of the request.
+  std::optional<View> view_;
   std::vector<FrameworkId> frameworks_;
   RoleMetrics roles_;
   Steps steps_;

@@ -1,6 +1,7 @@
-// The metrics page of a master is /metrics/snapshot or /metrics. Each framework has some sixty
-// metrics, so it is written in parts. Frameworks and roles that the reader may not see are left
-// out. Only the snapshot has completed frameworks: for Prometheus they would look disconnected.
+// These functions serve a master's metrics pages, /metrics/snapshot and /metrics. Each framework
+// has about sixty metrics, so a page is written in parts. Frameworks and roles that the reader may
+// not see are left out. Only /metrics/snapshot includes completed frameworks, because in Prometheus
+// they would look like disconnected frameworks.
 #pragma once
 
 #include <optional>
@@ -12,7 +13,7 @@
 
 namespace meseta {
 
-// None if the path is not that of a metrics page.
+// Returns the format of the metrics page at `path`, or nullopt if `path` is not a metrics page.
 [[nodiscard]] std::optional<MetricFormat> metric_format_of(std::string_view path);
 
 [[nodiscard]] HttpResponse metrics_page(const MasterMetrics& metrics, const MasterHistory& history,

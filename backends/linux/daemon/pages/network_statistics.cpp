@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Calls `put(metric, label, value)` for each number. Keys and names are without their prefixes.
+// Calls `put(metric, label, value)` for each statistic of one traffic direction. The metrics' keys
+// and names lack their prefixes, which `put` adds.
 template <class Put>
 void put_direction(const char* direction, const netlink::Link::Counters& counters,
                    const std::optional<NetworkUsage::Limit>& limit, const Put& put) {
@@ -35,7 +36,7 @@ void put_traffic(const NetworkUsage& usage, const Put& put) {
   put(kConnections, "time_wait", usage.tcp_time_wait);
 }
 
-// Calls `put(percentile, microseconds)`.
+// Calls `put(percentile, microseconds)` for each measured percentile of the TCP round-trip time.
 template <class Put>
 void put_round_trips(const NetworkUsage& usage, const Put& put) {
   for (std::size_t i = 0; usage.round_trip_us && i < usage.round_trip_us->size(); ++i) {
@@ -43,7 +44,8 @@ void put_round_trips(const NetworkUsage& usage, const Put& put) {
   }
 }
 
-// With the ids of Mesos.
+// Returns the state of the container's queueing disciplines (qdiscs), each with the id that Mesos
+// uses for it.
 std::vector<std::pair<const char*, netlink::QdiscState>> qdiscs_of(const NetworkUsage& usage) {
   std::vector<std::pair<const char*, netlink::QdiscState>> all;
   if (usage.egress) {
@@ -69,7 +71,8 @@ void put_qdisc(const netlink::QdiscState& state, const Put& put) {
   put({"requeues", "queue_requeues_total", "Packets that were queued again."}, state.requeues);
 }
 
-// Of about eighty SNMP counters, those that show trouble. All would make the metrics too large.
+// Returns true for the few SNMP counters that indicate network problems. Exporting all of the
+// roughly eighty counters would make the metrics too large.
 bool shows_trouble(std::string_view counter) {
   return counter == "RetransSegs" || counter == "AttemptFails" || counter == "EstabResets" ||
          counter == "InErrs" || counter == "InErrors" || counter == "RcvbufErrors";

@@ -1,4 +1,4 @@
-// Network statistics are the keys for the traffic of containers, in pages and metrics.
+// These functions write the network traffic statistics of containers, for pages and for metrics.
 #pragma once
 
 #include <map>
@@ -10,11 +10,12 @@
 
 namespace meseta {
 
-// The `net_` fields of Mesos' ResourceStatistics, into an open object.
+// Writes the `net_` fields of Mesos' ResourceStatistics into the JSON object that is currently
+// open.
 void write_network_statistics(const NetworkUsage& usage, JsonWriter& json);
 
-// Measures networks, and adds their numbers as `containers/ID/net_...`.
-// `networks`: paths of namespaces by the id of their container.
+// Measures the containers' networks, and adds the results as metrics named `containers/ID/net_...`.
+// `networks` maps each container's id to the path of its network namespace.
 void write_network_metrics(const std::map<std::string, std::string>& networks, MetricWriter& out);
 
 }  // namespace meseta

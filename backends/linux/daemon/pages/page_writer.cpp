@@ -20,7 +20,8 @@ PageWriter::PageWriter(const Master& master, const MasterHistory& master_history
 HttpPart PageWriter::write(std::string& text) {
   const Master& master = page_.master;
   if (!master.leading() || master.epoch() != epoch_) return HttpPart::Broken;
-  state_.emplace(master, page_.master_history, page_.info, reader_);  // The ACLs may have changed.
+  // Recreate the reader for each part, because the ACLs may have changed.
+  state_.emplace(master, page_.master_history, page_.info, reader_);
   if (!std::exchange(begun_, true)) steps_.once([this] { json_.close(); });
   return steps_.write_part(clock_, text_, text);
 }

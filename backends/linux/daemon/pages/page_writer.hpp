@@ -1,10 +1,10 @@
-// PageWriter writes a page of a master in parts, and the engine runs between them.
+// PageWriter writes a page of a master in parts, so that the engine can run between the parts.
 //
 //     engine    --event--event--          --event--event--event--          --event--
 //     page                      --part 1--                       --part 2--
 //
-// A part takes 30 microseconds, for any size of cluster. So a long page does not show one
-// moment, but each line was true when it was written.
+// Writing a part takes about 30 microseconds, whatever the size of the cluster. A long page is
+// therefore not a snapshot of one instant, but each entry was correct when it was written.
 #pragma once
 
 #include <optional>
@@ -23,10 +23,11 @@ class PageWriter {
   PageWriter(const PageWriter&) = delete;
   PageWriter& operator=(const PageWriter&) = delete;
 
-  // For adding its steps, before the first part.
+  // Returns the page, so that the caller can add its steps before the first call of write().
   [[nodiscard]] const Page& page() const { return page_; }
 
-  // Appends the next part, which may be empty. It is Broken if the master is no longer the leader.
+  // Appends the next part, which may be empty, to `text`. Returns HttpPart::Broken if the master
+  // has lost the leadership since the page was begun.
   HttpPart write(std::string& text);
 
  private:

@@ -1,5 +1,5 @@
-// The page /registrar(1)/registry shows what the master has stored, in the shape of Mesos'
-// registry.
+// This file writes the page /registrar(1)/registry, which shows the master's stored state in the
+// format of the Mesos registry.
 #include <vector>
 
 #include "api/master/policy_responses.hpp"
@@ -15,7 +15,8 @@ void write_agent_id(AgentId id, JsonWriter& json) {
   json.close();
 }
 
-// Adds the steps that write `key: {"slaves": [...]}`. `add_entries` adds those for the list.
+// Adds the steps that write `key: {"slaves": [...]}`. `add_entries` must add the steps that write
+// the entries of the list.
 template <class AddEntries>
 void write_agent_group(const Page& page, const char* key, AddEntries add_entries) {
   page.steps.once([&page, key] { page.json.key(key).open_object(); });

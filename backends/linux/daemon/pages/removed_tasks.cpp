@@ -4,7 +4,7 @@ namespace meseta {
 
 CompletedTasks::Entry CompletedTasks::nth(std::uint64_t number) const {
   if (number >= added() || number + size() < added()) return {};
-  // Finds how many removed tasks ended before it.
+  // Use binary search to find how many removed tasks ended before the task with this number.
   std::uint64_t before = removed_.added() - removed_.size();
   for (std::uint64_t end = removed_.added(); before < end;) {
     const std::uint64_t middle = before + (end - before) / 2;

@@ -12,8 +12,9 @@ namespace {
 // Calls `visit(resource, count)` for each resource that consists of ports.
 template <class Visit>
 void for_each_port_range(const Resources& resources, Visit visit) {
-  constexpr std::uint64_t kCountMax =
-      UINT32_MAX;  // Ranges can be wider, but sums must not overflow.
+  // A range can be wider than this limit, but each count is capped so that the sums cannot
+  // overflow.
+  constexpr std::uint64_t kCountMax = UINT32_MAX;
   resources.for_each([&](const Resource& resource) {
     if (resource.kind == ValueKind::Ranges && resource.name.view() == "ports")
       visit(resource, static_cast<std::int64_t>(std::min(resource.ranges.count(), kCountMax)));

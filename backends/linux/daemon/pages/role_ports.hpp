@@ -1,4 +1,4 @@
-// RolePorts are the numbers of ports that roles use, are offered and have reserved.
+// RolePorts counts the ports that each role uses, is offered, and has reserved.
 //
 // The allocator sums only scalar resources by role, so a page counts the ports agent by agent.
 #pragma once
@@ -16,7 +16,8 @@ class RolePorts {
     std::int64_t allocated = 0;
     std::int64_t offered = 0;
     std::int64_t reserved = 0;
-    // The ports that are allocated, or reserved and not allocated. Only this includes child roles.
+    // The number of ports that are allocated, or reserved but not allocated. Unlike the other
+    // counts, this one includes the role's descendants.
     std::int64_t consumed = 0;
   };
 

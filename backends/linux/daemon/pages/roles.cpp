@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-constexpr unsigned kThousandths = 3;  // Decimals.
+// The number of decimal places of a value that is stored in thousandths.
+constexpr unsigned kThousandths = 3;
 
 // Writes the scalar resources and, unless it is 0, the number of ports.
 void write_amounts(std::string_view key, Quantities scalars, std::int64_t ports, JsonWriter& json) {

@@ -44,15 +44,16 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::int64_t kLengthMax = 64 << 10;  // Bytes of an answer.
+// The maximum number of file bytes in one answer of /files/read.
+constexpr std::int64_t kLengthMax = 64 << 10;
 
-// A path to a sandbox, with the names that the folders have.
+// A parsed path into a sandbox. Its components are the folder names as they are on disk.
 struct Place {
-  std::string agent;  // Empty: any.
+  std::string agent;  // The agent's folder. Empty matches any agent.
   std::string framework;
   std::string executor;
   std::string run;
-  std::string file;  // Empty: the sandbox itself.
+  std::string file;  // The path within the sandbox. Empty for the sandbox itself.
 };
 
 bool take(std::string_view& path, std::string_view word) {
@@ -67,7 +68,7 @@ std::string take_name(std::string_view& path) {
   return std::string(name);
 }
 
-// `frameworks/F/executors/T/runs/RUN/FILE`
+// Parses a path of the form `frameworks/F/executors/T/runs/RUN/FILE`.
 std::optional<Place> place_of(std::string_view path) {
   Place place;
   if (!take(path, "frameworks/")) return std::nullopt;
@@ -80,8 +81,11 @@ std::optional<Place> place_of(std::string_view path) {
   return place;
 }
 
-// A path with the names of clients, which the folders have encoded. Tasks that began with the
-// previous release are in the folder that it made. Empty if it is another kind of path.
+// Returns the possible places on disk for a virtual path,
+// `/frameworks/F/executors/T/runs/latest/FILE`. Such a path has the ids that clients know, whereas
+// the folder names are encoded. There are two candidates, because a task that was started by the
+// previous release is in the framework folder that that release created. Returns an empty list for
+// any other kind of path.
 std::vector<Place> virtual_places(std::string_view path) {
   if (!take(path, "/")) return {};
   const std::optional<Place> named = place_of(path);
@@ -101,7 +105,8 @@ std::optional<Place> place_below(const std::string& work, std::string_view path)
   if (!take(path, work + "/slaves/")) return std::nullopt;
   const std::string agent = take_name(path);
   std::optional<Place> place = place_of(path);
-  // `RUN.root` is not a sandbox: see own_file_system.hpp.
+  // Refuse a run whose name has a dot, because the folder `RUN.root` is not a sandbox; see
+  // own_file_system.hpp.
   if (!place || !is_entry(agent) || !is_entry(place->framework) || !is_entry(place->executor) ||
       place->run.empty() || place->run.find('.') != std::string::npos) {
     return std::nullopt;
@@ -118,10 +123,12 @@ std::vector<Place> places_in(const std::string& work, std::string_view path) {
 }
 
 struct Found {
-  Descriptor file{-1};       // Negative if it was not found.
-  std::set<unsigned> users;  // The owners of the sandbox.
+  // The opened file or folder. The descriptor is negative if nothing was found.
+  Descriptor file{-1};
+  std::set<unsigned> users;  // The user ids of the sandbox's owners.
   struct stat about {};
-  Descriptor times{-1};  // The index of a `stdout` or `stderr`.
+  // The timestamp index of the file, if the file is a `stdout` or `stderr` that has one.
+  Descriptor times{-1};
 };
 
 // Resolves `tasks/T/FILE` to `containers/C/FILE`, if the link `tasks/T` has exactly that form. T is
@@ -144,8 +151,9 @@ std::string with_member(int sandbox, const std::string& file) {
   return file;
 }
 
-// Whether it is the sandbox of a group's executor. The agent owns the folders in there. An access
-// list would prove nothing, since a task can give one to its own sandbox.
+// Returns true if `sandbox` belongs to the executor of a task group. Such a sandbox is recognized
+// by the agent's user owning it and its member folders. A POSIX access list would prove nothing,
+// because a task can set one on its own sandbox.
 bool has_members(int sandbox) {
   constexpr std::array kFolders{".", kMemberSandboxes, kMemberLinks};
   return std::all_of(kFolders.begin(), kFolders.end(), [&](const char* name) {
@@ -155,8 +163,9 @@ bool has_members(int sandbox) {
   });
 }
 
-// The owners of the sandbox with the file. The agent owns the sandbox of a group's executor, so
-// there the users of the tasks count. Empty if it is not a sandbox.
+// Returns the user ids that own the sandbox containing `file`, or an empty set if there is no such
+// sandbox. The sandbox of a group's executor is owned by the agent, so for that sandbox the users
+// of the group's tasks are returned.
 std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::string& file) {
   struct stat about {};
   if (fstat(sandbox, &about) != 0) return {};
@@ -164,7 +173,7 @@ std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::stri
   std::string_view rest = file;
   if (!take(rest, std::string(kMemberSandboxes) + "/") || rest.empty()) {
     std::set<unsigned> users = users_with_traversal(folder);
-    // The file system may have no access lists.
+    // Fall back to the folder's owner, because the file system may not support access lists.
     return users.empty() ? std::set{about.st_uid} : users;
   }
   const std::string name = take_name(rest);
@@ -174,8 +183,9 @@ std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::stri
   return there ? std::set{about.st_uid} : std::set<unsigned>();
 }
 
-// On the host, a persistent volume is an empty folder or a link in the sandbox. This is quicker to
-// see than the plan of the container is found.
+// Returns false if `file` is certainly not in a persistent volume. Seen from the host, a volume
+// appears in the sandbox as an empty folder or as a link. Checking for that is faster than looking
+// up the container's plan.
 bool may_be_in_volume(int sandbox, const std::string& file) {
   fs::path way;
   bool empty = false;
@@ -189,7 +199,8 @@ bool may_be_in_volume(int sandbox, const std::string& file) {
   return empty;
 }
 
-// None: the path leads into no persistent volume of a container that runs.
+// Opens `file` inside the persistent volume that contains it. Returns nullopt if the path does not
+// lead into a persistent volume of a running container.
 std::optional<Descriptor> open_in_volume(const std::string& work, const std::string& run,
                                          const std::string& file) {
   for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
@@ -210,7 +221,8 @@ std::optional<Descriptor> open_in_volume(const std::string& work, const std::str
   return std::nullopt;
 }
 
-// Negative unless `file` is the output of the sandbox, or of that of a task of its group.
+// Opens the timestamp index of `file`. Returns an invalid descriptor unless `file` is the `stdout`
+// or `stderr` of the sandbox itself, or of one of its group's tasks.
 Descriptor open_times(const fs::path& folder, int sandbox, const fs::path& file) {
   const std::string name = file.filename();
   if (name != "stdout" && name != "stderr") return Descriptor();
@@ -221,7 +233,8 @@ Descriptor open_times(const fs::path& folder, int sandbox, const fs::path& file)
       member.empty() ? Descriptor(open(times_path(folder, name).c_str(), kRead))
                      : open_within(sandbox, times_path(member, name), kRead, kBelowWithoutLinks);
   struct stat about {};
-  // A task can make a folder `containers`, and link other files there.
+  // Accept only a regular file that the agent owns and that has no other hard link. A task could
+  // create its own folder `containers`, and link other files into it.
   const bool is_own = fstat(times.get(), &about) == 0 && S_ISREG(about.st_mode) &&
                       about.st_uid == geteuid() && about.st_nlink == 1;
   return is_own ? std::move(times) : Descriptor();
@@ -230,7 +243,8 @@ Descriptor open_times(const fs::path& folder, int sandbox, const fs::path& file)
 Found open_sandbox(const std::string& work, const fs::path& folder, const std::string& file) {
   const Descriptor sandbox(open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW));
   if (sandbox.get() < 0) return {};
-  // Normalized once, so that the owner is checked for the same file that is opened.
+  // Normalize the path only once, so that the owner is checked for the same file that is then
+  // opened.
   const std::string path = with_member(sandbox.get(), fs::path(file).lexically_normal().string());
   std::set<unsigned> users = users_of(folder, sandbox.get(), path);
   if (users.empty()) return {};
@@ -266,7 +280,8 @@ std::vector<std::string> user_names(const std::set<unsigned>& users) {
   return names;
 }
 
-// A parameter that is a number of this unit, or -1. An error is the answer.
+// Parses the query parameter `name` as a number that is -1 or greater, and returns `otherwise` if
+// the parameter is absent. Returns a 400 response, which mentions `unit`, if the value is invalid.
 tl::expected<std::int64_t, HttpResponse> parameter_number(const HttpRequest& request,
                                                           const std::string& name,
                                                           std::int64_t otherwise,
@@ -297,7 +312,8 @@ tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
   return tl::unexpected(refused(404, "Unknown file: " + path));
 }
 
-// The file or folder at `path`, if it is of that kind (S_IFREG, S_IFDIR). An error is the answer.
+// Opens the file or folder at `path`, which must be of the given `kind` (S_IFREG or S_IFDIR), and
+// checks that the reader may access it. Returns the error response for the client on failure.
 tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& works,
                                             const std::string& path, mode_t kind,
                                             const Approver& reader) {
@@ -321,7 +337,7 @@ tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& work
       refused(404, (kind == S_IFDIR ? "Unknown folder: " : "Unknown file: ") + path));
 }
 
-// `-rw-r--r--`
+// Formats a file mode as `ls -l` does, such as `-rw-r--r--`.
 std::string mode_text(mode_t mode) {
   std::string text = S_ISDIR(mode) ? "d" : S_ISLNK(mode) ? "l" : "-";
   for (int bit = 8; bit >= 0; --bit) {
@@ -405,7 +421,7 @@ tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::str
   const OutputStart start = output_start(file);
   std::int64_t offset = range.offset;
   std::string data;
-  if (offset < 0) {  // Asks for the end of the file.
+  if (offset < 0) {  // A negative offset asks only for the position of the file's end.
     offset = start.offset + lseek(file, 0, SEEK_END);
   } else {
     offset = std::max(offset, start.offset);
@@ -419,9 +435,12 @@ tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::str
         std::max<ssize_t>(0, pread(file, data.data(), data.size(), offset - start.offset))));
     const std::int64_t end = start.offset + lseek(file, 0, SEEK_END);
     if (start.moving || output_start(file) != start) {
-      data.clear();  // It may be from another offset. The client asks again.
+      // The file's beginning was discarded during the read, so the data may be from another offset.
+      // Return no data, and the client will ask again.
+      data.clear();
     } else if (data.empty()) {
-      offset = std::min(offset, end);  // So clients notice that the file was emptied.
+      // Report the real end of the file, so that clients notice when it has been truncated.
+      offset = std::min(offset, end);
     }
   }
   Part read{std::move(data), offset, start.offset + lseek(file, 0, SEEK_END)};
@@ -483,8 +502,9 @@ HttpResponse SandboxFiles::download(const HttpRequest& request, const Approver& 
   data.resize(static_cast<std::size_t>(
       std::max<ssize_t>(0, pread(found->file.get(), data.data(), data.size(), 0))));
   const std::string name = percent_encoded(path.substr(path.rfind('/') + 1));
+  // Compressing a download would take too long.
   return {.headers = {{"Content-Type", "application/octet-stream"},
-                      {"Content-Encoding", "identity"},  // Compressing it would take too long.
+                      {"Content-Encoding", "identity"},
                       {"Content-Disposition", "attachment; filename*=UTF-8''" + name}},
           .body = std::move(data)};
 }

@@ -10,7 +10,7 @@ namespace meseta {
 
 struct SharedAnswers::Reader {
   std::shared_ptr<Answer> answer;
-  std::size_t next = 0;  // The number of a part.
+  std::size_t next = 0;  // The number of the next part to send to this reader.
   std::shared_ptr<GzipPart> latest;
 };
 
@@ -24,11 +24,12 @@ struct SharedAnswers::Answer {
   Fits fits;
   HttpResponse source;
   Time begun;
-  bool open = true;  // Readers can join.
+  bool open = true;  // True while new readers can join this answer.
   HttpPart state = HttpPart::More;
   std::shared_ptr<Gzip> gzip = std::make_shared<Gzip>();
   std::deque<Part> parts;
-  std::size_t first = 0;  // The number of the first of them.
+  // The number of the first part in `parts`. Earlier parts have been dropped.
+  std::size_t first = 0;
   std::size_t bytes = 0;
   std::vector<std::weak_ptr<Reader>> readers;
 
@@ -62,7 +63,7 @@ struct SharedAnswers::Answer {
 
 std::optional<HttpResponse> SharedAnswers::join(const std::string& key, const Subject& reader) {
   drop_old_parts();
-  // The newest, so that a reader never gets an older answer than it has had.
+  // Choose the newest matching answer, so that a reader never gets older data than it got before.
   const auto found = std::find_if(answers_.rbegin(), answers_.rend(), [&](const auto& answer) {
     return answer->open && answer->key == key && answer->fits(reader);
   });

@@ -1,14 +1,15 @@
-// SharedAnswers are long answers that are written once and sent to several readers.
+// SharedAnswers lets several readers share one long HTTP answer, so that it is written only once.
 //
-//     parts    [0] [1] [2] [3] [4] [5] ...      the fastest reader has the next one written
+//     parts    [0] [1] [2] [3] [4] [5] ...      a part is written when the fastest reader needs it
 //     readers       ^       ^           ^
 //
-//  1. A reader can join an answer until it is `age_max` old, counted from its beginning.
-//  2. After that a part is kept until the slowest reader has it.
-//  3. The parts of all answers have at most `bytes_max`, and their compressed forms no more. Beyond
-//     that the oldest part is dropped, and readers that still need it are disconnected.
+//  1. A reader can join an answer until `age_max` has passed since the answer was begun.
+//  2. After that time, a part is kept only until the slowest reader has received it.
+//  3. The parts of all answers take at most `bytes_max`, and so do their compressed forms. Beyond
+//     that limit the oldest part is dropped, and readers that still need it are disconnected.
 //
-// It does not know who may read what: the caller says which answers fit a reader.
+// This class does no authorization. The caller supplies a function (Fits) that says which readers
+// may join an answer.
 #pragma once
 
 #include <cstddef>
@@ -30,21 +31,26 @@ class SharedAnswers {
   struct Limits {
     Duration age_max = seconds(1);
     std::size_t bytes_max = 256U << 20U;
-    std::size_t answers_max = 64;     // That readers can join.
-    std::size_t readers_max = 1'000;  // Of all answers. Each has a copy of one part.
+    // The maximum number of answers that are open for readers to join.
+    std::size_t answers_max = 64;
+    // The maximum number of readers of all answers together. Each reader holds a copy of one part.
+    std::size_t readers_max = 1'000;
   };
   using Fits = std::function<bool(const Subject& reader)>;
 
-  // Its responses must not be read after its end.
+  // The responses that this object returns must not be read after the object has been destroyed.
   SharedAnswers(const Clock& clock, Limits limits) : clock_(clock), limits_(limits) {}
   SharedAnswers(const SharedAnswers&) = delete;
   SharedAnswers& operator=(const SharedAnswers&) = delete;
 
-  // None if no answer with this key fits the reader and is young enough.
+  // Returns a response that reads an existing answer with this key. Returns nullopt if no such
+  // answer is recent enough and accepts `reader`.
   [[nodiscard]] std::optional<HttpResponse> join(const std::string& key, const Subject& reader);
-  // Returns the response for the first reader. All of the body must come from `response.rest`.
+  // Makes `response` available to other readers under `key`, and returns the response for its first
+  // reader. The whole body must come from `response.rest`.
   [[nodiscard]] HttpResponse share(std::string key, Fits fits, HttpResponse response);
-  // Also drops unfinished answers that all their readers have left.
+  // Frees the parts that no reader needs or that exceed the memory limit, and the unfinished
+  // answers that all their readers have left.
   void drop_old_parts();
 
   [[nodiscard]] std::uint64_t joined() const { return joined_; }
@@ -59,7 +65,8 @@ class SharedAnswers {
 
   const Clock& clock_;
   Limits limits_;
-  std::vector<std::shared_ptr<Answer>> answers_;  // The oldest first.
+  // The answers that are open or still being read, the oldest first.
+  std::vector<std::shared_ptr<Answer>> answers_;
   std::uint64_t joined_ = 0;
 };
 

@@ -1,6 +1,7 @@
-// The page /state?part=: some agents, each with its tasks and executors. An agent is written in one
-// step, so its tasks add up to its use. A part is named after its first agent, as the order of ids
-// holds while agents come and go, and for a new leader.
+// This file writes the page /state?part=, which lists a range of agents, each with its tasks and
+// executors. Each agent is written in a single step, so that its tasks add up to its used
+// resources. A part is identified by the id of its first agent, because the order of agent ids
+// stays the same when agents are added or removed, and after an election.
 #include <algorithm>
 #include <map>
 #include <memory>
@@ -13,7 +14,8 @@ namespace meseta {
 
 namespace {
 
-// A part ends with the agent that reaches one of these. It then has about 10 MB.
+// A part ends with the agent at which one of these two limits is reached. A full part has about 10
+// MB.
 constexpr std::size_t kPartAgentsMax = 1'000;
 constexpr std::size_t kPartTasksMax = 20'000;
 
@@ -21,7 +23,7 @@ class StatePart {
  public:
   StatePart(const Page& page, std::optional<AgentId> first) : page_(page), from_(first) {}
 
-  // False if the part is full, or there is no further agent.
+  // Writes the next agent. Returns false if the part is full or there are no more agents.
   bool write_next_agent() {
     const AgentRecord* const agent = next_agent();
     if (agent == nullptr || agents_ == kPartAgentsMax || tasks_ >= kPartTasksMax) return false;
@@ -66,7 +68,8 @@ class StatePart {
     json.close();
   }
 
-  // The tasks of the agents that are not listed.
+  // Returns the tasks of the agents that the part has skipped because is_listed() is false for
+  // them.
   [[nodiscard]] const std::vector<Roster::Entry>& unreachable() const { return unreachable_; }
 
  private:
@@ -78,7 +81,8 @@ class StatePart {
     return found == all.end() ? nullptr : &agents[*found];
   }
 
-  // Most tasks have the same resources as others, and making this text is slow.
+  // Returns the JSON of `resources`. The text is cached, because most tasks have the same resources
+  // as other tasks, and producing it is slow.
   const std::string& listed(const Resources& resources) {
     const auto [found, fresh] = lists_.try_emplace(resources);
     if (fresh) found->second = api::resources_json(resources);
@@ -125,7 +129,8 @@ class StatePart {
   }
 
   const Page& page_;
-  std::optional<AgentId> from_;  // The agents before it are written.
+  // The lowest agent id that remains to be written. Unset at the beginning of the first part.
+  std::optional<AgentId> from_;
   std::size_t agents_ = 0;
   std::size_t tasks_ = 0;
   std::vector<std::pair<AgentId, Ref<AgentInfo>>> recovered_;
@@ -154,14 +159,17 @@ void write_state_part(const Page& page) {
   begin_list(page, "unreachable_tasks");
   page.steps.once(
       [&page, part, write] { walk_tasks(page, part->unreachable(), write, Order::OldestFirst); });
-  if (!first) {  // These have no agent.
+  // Tasks that were removed with their unreachable agents belong to no agent, so the first part
+  // lists them.
+  if (!first) {
     walk_frameworks(page, [&page, write](const FrameworkRecord& framework) {
       walk_unreachable(page, framework.id, write);
     });
   }
   end(page);
 
-  // Last, so that a framework is listed if it has subscribed meanwhile.
+  // Write the frameworks last, so that a framework that has subscribed in the meantime is listed
+  // too.
   begin_list(page, "frameworks");
   walk_frameworks(page, [&page](const FrameworkRecord& framework) {
     page.json.open_object(JsonWriter::Shape::Flat);

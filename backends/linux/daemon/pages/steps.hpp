@@ -1,7 +1,7 @@
-// Steps are the parts of a long job, so that other work can run between them.
+// Steps splits a long job into small steps, so that other work can run between them.
 //
-// A step may add steps. These run next, in the order of adding, before all older ones. So they are
-// parts of the step that has added them, as a called function is a part of its caller.
+// A step may add further steps. These run next, in the order in which they were added, before all
+// older steps. They thus behave like subroutines of the step that added them.
 #pragma once
 
 #include <functional>
@@ -17,7 +17,7 @@ namespace meseta {
 
 class Steps {
  public:
-  // Runs the step again and again until it returns false.
+  // Adds a step that is run repeatedly until it returns false.
   void add(std::function<bool()> step) { added_.push_back(std::move(step)); }
   void once(std::function<void()> step) {
     add([step = std::move(step)] {
@@ -28,7 +28,7 @@ class Steps {
 
   [[nodiscard]] bool done() const { return waiting_.empty() && added_.empty(); }
 
-  // Runs the next step. There must be one.
+  // Runs the next step. It must not be called if done() is true.
   void run_next() {
     waiting_.insert(waiting_.end(), std::move_iterator(added_.rbegin()),
                     std::move_iterator(added_.rend()));
@@ -36,7 +36,7 @@ class Steps {
     if (!waiting_.back()()) waiting_.pop_back();
   }
 
-  // Runs steps, at least one if there is any, until `span` is over.
+  // Runs steps until `span` has elapsed or no step is left. If any step is left, at least one runs.
   void run_for(Duration span, const Clock& clock) {
     const Time end = clock.now() + span;
     while (!done()) {
@@ -45,10 +45,12 @@ class Steps {
     }
   }
 
-  // For steps that append to `written`: runs them for so short a time that it delays no call
-  // noticeably. Moves what they have written to `part` when that is worth a system call, or all.
+  // Runs steps that append to the buffer `written` for 30 microseconds, which is too short to delay
+  // other calls noticeably. Then moves the buffer's contents to `part`, but only if there is enough
+  // to be worth a system call, or if all steps are done.
   HttpPart write_part(const Clock& clock, std::string& written, std::string& part) {
-    constexpr std::size_t kPartMin = 60U << 10U;  // Bytes.
+    // The smallest number of bytes that is worth sending as a part.
+    constexpr std::size_t kPartMin = 60U << 10U;
     run_for(microseconds(30), clock);
     if (written.size() < kPartMin && !done()) return HttpPart::More;
     part += written;
@@ -57,8 +59,10 @@ class Steps {
   }
 
  private:
-  std::vector<std::function<bool()>> waiting_;  // The next one last.
-  std::vector<std::function<bool()>> added_;    // By the present step, in order.
+  // The steps that are waiting to run, as a stack with the next step at the back.
+  std::vector<std::function<bool()>> waiting_;
+  // The steps that the current step has added, in the order of addition.
+  std::vector<std::function<bool()>> added_;
 };
 
 }  // namespace meseta

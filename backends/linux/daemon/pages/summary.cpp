@@ -21,7 +21,7 @@ struct TaskSummaries {
   std::map<AgentId, AgentSummary> agents;
   std::map<FrameworkId, FrameworkSummary> frameworks;
 
-  // The tasks of a framework must come in a row.
+  // Counts one task. All tasks of one framework must be added consecutively.
   void add(const ShownTask& task) {
     const FrameworkId id = task.framework.id;
     AgentSummary& agent = agents[task.info.agent];

@@ -1,5 +1,5 @@
-// The page /summary. Its sums come from one walk through the agents and their tasks. They count
-// what the other pages would show to the reader.
+// This file writes the page /summary. Its sums are computed in one pass over the agents and their
+// tasks. They count only what the other pages would show to the same reader.
 #include <map>
 #include <memory>
 
@@ -15,7 +15,7 @@ struct ClusterSums {
   std::uint64_t waiting = 0;
   Quantities resources;
   Quantities used;
-  std::map<std::string_view, std::uint64_t> agents;  // By state.
+  std::map<std::string_view, std::uint64_t> agents;  // The number of agents in each state.
   std::uint64_t connected_inactive = 0;
   std::uint64_t frameworks = 0;
   Lookup<FrameworkId, StateCounts> by_framework;
@@ -29,12 +29,13 @@ std::string_view agent_state_word(const Page& page, const AgentRecord& record,
   return page.info.agent_trouble(record.node).empty() ? "active" : "degraded";
 }
 
-// Adds the tasks of the agent to the sums, and returns those of the agent alone.
+// Adds the agent's tasks to the cluster's `sums`, and returns the sums for this agent alone.
 AgentSums add_agent_tasks(const Page& page, const AgentRecord& agent, ClusterSums& sums) {
   const Master& master = page.master;
   const Resources total =
       agent.accounted ? master.allocator()->total(agent.id) : agent.info->resources;
-  // Adding the ports of tasks would take most of the time.
+  // If all of the agent's scalar resources are unreserved and non-revocable, sum only the tasks'
+  // scalars. Summing their full resources, with port ranges, would take most of the page's time.
   const bool plain = total.scalars() == total.ordinary();
   AgentSums own{.resources = page.state.visible(total).non_revocable().scalars()};
   prefetch_tasks(master, agent);

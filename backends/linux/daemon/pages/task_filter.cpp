@@ -11,7 +11,7 @@ namespace {
 
 char folded_letter(char c) { return 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
-// `word` has no capitals.
+// Returns true if `text` contains `word`, ignoring ASCII case. `word` must be in lower case.
 bool has_word(std::string_view text, std::string_view word) {
   return std::search(text.begin(), text.end(), word.begin(), word.end(),
                      [](char a, char b) { return folded_letter(a) == b; }) != text.end();

@@ -1,9 +1,9 @@
-// TaskFilter is the choice of tasks that the parameters of the page /tasks make.
+// TaskFilter selects tasks according to the query parameters of the page /tasks:
 //
-//     state      present, ended, or waiting: present, and not running or being preempted
-//     slave_id   those of this agent
-//     service    those with this name or name for discovery, and the instances of this service
-//     search     words, each of which is in the id, name, state, framework or hostname
+//     state      `present` (not ended), `ended`, or `waiting` (see task_waits())
+//     slave_id   only the tasks on this agent
+//     service    only the instances of this service, and tasks with this name or discovery name
+//     search     words that must each occur in the task's id, name, state, framework or hostname
 #pragma once
 
 #include <cstdint>
@@ -18,15 +18,18 @@ namespace meseta {
 
 class TaskFilter {
  public:
-  static constexpr std::size_t kSearchMax = 256;  // Bytes.
+  // The maximum length of the parameter `search`, in bytes.
+  static constexpr std::size_t kSearchMax = 256;
 
   [[nodiscard]] static Result<TaskFilter> of(const HttpRequest& request);
 
   [[nodiscard]] bool wants_ended() const { return kind_ == Kind::Any || kind_ == Kind::Ended; }
-  // Neither says whether the reader may see the task. The first reads as little memory as it can.
+  // Both overloads return true if the task passes the filter. They do not check whether the reader
+  // may see the task. The first overload is faster, because it reads as little memory as possible.
   [[nodiscard]] bool matches(const Page& page, const TaskRecord& task) const;
   [[nodiscard]] bool matches(const Page& page, const ShownTask& task) const;
-  // Whether they read the description of most tasks.
+  // Returns true if matches() has to read the TaskInfo of most tasks, so that it is worth
+  // prefetching.
   [[nodiscard]] bool reads_names() const { return !service_.empty() || !words_.empty(); }
 
  private:
@@ -39,11 +42,12 @@ class TaskFilter {
   Kind kind_ = Kind::Any;
   std::optional<AgentId> agent_;
   std::string service_;
-  std::string instances_;  // How their ids begin.
+  std::string instances_;  // The prefix that the task ids of the service's instances have.
   std::vector<std::string> words_;
 };
 
-// Whether the task has not ended, and is not running or is being preempted.
+// Returns true if the task counts as waiting: it has not ended, and it either is not running or is
+// being preempted.
 [[nodiscard]] bool task_waits(const Page& page, const TaskRecord& task);
 
 }  // namespace meseta

@@ -1,5 +1,6 @@
-// The page /tasks. The tasks of all frameworks are in the order of their launch, for which their
-// lists are merged. Those of tasks that have not ended are in order already, and are not copied.
+// This file writes the page /tasks. It lists the tasks of all frameworks in the order of their
+// launch, by merging the lists of the individual frameworks. The lists of current tasks are already
+// in that order, so they are not copied.
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
@@ -15,10 +16,11 @@ namespace meseta {
 
 namespace {
 
-constexpr std::int64_t kTasksDefault = 100;  // On one page, without `limit` in the query.
+// The number of tasks on a page if the query has no `limit`.
+constexpr std::int64_t kTasksDefault = 100;
 constexpr std::uint32_t kLaunchMax = std::numeric_limits<std::uint32_t>::max();
 
-// The parameter, or `otherwise` if it is not a number.
+// Returns the query parameter `name` as a number, or `otherwise` if it is absent or not a number.
 std::int64_t number_in(const HttpRequest& request, std::string_view name, std::int64_t otherwise) {
   const std::string text = request.parameter(name);
   std::int64_t number = otherwise;
@@ -26,10 +28,11 @@ std::int64_t number_in(const HttpRequest& request, std::string_view name, std::i
   return number;
 }
 
-// Which tasks of the list are on the page.
+// The range of matching tasks that the page shows.
 struct Window {
-  std::int64_t offset;  // Tasks to skip.
-  std::int64_t limit;   // Tasks to show after that; negative: all.
+  std::int64_t offset;  // The number of tasks that remain to be skipped.
+  // The number of tasks that remain to be shown after the skipped ones. Negative means no limit.
+  std::int64_t limit;
 
   bool takes_next() {
     if (offset > 0) return --offset, false;
@@ -70,7 +73,8 @@ class TaskList {
         });
   }
 
-  // False: the page is complete, except for the tasks of add_late().
+  // Writes the next task in launch order, if it matches. Returns false when the page is complete,
+  // except for the tasks that add_late() writes.
   bool write_next() {
     if (queue_.empty() || window_.limit == 0) return false;
     const Candidate next = queue_.top();
@@ -88,7 +92,8 @@ class TaskList {
     return true;
   }
 
-  // Tasks that ended or became unreachable while the page was written. Some are on it already.
+  // Adds the tasks that ended or became unreachable while the page was being written. Some of them
+  // may already be on the page in their earlier state.
   void add_late() {
     if (window_.limit == 0) return;
     walk(page_, std::move(frameworks_), order_, [this](const Listed& framework) {
@@ -101,15 +106,20 @@ class TaskList {
  private:
   struct Candidate {
     FrameworkId framework;
-    std::uint32_t launch = 0;  // See MasterHistory::launch_of().
-    bool running = true;       // The task has not ended. It has
-    Slot slot = 0;             // this slot, and
-    std::uint32_t last = 0;    // the launches of its framework's list end here.
-    std::uint64_t number = 0;  // Else: its number among the completed tasks of its framework,
-    bool unreachable = false;  // or, if this is set, its key in RemovedTasks.
+    std::uint32_t launch = 0;  // The task's launch number; see MasterHistory::launch_of().
+    bool running = true;       // True if the task is in the master's task table.
+    Slot slot = 0;             // If `running` is true, the task's slot in the task table.
+    // If `running` is true, the highest launch number that the framework had when the page began.
+    // Tasks that were launched later are left out.
+    std::uint32_t last = 0;
+    // If `running` is false, the task's number among its framework's completed tasks, or its key in
+    // RemovedTasks if `unreachable` is true.
+    std::uint64_t number = 0;
+    bool unreachable = false;  // True if the task was removed with an unreachable agent.
   };
-  // Of several tasks with the same name the launch of the latest one is known. It runs, or ended
-  // last.
+  // Orders the candidates by their launch. Tasks with the same name all get the launch number of
+  // the latest one, which is the only one known. Among those, a running task counts as the newest,
+  // followed by the task that ended last.
   struct Later {
     Order order;
     bool operator()(const Candidate& a, const Candidate& b) const {
@@ -121,12 +131,15 @@ class TaskList {
   };
   struct Listed {
     FrameworkId id;
-    std::uint64_t completed;    // How many tasks had ended when the framework was added.
-    std::uint64_t unreachable;  // RemovedTasks::next_key() at that time.
+    // The number of the framework's tasks that had ended when the framework was added to the list.
+    std::uint64_t completed;
+    // The value of RemovedTasks::next_key() when the framework was added to the list.
+    std::uint64_t unreachable;
   };
 
-  // Adds the task that the framework launched next to `from`, if it still has one. It passes over
-  // some that the filter does not want, so a sparse filter costs no merging.
+  // Queues the framework's current task that follows `from` in the page's order, if there is one.
+  // It skips a limited number of tasks that the filter rejects, so that a selective filter does not
+  // send every task through the merge queue.
   void add_running(Candidate from) {
     const Slot slot = page_.master.frameworks().find(from.framework);
     if (slot == kNoSlot) return;
@@ -184,7 +197,7 @@ class TaskList {
   }
 
   const Page& page_;
-  Text name_;  // Of the tasks to show; empty: all.
+  Text name_;  // The task id that the query asks for. Empty means all tasks.
   TaskFilter filter_;
   bool details_;
   Order order_;
@@ -203,7 +216,9 @@ bool has_had_task(const Page& page, const FrameworkRecord& framework, const Text
   return false;
 }
 
-// A team that names only a task means its own, even if other teams have tasks of that name.
+// Narrows `ids` to the reader's own frameworks if the reader is a team that asks for a task id
+// without a framework id, and has such a task. A team then gets its own task, even if other teams
+// have tasks with the same id.
 std::vector<FrameworkId> preferring_own(const Page& page, std::vector<FrameworkId> ids) {
   const Text name(page.request.parameter("task_id"));
   if (name.empty() || !page.request.parameter("framework_id").empty()) return ids;
@@ -218,7 +233,8 @@ std::vector<FrameworkId> preferring_own(const Page& page, std::vector<FrameworkI
   return own.size() < ids.size() && std::ranges::any_of(own, has_it) ? own : ids;
 }
 
-// From the oldest to the newest.
+// Returns the ids of the frameworks whose tasks are listed: first the completed frameworks, then
+// the current ones, each from the oldest to the newest.
 std::vector<FrameworkId> frameworks_known(const Page& page) {
   std::vector<FrameworkId> ids;
   const Recent<MasterHistory::CompletedFramework>& ended =
@@ -243,7 +259,8 @@ void write_tasks(const Page& page) {
   walk(page, frameworks_known(page), Order::OldestFirst, [list](FrameworkId id) { list->add(id); });
   page.steps.add([list] { return list->write_next(); });
   page.steps.once([list] { list->add_late(); });
-  page.steps.once([&page, list] { page.json.close(); });  // The list is in use until now.
+  // This last step captures `list` to keep it alive, because the earlier steps still use it.
+  page.steps.once([&page, list] { page.json.close(); });
 }
 
 }  // namespace meseta

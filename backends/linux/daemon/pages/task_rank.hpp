@@ -10,14 +10,19 @@ struct TaskRank {
   TaskRank(const Master& leader, const MasterHistory& master_history, const FrameworkRecord& owner,
            const TaskInfo& task, TaskState state);
 
-  // Writes members of an open object. They tell no more of the demand than the victim's status.
+  // Writes the priority and the preemption as members of the open JSON object. They reveal no more
+  // about the preempting demand than the preempted task's own status does.
   void write(JsonWriter& json) const;
 
   Text role;
   Priority asked = 0;
-  Priority priority = 0;  // By the present quotas, unless it is a victim.
+  // The effective priority under the current quotas or, for a preempted task, its priority when it
+  // was chosen.
+  Priority priority = 0;
   Ref<PreemptionCause> preemption;
-  bool matters = false;  // The master preempts, or the task has a priority.
+  // True if priorities are worth showing, because preemption is enabled or the task has a nonzero
+  // priority.
+  bool matters = false;
 };
 
 }  // namespace meseta

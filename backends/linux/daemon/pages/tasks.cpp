@@ -11,11 +11,11 @@ namespace meseta {
 
 namespace {
 
-// The past of a task, for a page.
+// The history of a task's states, as a page shows it.
 struct Past {
   TaskHistory states;
-  std::vector<MasterHistory::StateChange>
-      reported;  // By the agent, of a task of an earlier master.
+  // The state changes that the agent has reported, for a task that ended under an earlier master.
+  std::vector<MasterHistory::StateChange> reported;
   std::span<const MasterHistory::StateChange> changes;
 };
 
@@ -29,7 +29,8 @@ Past past_of(const Page& page, const ShownTask& task) {
     return past;
   }
   if (task.history != nullptr) {
-    // The engine of a new leader lacks the states that the task had before its election.
+    // The engine of a new leader lacks the states that the task had before the election. Take those
+    // states from the recorded changes.
     const std::vector<TaskState> own = task.history->list();
     const auto first = std::ranges::find(past.changes, own.front(), &api::StateChange::state);
     for (auto one = past.changes.begin(); first != past.changes.end() && one != first; ++one)
@@ -38,7 +39,8 @@ Past past_of(const Page& page, const ShownTask& task) {
     return past;
   }
   past.states = page.master_history.history(framework, name, task.state);
-  // A later task may have the same name.
+  // Use the recorded changes only if they end in the task's state. Otherwise they may belong to a
+  // later task with the same name.
   if (!past.changes.empty() && past.changes.back().state == task.state) return past;
   past.reported = api::changes_in(task.info.payload);
   if (past.reported.empty()) return past;
@@ -59,7 +61,8 @@ void write_statuses(const std::vector<TaskState>& states, std::span<const api::S
                     JsonWriter& json, bool messages) {
   json.key("statuses").open_array();
   Text known;
-  api::JsonFields fields;  // Of `known`, which is mostly the same in all states.
+  // The JSON fields of `known`. They are cached, because they are mostly the same in all states.
+  api::JsonFields fields;
   for (const TaskState state : states) {
     json.open_object();
     json.key("state").text(to_string(state));
@@ -70,7 +73,8 @@ void write_statuses(const std::vector<TaskState>& states, std::span<const api::S
       if (found->healthy) json.key("healthy").boolean(*found->healthy);
       write_source_and_reason(*found, json);
       if (messages) json.key("message").text(api::status_message(found->known));
-      // Tools look for the container in the first status, which in Mesos is the next one.
+      // Tools look for the container in a task's first status. Mesos has no status for
+      // TASK_STAGING, so give this status the fields of the next one.
       if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
       if (std::exchange(known, found->known) != found->known) fields = api::status_fields(known);
       write_fields(fields, json);

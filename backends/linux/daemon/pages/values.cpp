@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-constexpr unsigned kMilli = 3;  // Decimals.
+// The number of decimal places of a value that is stored in thousandths.
+constexpr unsigned kMilli = 3;
 constexpr std::array kKnown{KnownName::Cpus, KnownName::Gpus, KnownName::Mem, KnownName::Disk};
 
 void write_scalars(const Quantities& scalars, JsonWriter& json) {
@@ -75,8 +76,8 @@ void write_domain(std::string_view domain, JsonWriter& json) {
 void write_attributes(const Attributes& attributes, JsonWriter& json) {
   json.open_object(JsonWriter::Shape::Flat);
   for (const Attribute& attribute : attributes.list) {
-    // A JSON key must be unique, so only the first attribute of a name is shown, which is the one
-    // in use.
+    // A JSON key must be unique. If several attributes have the same name, show only the first,
+    // which is the one that takes effect.
     if (attributes.find(attribute.name.view()) != &attribute) continue;
     const std::string text = to_string(attribute);
     if (attribute.kind == AttributeKind::Scalar) {
@@ -88,7 +89,8 @@ void write_attributes(const Attributes& attributes, JsonWriter& json) {
   json.close();
 }
 
-// A build does not depend on its time or user, but tools expect the keys.
+// The build fields are empty, because a build of Meseta does not record its time or user. They are
+// written only because tools expect the keys.
 void write_version(JsonWriter& json) {
   json.key("version").text(api::kMesosVersion);
   json.key("meseta_version").text(MESETA_VERSION);

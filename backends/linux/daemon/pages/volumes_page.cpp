@@ -41,7 +41,8 @@ PendingPage volumes_page(const LocalVolumes& volumes, std::size_t agent, Approve
   const auto reader = std::make_shared<const Approver>(std::move(roles));
   return [&volumes, agent, reader](const std::function<void(DiskPage)>& done) {
     const auto body = std::make_shared<std::string>();
-    // Launches do not wait for this queue. The approver is freed in the reactor's thread.
+    // Measure on the DiskUsage queue, which launches do not wait for. The second callback holds
+    // `reader`, so that the approver is freed on the reactor's thread.
     volumes.reactor().run_in_background(
         Reactor::BackgroundQueue::DiskUsage,
         [body, survey = volumes.survey_of(agent), roles = reader.get()] {

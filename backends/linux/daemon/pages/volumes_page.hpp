@@ -1,4 +1,4 @@
-// volumes_page() is the page `/volumes` of an agent.
+// volumes_page() produces an agent's page `/volumes`, which lists its persistent volumes.
 //
 //     {"volumes": [{"id": "data", "role": "eng", "path": "/var/...", "size_bytes": 1048576,
 //                   "used_bytes": 4096, "shared": false, "state": "ready"}]}
@@ -10,7 +10,8 @@
 
 namespace meseta {
 
-// It has the volumes of the roles that `roles` permits.
+// Returns the page for the agent with the index `agent`. It lists only the volumes whose role the
+// approver `roles` permits.
 [[nodiscard]] PendingPage volumes_page(const LocalVolumes& volumes, std::size_t agent,
                                        Approver roles);
 

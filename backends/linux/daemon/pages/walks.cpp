@@ -11,7 +11,8 @@ namespace {
 
 std::vector<Slot> copied(std::span<const Slot> slots) { return {slots.begin(), slots.end()}; }
 
-// The numbers of the entries that are still remembered.
+// Returns the sequence numbers of the entries that `all` still remembers, restricted to the range
+// `which`.
 template <class Latest>
 std::vector<std::uint64_t> numbers_of(const Latest& all, Numbers which = {}) {
   const std::uint64_t begin = std::max(which.begin, all.added() - all.size());
@@ -48,7 +49,8 @@ const FrameworkRecord* find_framework(const Page& page, FrameworkId id) {
 
 void walk_agents(const Page& page, std::function<void(const AgentRecord&)> visit) {
   page.steps.once([&page, visit = std::move(visit)] {
-    // The slot of a removed agent is empty, or has a new agent, which is shown, too.
+    // If an agent is removed during the walk, its slot is either empty or reused by a new agent,
+    // which is then visited too.
     walk(page, copied(page.master.agents().ordered()), Order::OldestFirst,
          [&page, visit](Slot slot) {
            const AgentRecord& agent = page.master.agents()[slot];
@@ -81,7 +83,8 @@ void walk_frameworks(const Page& page, std::function<void(const FrameworkRecord&
 }
 
 void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, std::function<bool()> more) {
-  // The list may be cleaned between steps, so the place in it is a launch.
+  // The framework's task list may be compacted between steps, so the position is kept as a launch
+  // number (`before`) instead of an index.
   page.steps.add(
       [&page, of, visit = std::move(visit), more = std::move(more), before = UINT32_MAX]() mutable {
         const Slot framework = page.master.frameworks().find(of);

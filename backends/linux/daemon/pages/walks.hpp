@@ -1,15 +1,16 @@
-// A walk goes through objects of a master, one at each step of a page.
+// A walk iterates over a master's objects while a page is being written, and visits one object in
+// each step.
 //
 //     begin_list(page, "frameworks");
 //     walk_frameworks(page, [&page](const FrameworkRecord& framework) { ... });
 //     end(page);
 //
-// All of these calls only add steps, which run later in this order. Direct calls of `page.json`
-// write at once, so in an object the plain members come before the lists. The engine runs between
-// steps.
-//  1. A walk visits the objects that exist when it begins, except those that are removed meanwhile.
-//  2. It skips objects that the reader may not see at that moment.
-//  3. A record is valid only during its visit. For later steps keep the id.
+// These calls only add steps, which run later in the same order. In contrast, direct calls on
+// `page.json` write immediately, so the plain members of an object come before its lists. The
+// engine runs between the steps, which has these consequences:
+//  1. A walk visits the objects that exist when it begins, unless they are removed meanwhile.
+//  2. A walk skips the objects that the reader may not see at the time of the visit.
+//  3. A record is valid only during its visit. To use an object in a later step, keep its id.
 #pragma once
 
 #include <algorithm>
@@ -25,11 +26,12 @@
 namespace meseta {
 
 void begin_list(const Page& page, const char* key);
-void end(const Page& page);  // Closes a list or an object.
+void end(const Page& page);  // Adds a step that closes the current JSON list or object.
 
 enum class Order : std::uint8_t { OldestFirst, NewestFirst };
 
-// Walks through any entries, forwards or backwards.
+// Visits the given entries, one in each step. `entries` must be sorted oldest first; `order`
+// chooses the direction.
 template <class Entry, class Visit>
 void walk(const Page& page, std::vector<Entry> entries, Order order, Visit visit) {
   if (order == Order::OldestFirst) std::reverse(entries.begin(), entries.end());
@@ -43,37 +45,45 @@ void walk(const Page& page, std::vector<Entry> entries, Order order, Visit visit
 }
 
 void walk_agents(const Page& page, std::function<void(const AgentRecord&)> visit);
-// Those that the parameters choose: `slave_id`, and `agent`, which is an id or a hostname.
+// Visits the agents that the query parameters select: `slave_id`, and `agent`, which is an id or a
+// hostname. Without these parameters it visits all agents.
 void walk_chosen_agents(const Page& page, std::function<void(const AgentRecord&)> visit);
 void walk_frameworks(const Page& page, std::function<void(const FrameworkRecord&)> visit);
 
-// The tasks of a framework that have not ended, the newest first, while `more` says so.
+// walk_tasks() visits the framework's tasks in the master's task table, the newest first. It stops
+// early if `more` is set and returns false.
 using VisitTask = std::function<void(const ShownTask&)>;
 void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, std::function<bool()> more = {});
-// So many tasks are loaded side by side, which is faster than one after the other.
+// The number of tasks that are prefetched into the CPU cache together, which is faster than loading
+// them one by one.
 inline constexpr std::ptrdiff_t kWalkedAtOnce = 64;
 void prefetch_tasks(const Page& page, std::span<const Roster::Entry> which, bool descriptions);
-// Visits the task at once, if it has not ended.
+// Visits the task immediately, if it is still in the master's task table and the reader may see it.
 void visit_task(const Page& page, Roster::Entry place, const VisitTask& visit);
-// Those of these tasks (ShownTask::place) that have not ended.
+// Visits the tasks at the positions `which` (see ShownTask::place), except for those that have left
+// the master's task table.
 void walk_tasks(const Page& page, std::vector<Roster::Entry> which, VisitTask visit, Order order);
 
-// The remembered tasks of a framework on unreachable agents, from this key of RemovedTasks on.
+// Visits the framework's remembered tasks on unreachable agents whose key in RemovedTasks is at
+// least `from`.
 void walk_unreachable(const Page& page, FrameworkId of, VisitTask visit,
                       Order order = Order::NewestFirst, std::uint64_t from = 0);
-// Visits one of them at once, if it is still among them.
+// Immediately visits the framework's unreachable task with this key in RemovedTasks, if it is still
+// there.
 void visit_unreachable(const Page& page, FrameworkId of, std::uint64_t key, const VisitTask& visit);
 
-// The remembered tasks of a framework that have ended. The framework may have completed. Tasks are
-// numbered in the order in which they ended.
+// A half-open range of completed tasks. A framework's completed tasks are numbered in the order in
+// which they ended.
 struct Numbers {
   std::uint64_t begin = 0;
   std::uint64_t end = UINT64_MAX;
 };
+// Visits the framework's remembered completed tasks whose numbers are in `which`. The framework
+// itself may have completed.
 void walk_completed(const Page& page, FrameworkId of, VisitTask visit,
                     Order order = Order::NewestFirst, Numbers which = {});
 
-// Visits one of them at once, if it is still remembered.
+// Immediately visits the framework's completed task with this number, if it is still remembered.
 void visit_completed(const Page& page, FrameworkId of, std::uint64_t number,
                      const VisitTask& visit);
 
@@ -82,13 +92,13 @@ void walk_offers(const Page& page, FrameworkId of,
 void walk_executors(const Page& page, FrameworkId of,
                     std::function<void(const ExecutorRecord&)> visit);
 
-// The remembered frameworks that have completed.
+// Visits the completed frameworks that the master's history still remembers.
 void walk_completed_frameworks(const Page& page,
                                std::function<void(const MasterHistory::CompletedFramework&)> visit);
 
-// Also finds completed frameworks. Null if the framework is unknown.
+// Returns the record of a current or completed framework, or null if the framework is unknown.
 [[nodiscard]] const FrameworkRecord* find_framework(const Page& page, FrameworkId id);
-// The id by which clients know the framework.
+// Returns the id by which clients know the framework.
 [[nodiscard]] std::string name_of(const Page& page, FrameworkId id);
 
 }  // namespace meseta
