@@ -14,17 +14,22 @@ namespace meseta {
 namespace {
 
 constexpr std::size_t kDaemonConditionsMax = 50;
-constexpr std::size_t kConditionDetailMax = 300;  // Bytes.
+// The maximum number of bytes of an event's detail that a condition shows.
+constexpr std::size_t kConditionDetailMax = 300;
 
-// In the sentences, a name in braces stands for that detail of the event.
+// A log event that begins a condition. In `subject`, `what` and `remedy`, a name in braces is
+// replaced by the event's detail with that name.
 struct LastingEvent {
   std::string_view event;
   std::string_view severity;
   std::string_view subject;
   std::string_view what;
   std::string_view remedy = {};
-  std::string_view ended_by = {};  // The event that ends it. Empty: there is none.
-  Duration lasts = {};             // It ends so long after its latest event. 0: it does not.
+  // The log event that ends the condition. Empty if no event ends it.
+  std::string_view ended_by = {};
+  // The condition ends this long after `event` was last logged. If zero, the condition does not
+  // expire.
+  Duration lasts = {};
 };
 
 constexpr auto kLastingEvents = std::to_array<LastingEvent>({
@@ -34,7 +39,7 @@ constexpr auto kLastingEvents = std::to_array<LastingEvent>({
     {"module_failed", services::kErrorSeverity, "{module}", "the module {module} fails: {why}", "",
      "", minutes(10)},
     {"degraded", services::kErrorSeverity, "", "it is degraded: {why}", "", "no_longer_degraded"},
-    // A copy tries again at least once a minute.
+    // A refused copy of a machine retries at least once a minute, so 90 s covers the gap.
     {"copy_refused", services::kErrorSeverity, "{identity}",
      "a second machine at {address} has lately claimed to be {identity}; it was refused, but if it "
      "keeps trying, it takes over when the first one is given up",

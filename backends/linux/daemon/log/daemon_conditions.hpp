@@ -1,8 +1,9 @@
-// The conditions of a daemon are the events of its log that describe a lasting state, such as a
-// flag without effect. `doctor`, the metrics and the web page show them for as long as they hold.
+// A daemon's conditions are the events in its log that describe a lasting state, such as a flag
+// that has no effect. `meseta doctor`, the metrics and the web page show each condition for as long
+// as it holds.
 //
-// To add one, add a row for its event in daemon_conditions.cpp. The list belongs to the process, as
-// the log does, and does not depend on the level of the log. Any thread may call these functions.
+// To add a condition, add a row for its event in daemon_conditions.cpp. The list of conditions is
+// global to the process, and does not depend on the log level. Any thread may call these functions.
 #pragma once
 
 #include <string_view>
@@ -16,7 +17,7 @@ namespace services {
 struct ConditionStatus;
 }
 
-// Begins or ends the conditions that the event stands for. Most events stand for none.
+// Begins or ends the conditions that are associated with this log event. Most events have none.
 void note_daemon_event(std::string_view event, EventLog::Details details);
 
 [[nodiscard]] std::vector<services::ConditionStatus> daemon_conditions();

@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-// The master takes a known agent back, even if it would refuse it as a new one.
+// Logs a warning if a reregistering agent has static reservations that its principal may not make.
+// The master accepts a known agent even then, although it would refuse a new agent.
 void log_denied_reservations(EventLog& log, const Master& leader, const Event& event) {
   const auto& message = event.as<RegisterAgent>();
   if (!leader.leading() || !message.info || !message.agent.valid()) return;
@@ -88,7 +89,8 @@ void EngineObserver::log_event(const Event& event) {
     case kind_of<SessionClosed>:
       return log_session_end(event.as<SessionClosed>());
     case kind_of<AgentRegistered>:
-      if (master_.leading()) return;  // Logged when the master sent it.
+      // If the master is in this process, the message was already logged when the master sent it.
+      if (master_.leading()) return;
       masters_.insert(event.session);
       return log_.write(LogLevel::Info, "agent_registered",
                         {{"agent", to_string(event.as<AgentRegistered>().agent)}});
@@ -102,7 +104,8 @@ void EngineObserver::log_event(const Event& event) {
       return log_denied_reservations(log_, master_, event);
     case kind_of<OperationUpdate>: {
       const OperationStatus& status = event.as<OperationUpdate>().status;
-      // An operator's operation has no framework, and its call is answered.
+      // Log only operations that come from a framework and have no id. An operator's operation has
+      // no framework, and the operator gets the result in the response to the call.
       if (!status.operation.empty() || !status.framework.valid()) return;
       if (status.state == OperationState::Finished || status.state == OperationState::Pending)
         return;
@@ -166,13 +169,15 @@ void EngineObserver::log_message(SessionId session, const Body& message) {
   }
 }
 
-// An agent tries again and again, so the same refusal is logged once.
+// Logs that an agent was refused. The agent keeps retrying, so a repeated reason is logged only
+// once.
 void EngineObserver::log_refusal(const AgentRefused& refusal) {
   if (std::exchange(latest_refusal_, refusal.reason) == refusal.reason) return;
   log_.write(LogLevel::Warning, "agent_refused", {{"why", refusal.reason.str()}});
 }
 
-// Logged before it is durable. If it cannot be stored, the master resigns.
+// Logs a record that the master writes to the registry. The line is written before the record is
+// durable. If the record cannot be stored, the master resigns.
 void EngineObserver::log_record(const Record& record) {
   const auto log_agent = [&](LogLevel level, std::string_view event, AgentId id) {
     log_.write(level, event, {{"agent", to_string(id)}});

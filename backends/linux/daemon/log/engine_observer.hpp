@@ -1,7 +1,7 @@
 // EngineObserver logs what happens to the master and the agents of a daemon.
 //
-// The engine itself writes no log. This observes the events that its components handle and what
-// they want done, and also logs the steps by which containers are made.
+// The engine itself writes no log. This class observes the events that the engine's components
+// handle and the actions that they request. It also logs the steps of creating a container.
 #pragma once
 
 #include <map>
@@ -21,11 +21,13 @@ namespace meseta {
 
 class EngineObserver final : public Observer {
  public:
-  // Both must outlive it. The master need not be the leader, or be part of the loop.
+  // `log` and `master` must outlive the observer. The master need not be the leader, and need not
+  // be added to the event loop.
   EngineObserver(EventLog& log, const Master& master) : log_(log), master_(master) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;
-  // A failed step is a warning, any other is written at the level `debug`.
+  // Logs a step of creating a container: a failed step as a warning, and any other step at the
+  // level `debug`.
   void container_step(const ContainerEvent& event);
 
  private:
@@ -38,10 +40,12 @@ class EngineObserver final : public Observer {
   EventLog& log_;
   const Master& master_;
   PreemptionLog preemptions_{log_, master_};
-  // Sessions of the master, each with the kind and the id of its peer: `agent` X.
+  // Maps each session of the master to the kind of its peer ("agent" or "framework") and the peer's
+  // id.
   std::map<SessionId, std::pair<std::string_view, std::string>> peers_;
   Text latest_refusal_;
-  std::set<SessionId> masters_;  // Sessions of the agents here with a remote master.
+  // The sessions between the agents of this daemon and a remote master.
+  std::set<SessionId> masters_;
 };
 
 }  // namespace meseta

@@ -17,7 +17,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kValueMax = 512;  // Bytes.
+constexpr std::size_t kValueMax = 512;  // The maximum number of bytes of a value that are logged.
 
 constexpr std::array<std::string_view, 5> kLevels{"debug", "info", "warning", "error", "off"};
 

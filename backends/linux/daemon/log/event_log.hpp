@@ -34,11 +34,13 @@ class EventLog {
   EventLog& operator=(const EventLog&) = delete;
 
   using Details = std::initializer_list<std::pair<std::string_view, std::string>>;
-  // Writes no line if the level is not written, but still updates the conditions of the daemon
-  // (daemon_conditions.hpp). Values are cut after 512 bytes.
+  // Writes one line for the event, unless `level` is below the log's level. An event above the
+  // level `debug` updates the daemon's conditions (daemon_conditions.hpp) even if no line is
+  // written. Values are truncated to 512 bytes.
   void write(LogLevel level, std::string_view event, Details details);
 
-  // Whether events of this level are written: those of the log's own level and above.
+  // Returns true if events of this level are written, which means that `level` is at or above the
+  // log's level.
   [[nodiscard]] bool writes(LogLevel level) const { return level >= level_; }
   [[nodiscard]] LogLevel level() const { return level_; }
   void set_level(LogLevel level);

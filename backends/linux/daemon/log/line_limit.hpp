@@ -1,4 +1,4 @@
-// LineLimit is how often an event is logged that any client can cause.
+// LineLimit limits the rate of log lines for an event that any client can cause.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace meseta {
 
 class LineLimit {
  public:
-  // So many lines at once, and then one in each interval.
+  // Allows up to `burst` lines at once, and after that one line per `interval`.
   LineLimit(std::int64_t burst, Duration interval)
       : interval_(interval), credit_{(burst - 1) * interval.ns} {}
 
@@ -24,7 +24,7 @@ class LineLimit {
     paid_until_ = std::max(paid_until_, now) + interval_;
     return true;
   }
-  // How many lines were not allowed since the last call.
+  // Returns the number of lines that were suppressed since the previous call, and resets the count.
   [[nodiscard]] std::string take_skipped() { return std::to_string(std::exchange(skipped_, 0)); }
 
  private:

@@ -21,14 +21,15 @@ struct LogFile {
   Descriptor file;
 };
 
-// Never destroyed: threads of modules can log while the process exits.
+// Returns the log file of the process. The object is never destroyed, because the threads of
+// modules can log while the process exits.
 LogFile& process_log_file() {
   static LogFile& log = *new LogFile;
   return log;
 }
 
 Descriptor open_to_append(const std::string& path) {
-  // Without O_NONBLOCK, a named pipe at the path would stop the daemon.
+  // Without O_NONBLOCK, a named pipe at the path would block the daemon.
   constexpr int kAppend = O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC;
   return Descriptor(open(path.c_str(), kAppend, 0640));
 }
@@ -68,7 +69,7 @@ void append_to_log_file(std::string_view line) {
   LogFile& log = process_log_file();
   const std::scoped_lock lock(log.mutex);
   if (!is_at_its_path(log)) {
-    // If no new file can be made, the old one is better than none.
+    // If no new file can be created, keep writing to the old file.
     if (Descriptor file = open_to_append(log.path); file.get() >= 0) log.file = std::move(file);
   }
   [[maybe_unused]] const ssize_t written = write(log.file.get(), line.data(), line.size());

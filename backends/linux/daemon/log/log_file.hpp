@@ -1,5 +1,5 @@
-// The log file is a copy of a process's log. Each EventLog that is made after it was opened writes
-// its lines there, too.
+// The log file holds a copy of a process's log. Each EventLog that is created after the file was
+// opened writes its lines to the file as well as to stderr.
 //
 // If the file is renamed or removed, the next line goes to a new file at the same path. So logs are
 // rotated without a signal, and no line is lost.
@@ -12,14 +12,15 @@
 
 namespace meseta {
 
-// Creates the file if it is missing. It does not follow a symbolic link.
+// Opens the log file, and creates it if it is missing. Fails if `path` is a symbolic link.
 [[nodiscard]] Result<void> open_log_file(const std::string& path);
 
 [[nodiscard]] bool has_log_file();
-// Empty if there is none.
+// Returns the path of the log file, or an empty string if no log file is open.
 [[nodiscard]] std::string log_file_path();
 
-// Any thread can call it. A line that cannot be written is dropped: stderr still has it.
+// Appends `line` to the log file. Any thread may call this. A line that cannot be written is
+// dropped, but still appears on stderr.
 void append_to_log_file(std::string_view line);
 
 }  // namespace meseta

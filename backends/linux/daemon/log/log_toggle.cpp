@@ -11,7 +11,8 @@ HttpResponse LogToggle::handle(const HttpRequest& request) {
   const std::string wanted = request.parameter("level");
   const std::string span = request.parameter("duration");
   if (wanted.empty() && span.empty()) return {.body = std::string(to_string(log_.level())) + "\n"};
-  // As in Mesos a level may be a number: 0 is the configured level, and any other is `debug`.
+  // As in Mesos, the level may be a number: 0 means the configured level, and any other number
+  // means `debug`.
   const bool is_number =
       !wanted.empty() && wanted.find_first_not_of("0123456789") == std::string::npos;
   const bool is_zero = is_number && wanted.find_first_not_of('0') == std::string::npos;

@@ -1,7 +1,7 @@
-// LogToggle is the page that changes the log level of a running daemon for a limited time.
+// LogToggle is the endpoint that changes the log level of a running daemon for a limited time.
 //
-//     /logging/toggle?level=debug&duration=10mins     after that the configured level is back
-//     /logging/toggle                                 answers the present level
+//     /logging/toggle?level=debug&duration=10mins     sets the level for ten minutes
+//     /logging/toggle                                 returns the current level
 #pragma once
 
 #include <cstdint>
@@ -16,13 +16,14 @@ class LogToggle {
  public:
   static constexpr Duration kSpanMax = days(365);
 
-  // The present level of the log is the configured one.
+  // Takes the current level of `log` as the configured level, to which each change reverts.
   LogToggle(Reactor& reactor, EventLog& log)
       : reactor_(reactor), log_(log), configured_(log.level()) {}
 
   [[nodiscard]] HttpResponse handle(const HttpRequest& request);
 
-  // The level as a number, as in Mesos: 0 is the configured level, and any other is `debug`.
+  // Returns the log level as a number, as Mesos does: 0 means the configured level, and any other
+  // number means `debug`.
   [[nodiscard]] std::uint32_t verbosity() const { return verbosity_; }
   void set_verbosity(std::uint32_t verbosity, Duration span);
 

@@ -49,7 +49,7 @@ void PreemptionLog::log_demand(const Handled& what) {
 void PreemptionLog::log_sent(const Body& message, Time now) {
   if (message.is<KillTask>()) {
     const auto& kill = message.as<KillTask>();
-    // An older one is repeated for an agent that has reregistered.
+    // Log only a new preemption. The master resends an older kill when an agent reregisters.
     if (kill.preemption && kill.preemption->at == now) log_victim(kill);
   } else if (message.is<RunTask>()) {
     const auto& run = message.as<RunTask>();

@@ -1,4 +1,5 @@
-// PreemptionLog logs a master's victims, dropped holds, and settings that have no effect.
+// PreemptionLog logs the tasks that a master preempts, the holds on resources that it drops, and
+// preemption settings that have no effect.
 #pragma once
 
 #include <optional>
@@ -14,7 +15,8 @@ namespace meseta {
 
 class PreemptionLog {
  public:
-  // In each period a capped priority is logged once for a framework and role, and for so many.
+  // Within one period, the warning that a requested priority was capped is logged once for each
+  // pair of framework and role, and for at most kCappedMax pairs.
   static constexpr Duration kCappedPeriod = minutes(10);
   static constexpr std::size_t kCappedMax = 100;
 
@@ -27,7 +29,8 @@ class PreemptionLog {
   void log_demand(const Handled& what);
   void log_sent(const Body& message, Time now);
   void log_victim(const KillTask& kill);
-  // An empty role is the framework's default.
+  // Logs a warning if `asked` is above the highest priority that the role allows. An empty `role`
+  // means the framework's default role.
   void log_capped(FrameworkId id, const Text& role, std::optional<Priority> asked, Time now);
 
   EventLog& log_;

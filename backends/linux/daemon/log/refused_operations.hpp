@@ -1,5 +1,5 @@
-// RefusedOperations is the log of those operations of one call that were refused and have no id.
-// The API has no answer for them.
+// RefusedOperations logs the operations of one call that were refused and have no operation id. The
+// API has no way to report such a refusal to the framework.
 #pragma once
 
 #include <cstddef>

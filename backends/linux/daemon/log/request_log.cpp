@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-// `why` may be empty.
+// Logs the response to a request. `why` is the reason for a refusal, and may be empty.
 void log_answer(EventLog& log, unsigned status, const std::string& method, const std::string& path,
                 const std::string& why) {
   const LogLevel level = status >= 400 ? LogLevel::Info : LogLevel::Debug;
@@ -21,7 +21,8 @@ void log_answer(EventLog& log, unsigned status, const std::string& method, const
   }
 }
 
-// The caller is shown the part of its body that cannot be read. That part can be a secret.
+// Returns the reason for a refusal as it should be logged. A 400 response can quote the invalid
+// part of the request's body. That quote is removed here, because it can contain a secret.
 std::string reason_of(const HttpResponse& response) {
   if (response.status < 400) return {};
   std::string line = response.body.substr(0, response.body.find('\n'));

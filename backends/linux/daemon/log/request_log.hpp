@@ -1,5 +1,5 @@
-// The request log has the HTTP requests of a daemon: refused ones at the level `info`, others at
-// the level `debug`.
+// These functions log the HTTP requests of a daemon. Refused requests are logged at the level
+// `info`, and all others at the level `debug`.
 #pragma once
 
 #include <memory>
@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-// The same exchange, but its answer is logged.
+// Returns a wrapper of `exchange` that logs the response to `request`.
 [[nodiscard]] std::shared_ptr<HttpExchange> logged(EventLog& log, const HttpRequest& request,
                                                    std::shared_ptr<HttpExchange> exchange);
 
