@@ -10,14 +10,16 @@ namespace meseta {
 
 namespace {
 
-// The principal is part of the identity, so that no other client can hold an agent's id against it.
+// Returns the identity of an agent in a cluster without accounts. It includes the principal, so
+// that a client with another principal cannot lock an agent out by claiming its id.
 std::string identity_of_agent(const std::string& principal, const std::string& id) {
   return "the agent " + id + (principal.empty() ? "" : " of " + principal);
 }
 
 }  // namespace
 
-// A process that asks for a session. The identity of its claim is empty if it has none yet.
+// A process that asks for a session. `claim.identity` is empty if the process has not named an
+// agent id yet.
 struct AgentEndpoint::Applicant {
   IdentityGuard::Claim claim;
   std::string principal;
@@ -31,7 +33,8 @@ struct AgentEndpoint::Applicant {
   }
 };
 
-// An agent's process, over all its sessions. They and the watch keep it alive.
+// A RemoteAgent represents one agent process across all its sessions. The sessions and the ping
+// timer hold references that keep it alive.
 class AgentEndpoint::RemoteAgent final : public RemotePeer,
                                          public std::enable_shared_from_this<RemoteAgent> {
  public:
@@ -70,7 +73,8 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
       };
       remote.registered = [&endpoint, own, applicant](AgentId id) {
         const IdentityGuard::Claim claim = applicant.claim_to(id);
-        // To end an earlier session is an event, and the master is still handling one.
+        // Defer this, because hold() may end an earlier session. That causes a new event, and the
+        // master is still handling the current one.
         endpoint.reactor_.post([&endpoint, own, claim] {
           const auto session = own->lock();
           if (session && session->is_open()) endpoint.identities_.hold(claim, session);
@@ -86,13 +90,15 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
                                                        std::move(remote));
     *own = session;
     if (!applicant.claim.identity.empty()) endpoint.identities_.hold(applicant.claim, session);
-    router_.set_trouble(node_, {});  // It tells of it again.
+    // Clear the old reason for being degraded. If it still applies, the agent sends it again in the
+    // new session.
+    router_.set_trouble(node_, {});
     session->begin(router_.accept(*session, node_, endpoint.node_));
     if (!endpoint.notice_.empty()) session->notify(endpoint.notice_);
     newest_ = session;
   }
 
-  // Only agents open sessions.
+  // A master never dials an agent, because only agents open sessions.
   void dial(NodeId from) override { router_.unreachable(from, node_); }
 
   void watch(NodeId from, Duration interval, std::uint32_t misses_max) override {
@@ -101,7 +107,8 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
     misses_max_ = misses_max;
     misses_ = 0;
     answered_at_ = reactor_.clock().now();
-    // Agents that register together are not pinged together: that would stall the master.
+    // Spread the first pings over an interval. Pinging at once all agents that registered together
+    // would stall the master.
     constexpr std::int64_t kPhases = 256;
     ping(++watch_, interval + interval / kPhases * (node_.value % kPhases));
   }
@@ -134,9 +141,13 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
   NodeId watcher_;
   Duration interval_;
   std::uint32_t misses_max_ = UINT32_MAX;
-  std::uint32_t misses_ = 0;  // Consecutive pings without an answer, with the latest.
-  std::uint64_t watch_ = 0;   // The number of the present watch.
-  Time answered_at_;          // Or when the watch began.
+  // The number of consecutive pings without an answer, including the ping that was sent last.
+  std::uint32_t misses_ = 0;
+  // The number of the current watch. A ping timer from an earlier watch stops when it sees a
+  // different number.
+  std::uint64_t watch_ = 0;
+  // The time of the agent's last frame, or the start of the watch if there has been none.
+  Time answered_at_;
 };
 
 AgentEndpoint::AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log,
@@ -181,9 +192,9 @@ void AgentEndpoint::accept(const Applicant& applicant,
                            const std::shared_ptr<HttpExchange>& exchange) {
   if (agents_.size() >= agents_max_) forget_others();
   std::shared_ptr<RemoteAgent>& agent = agents_[applicant.claim.process];
-  // The master ignores a node that is older than the present one of its agent. So a process that
-  // takes its identity back from a copy needs a new node. The router still refers to the old one,
-  // so that stays under a random name until forget_others() removes it.
+  // The master ignores a node that is older than its agent's current node. So a process that takes
+  // its identity back from a clone needs a new node. The router still refers to the old
+  // RemoteAgent, which is therefore kept under a random name until forget_others() removes it.
   if (agent && identities_.is_held_by_other(applicant.claim))
     agents_[new_secret()] = std::exchange(agent, nullptr);
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
@@ -234,7 +245,8 @@ bool AgentEndpoint::is_older(AgentId agent) const {
 void AgentEndpoint::forget_others() {
   std::erase_if(agents_, [this](const auto& known) {
     const auto& [process, agent] = known;
-    // An agent that was not told its id yet is recognized by its node alone.
+    // Look the agent up by its node, because an agent that has not received its id yet can be
+    // recognized in no other way.
     if (agent.use_count() > 1 || master_.agents().by_node.contains(agent->node())) return false;
     older_.erase(agent->node());
     by_node_.erase(agent->node());

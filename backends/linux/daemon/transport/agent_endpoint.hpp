@@ -1,8 +1,9 @@
-// AgentEndpoint is where a master accepts the agents of other processes: GET /peer, upgraded to a
-// PeerSession.
+// AgentEndpoint is the endpoint at which a master accepts agents from other processes. An agent
+// sends GET /peer, and the connection is upgraded to a PeerSession.
 //
-// It recognizes a process by the name that this has made up for itself. It remembers a process
-// while that has a session or is an agent of the master, and of other processes a limited number.
+// The endpoint recognizes a remote process by a random name that the process has chosen for itself.
+// It remembers a process as long as the process has a session or is a known agent of the master. It
+// remembers only a limited number of other processes.
 #pragma once
 
 #include <cstddef>
@@ -27,10 +28,12 @@ class SideMessages;
 
 class AgentEndpoint {
  public:
-  // At least so many other processes are remembered.
+  // The minimum number of processes that are remembered before those without a session or an agent
+  // are forgotten.
   static constexpr std::size_t kOthersMax = 64;
 
-  // The master is `node`. All arguments must outlive the endpoint.
+  // `node` is the master's node in the event loop. All reference arguments must outlive the
+  // endpoint.
   AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log, const Master& master,
                 NodeId node);
   ~AgentEndpoint();
@@ -38,27 +41,31 @@ class AgentEndpoint {
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
   // Returns true if a request for /peer names an agent whose protocol this master speaks.
   [[nodiscard]] static bool is_from_agent(const HttpRequest& request);
-  [[nodiscard]] bool has_session(const HttpRequest& request) const;  // Its sender.
+  // Returns true if the process that sent the request currently has a session.
+  [[nodiscard]] bool has_session(const HttpRequest& request) const;
 
-  // For a cluster with accounts. The first argument is the principal of the agent.
+  // Callbacks for a cluster with accounts. `check` decides whether an agent may register, and
+  // `registered` is called once it has. The first argument of each is the agent's principal.
   struct Guard {
     std::function<Result<void>(const std::string&, const RegisterAgent&)> check;
     std::function<void(const std::string&, AgentId)> registered;
   };
   void guard(Guard guard) { guard_ = std::move(guard); }
   [[nodiscard]] IdentityGuard& identities() { return identities_; }
-  // To all agents, also to later ones.
+  // Sends the notice to all connected agents, and to each agent that connects later.
   void announce(const std::string& notice);
   void disconnect(const std::string& principal);
 
-  // `heard` gets each message about the private network, with the session that has brought it.
+  // on_network() sets the listener for messages about the private network. The listener gets the
+  // sender's node, the session on which the message arrived, and the message.
   using NetworkListener =
       std::function<void(NodeId, const std::shared_ptr<PeerSession>&, std::string_view)>;
   void on_network(NetworkListener heard) { network_ = std::move(heard); }
   void carry(SideMessages& side);
 
-  // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
-  // not tell. Later ones add `fields=1` to their request, which older masters skip.
+  // Returns true if the agent runs release 0.1.0, which silently ignores the fields that it cannot
+  // apply. The encoding version does not reveal this. Instead, later agents add `fields=1` to their
+  // request, a parameter that older masters ignore.
   [[nodiscard]] bool is_older(AgentId agent) const;
   [[nodiscard]] bool has_older() const { return !older_.empty(); }
 
@@ -80,10 +87,13 @@ class AgentEndpoint {
   NetworkListener network_;
   SideMessages* side_ = nullptr;
   std::string notice_;
-  std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
-  std::map<NodeId, RemoteAgent*> by_node_;                      // The same.
+  // The known remote processes, keyed by the name that each has chosen.
+  std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;
+  std::map<NodeId, RemoteAgent*> by_node_;  // The entries of `agents_`, keyed by their node.
   std::set<NodeId> older_;
-  std::size_t agents_max_ = kOthersMax;  // Above it, processes that are not agents are forgotten.
+  // When `agents_` reaches this size, the processes that have no session and are not agents are
+  // forgotten.
+  std::size_t agents_max_ = kOthersMax;
 };
 
 }  // namespace meseta

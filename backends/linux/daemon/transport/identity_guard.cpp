@@ -33,7 +33,8 @@ IdentityClaims::Doubt doubt_named(std::string_view word) {
 IdentityGuard::IdentityGuard(Reactor& reactor, EventLog& log, const Master& master)
     : reactor_(reactor), log_(log), master_(master) {}
 
-// A refused copy waits as long as the master waits before it gives an agent up.
+// Resets the claims if the master has a new epoch. A clone that was refused before must wait as
+// long as the master waits before it marks a silent agent unreachable.
 void IdentityGuard::follow_epoch() {
   if (claims_ && epoch_ == master_.epoch()) return;
   epoch_ = master_.epoch();

@@ -1,7 +1,8 @@
-// IdentityGuard is how a leader keeps copies of machines out. It applies the rule of
+// IdentityGuard lets a leader keep out clones (copies) of agent machines. It applies the rules of
 // engine/master/identity_claims.hpp to the sessions of agents.
 //
-// An identity is the principal of a machine in a cluster with accounts, and else an agent's id.
+// In a cluster with accounts, an identity is the principal of a machine. In other clusters it is an
+// agent's id.
 #pragma once
 
 #include <functional>
@@ -21,11 +22,13 @@ namespace meseta {
 
 class PeerSession;
 
-// With these HTTP statuses, a leader tells a machine that it is a copy, or that it was removed.
+// The HTTP statuses with which a leader tells a machine that it is a clone of another machine, or
+// that it has been removed from the cluster.
 inline constexpr unsigned kCopyStatus = 423;
 inline constexpr unsigned kRemovedStatus = 410;
 
-// A claimant sends its doubt as one of these words.
+// These convert an IdentityClaims::Doubt to and from the word that an agent sends in the parameter
+// `doubt`. An unknown word means Doubt::None.
 [[nodiscard]] std::string_view word_of(IdentityClaims::Doubt doubt);
 [[nodiscard]] IdentityClaims::Doubt doubt_named(std::string_view word);
 
@@ -36,16 +39,18 @@ class IdentityGuard {
   // The arguments must outlive the guard, and the guard must outlive the run of the reactor.
   IdentityGuard(Reactor& reactor, EventLog& log, const Master& master);
 
-  // Calls `admitted`, now or within seconds, or else answers the request with a refusal.
+  // Decides whether the claiming process may use its identity. Either calls `admitted` or answers
+  // `exchange` with a refusal, immediately or within several seconds.
   void check(Claim claim, std::shared_ptr<HttpExchange> exchange, std::function<void()> admitted);
-  // Returns true if the claim can be admitted at once. This is for agents of earlier releases,
-  // which name their id only when they register, and which try again.
+  // Returns true if the claim can be admitted without waiting. This is for agents of earlier
+  // releases, which name their id only when they register, and which retry if they are refused.
   [[nodiscard]] bool admits_now(Claim claim);
-  // Returns true if another process than the claimant has had the latest session of the identity.
+  // Returns true if the identity's most recent session belonged to a process other than the
+  // claiming one.
   [[nodiscard]] bool is_held_by_other(const Claim& claim) const {
     return claims_ && claims_->is_held_by_other(claim);
   }
-  // Gives the identity to this session, and ends the session that has had it.
+  // Makes `session` the holder of the claimed identity, and closes the session that held it before.
   void hold(const Claim& claim, const std::shared_ptr<PeerSession>& session);
 
  private:
@@ -60,8 +65,10 @@ class IdentityGuard {
   EventLog& log_;
   const Master& master_;
   Epoch epoch_;
-  std::optional<IdentityClaims> claims_;  // Each term as the leader begins with new ones.
-  std::map<std::string, std::weak_ptr<PeerSession>> sessions_;  // By identity.
+  // The claims of the current epoch. They are reset each time this master becomes the leader.
+  std::optional<IdentityClaims> claims_;
+  // The most recent session of each identity.
+  std::map<std::string, std::weak_ptr<PeerSession>> sessions_;
 };
 
 }  // namespace meseta

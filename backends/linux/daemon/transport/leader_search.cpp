@@ -12,10 +12,13 @@ namespace {
 constexpr Duration kProbePauseMin = milliseconds(50);
 constexpr Duration kProbePauseMax = seconds(1);
 constexpr Duration kSlowProbePauseMax = seconds(3);
-constexpr Duration kDeniedProbePause = seconds(30);  // Each one is a line in the log of a master.
+// The pause after a probe that was denied. It is long because each denial writes a line to the
+// master's log.
+constexpr Duration kDeniedProbePause = seconds(30);
 constexpr Duration kProbeTimeout = seconds(10);
-constexpr std::int64_t kKeptPerFirstProbe =
-    30;  // Times the duration of a connection's first probe.
+// A connection is reused for this many times the duration of its first probe, up to
+// kProbeConnectionAgeMax.
+constexpr std::int64_t kKeptPerFirstProbe = 30;
 constexpr Duration kProbeConnectionAgeMax = minutes(1);
 constexpr std::size_t kProbedMastersMax = 4 * kAddressesMax;
 
@@ -40,7 +43,7 @@ void LeaderSearch::probe(const std::string& address, Duration pause, Kept kept) 
       [weak = weak_from_this(), address, pause, begun, kept](const ProbeAnswer& answer) {
         const auto self = weak.lock();
         if (!self) return;
-        // A master can close an idle connection.
+        // The master may have closed the idle connection, so retry immediately on a new one.
         if (kept.connection && answer.status == 0) return self->probe(address, pause, {});
         const Duration took = self->reactor_.clock().now() - begun;
         const bool denied = answer.status == 401 || answer.status == 403;

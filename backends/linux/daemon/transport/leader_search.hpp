@@ -1,11 +1,13 @@
-// LeaderSearch is how an agent finds the master that leads, without blocking.
+// LeaderSearch finds the leading master for an agent, without blocking.
 //
-// It probes each master again and again, and those that they name as the leader. No master waits
-// for another. The pause grows to a second, and further if the master is slow: it may be answering
-// all agents of the cluster. By the probes a standby also learns that the agents reach it.
+// It repeatedly probes each known master, and each master that a probe's answer names as the
+// leader. The masters are probed independently of each other. The pause between probes grows to one
+// second, and further if a master answers slowly, because that master may be answering all agents
+// of the cluster. The probes also show a standby that the agents can reach it.
 //
-// A handshake of TLS costs a master as much as dozens of probes, so a slow master is asked again on
-// the same connection. Not for long: a load balancer may lead a new one to another master.
+// A TLS handshake costs a master as much as dozens of probes, so a slow master is probed again on
+// the same connection. The connection is kept only for a limited time, because a load balancer may
+// route a new connection to another master.
 #pragma once
 
 #include <functional>
@@ -18,15 +20,17 @@
 
 namespace meseta {
 
-// It ends when its owner drops it.
+// The search runs until its owner releases the std::shared_ptr to it.
 class LeaderSearch : public std::enable_shared_from_this<LeaderSearch> {
  public:
   struct Options {
     Caller caller;
-    std::string query;  // See MasterProbe.
-    // Whether the owner awaits an answer of this master itself, so that a probe would add nothing.
+    std::string query;  // The query string to send with each probe; see MasterProbe.
+    // Returns true if the owner is already waiting for an answer from the master at `address`, so
+    // that a probe would add nothing.
     std::function<bool(const std::string& address)> is_awaited;
-    // It can take over the connection of an answer by the leader.
+    // Called with the answer to each probe. If the answer is from the leader, the callback may take
+    // over its connection.
     std::function<void(const std::string& address, const ProbeAnswer&)> heard;
   };
 

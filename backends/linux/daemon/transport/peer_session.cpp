@@ -68,7 +68,8 @@ void PeerSession::begin(SessionId session) {
                   .closed = [self = shared_from_this()] { self->end(); },
                   .dropped = [this](const std::string& why) { log_dropped(why); }});
   if (remote_.role != PeerRole::Master) return;
-  // After an election all agents connect together. They must not ping together from then on.
+  // All agents connect at the same time after an election. Give each a different phase, so that
+  // they do not keep pinging at the same time.
   constexpr std::int64_t kPhases = 1'000;
   expect_answers(ping_interval() / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
 }
@@ -77,8 +78,9 @@ Duration PeerSession::ping_interval() const {
   return remote_.silence_max / std::int64_t{kUnansweredMax};
 }
 
-// The kernel of a process that hangs still acknowledges what it receives. Pings are counted, since
-// this process may have hung itself.
+// Pings the master periodically, and closes the session after kUnansweredMax pings without a reply.
+// TCP alone cannot detect a master that hangs, because its kernel still acknowledges the data.
+// Pings are counted instead of measuring time, because this process may itself have been paused.
 void PeerSession::expect_answers(Duration next) {
   if (!open_) return;
   if (unanswered_++ == kUnansweredMax) return cut();
@@ -123,7 +125,8 @@ void PeerSession::send(const Body& message) {
   if (remote_.registered && message.is<AgentRegistered>())
     remote_.registered(message.as<AgentRegistered>().agent);
   if (message.is<AgentRegistered>()) answer_awaited_until_ = reactor_.clock().now() + kAnswerWayMax;
-  // An agent repeats its registration, but a large one may still be on its way.
+  // An agent repeats its registration. Skip the repetition while much data is unsent, because a
+  // large earlier registration may still be in transit.
   if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
   const bool older = remote_.encoding < kPrioritiesEncoding;
@@ -152,7 +155,9 @@ void PeerSession::linger() {
   reactor_.after({}, [self = shared_from_this()] {});
 }
 
-// Agents repeat their registrations while a master is busy, and each has all their tasks.
+// Returns true if `frame` repeats a registration that the master has just answered. Agents repeat
+// their registration while a master is busy, and each copy lists all their tasks, so handling it
+// again would be expensive.
 bool PeerSession::repeats_answered(std::string_view frame) const {
   return frame.size() == registration_bytes_ && reactor_.clock().now() < answer_awaited_until_ &&
          std::hash<std::string_view>()(frame) == registration_hash_;
@@ -186,7 +191,8 @@ void PeerSession::receive(std::string_view frame) {
                 " bytes that is unknown or damaged");
     return cut();
   }
-  if (message.is<RegisterAgent>()) {  // The principal is what was authenticated, not what it says.
+  // In a registration, replace the principal that the agent claims with the authenticated one.
+  if (message.is<RegisterAgent>()) {
     registration_bytes_ = frame.size();
     registration_hash_ = std::hash<std::string_view>()(frame);
     answer_awaited_until_ = {};

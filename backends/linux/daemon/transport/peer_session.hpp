@@ -1,17 +1,18 @@
 // PeerSession is a session between a master and an agent in different processes, over one
 // FrameStream.
 //
-// The agent opens it, and ends it if the master does not answer its pings. A frame is a message, a
-// ping or its answer, the agent's trouble or report, or a notice. Other frames are skipped.
+// The agent opens the session, and closes it if the master does not answer its pings. The first
+// byte of a frame gives its type: a message, a ping or its answer, the reason why the agent is
+// degraded (trouble), the agent's report, or a notice. Frames of unknown types are skipped.
 //
 //     agent    dial ----------> master      /peer?process=NAME&version=N
 //              RegisterAgent ->             'm' and the message
 //                            <- ping        'p', answered by 'a'
-//              trouble ------->             't' and why it is degraded, or nothing
+//              trouble ------->             't' and why the agent is degraded; empty if it is not
 //              report -------->             'r', its abilities, a zero byte, and its conditions
 //                            <- notice      'n' and what agents know of accounts
 //
-// Agents authenticate with that request, as every client does.
+// An agent authenticates in its HTTP request for /peer, like any other client.
 #pragma once
 
 #include <functional>
@@ -28,34 +29,43 @@
 
 namespace meseta {
 
-// The encoding of the messages of an agent that this process sends.
+// Returns the protocol version that the agents of this process use, which is the number of the
+// current message encoding.
 [[nodiscard]] std::string peer_version();
-// The encoding that an agent asks for. Masters also accept agents of the previous release. Empty if
-// it is another one.
+// Returns the encoding that corresponds to the protocol `version` that an agent sends, or nullopt
+// if this master does not support that version. A master also accepts the older encodings of
+// earlier releases, from version 7 on.
 [[nodiscard]] std::optional<std::uint32_t> encoding_of_peer(std::string_view version);
 
-// The callbacks of its stream own it, so it lives until the session ends or the reactor is gone.
+// A PeerSession is owned by the callbacks of its stream, so it lives until the session ends or the
+// reactor is destroyed.
 class PeerSession final : public RemoteSession, public std::enable_shared_from_this<PeerSession> {
  public:
   struct Remote {
     PeerRole role;
     NodeId node;
-    Text principal = {};  // Empty if the peer has not authenticated.
+    Text principal = {};  // The peer's principal. Empty if the peer has not authenticated.
     std::uint32_t encoding = kEncoding;
-    // Called with each frame. False: the component no longer takes messages, so the session ends.
+    // Called for each received frame. If it returns false, the local component has stopped taking
+    // messages, and the session is closed.
     std::function<bool()> accepts_frame;
-    Duration silence_max = FrameStream::kSilenceMax;  // Of a master.
-    // Called when a master is late with the answer to a ping, and when the session is lost.
+    // If the peer is a master, how long it may stay silent before the session is closed.
+    Duration silence_max = FrameStream::kSilenceMax;
+    // `late` is called when a master is slow to answer a ping, and `lost` is called when the
+    // session is lost.
     std::function<void()> late = {};
     std::function<void()> lost = {};
     std::function<void(std::string_view)> noticed = {};
-    std::function<void()> removed = {};  // The master has said that the agent is gone for good.
-    // Of an agent. False: the session ends.
+    // Called when the master reports that the agent has been removed permanently.
+    std::function<void()> removed = {};
+    // Called for each registration if the peer is an agent. If it returns false, the session is
+    // closed.
     std::function<bool(const RegisterAgent&)> may_register = {};
     std::function<void(AgentId)> registered = {};
-    // Gets the messages about the private network. Earlier releases skip them.
+    // Called with each message about the private network. Earlier releases ignore these messages.
     std::function<void(std::string_view)> network = {};
-    std::function<void(std::string_view)> side = {};  // See side_messages.hpp.
+    // Called with each side message; see side_messages.hpp.
+    std::function<void(std::string_view)> side = {};
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
@@ -63,8 +73,8 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
 
   void begin(SessionId session);
   void ping();
-  // Sends a ping, and calls `answered` when the peer has answered this very ping. It replaces the
-  // callback of an earlier call.
+  // Sends a ping, and calls `answered` when the peer has answered this particular ping. A new call
+  // replaces the callback of an earlier call.
   void challenge(std::function<void()> answered);
   void notify(const std::string& notice);
   void send_network(const std::string& message);
@@ -94,14 +104,20 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   std::shared_ptr<FrameStream> stream_;
   Remote remote_;
   SessionId session_;
-  std::uint32_t unanswered_ = 0;  // Pings since the latest frame.
+  // The number of liveness pings that were sent since the last received frame.
+  std::uint32_t unanswered_ = 0;
   std::uint64_t pings_ = 0;
   std::uint64_t answers_ = 0;
-  std::uint64_t challenge_ = 0;  // The number of the ping that `challenge_answered_` waits for.
+  // The sequence number of the ping that `challenge_answered_` waits for.
+  std::uint64_t challenge_ = 0;
   std::function<void()> challenge_answered_;
-  std::size_t registration_bytes_ = 0;  // Of the latest frame with one.
+  // The size and the hash of the latest frame with a RegisterAgent message, which identify
+  // repetitions of that frame.
+  std::size_t registration_bytes_ = 0;
   std::size_t registration_hash_ = 0;
-  Time answer_awaited_until_;  // The answer to it is on its way.
+  // Until this time, the master's answer to the latest registration is assumed to be in transit,
+  // and repetitions of that registration are ignored.
+  Time answer_awaited_until_;
   bool open_ = false;
 };
 

@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-// A stream is closed if too much waits in it, so a large backlog is sent in parts.
+// A stream is closed if it has too much unsent data, so a large backlog is sent in parts.
 constexpr std::size_t kBacklogPartBytes = 512U << 10U;
 constexpr Duration kBacklogPause = milliseconds(100);
 constexpr std::size_t kPlainUpdateBytes = 512;
@@ -32,7 +32,9 @@ void PendingUpdates::handled(const Handled& what, std::span<const Want> wants) {
     if (want.body.is<AckForward>()) updates_.erase(want.body.as<AckForward>().uuid);
     if (want.body.is<Subscribed>()) subscribed(what.target, want.body.as<Subscribed>().framework);
   }
-  // Tasks also leave with their agents and frameworks. Each sweep removes at least a half.
+  // Sweep out stale updates, because tasks are also removed without an acknowledgement, together
+  // with their agents or frameworks. Each sweep removes at least half of the entries, so its
+  // amortized cost is small.
   if (updates_.size() > 2 * master_.tasks()) {
     std::erase_if(updates_, [this](const auto& one) { return !is_latest(one.second); });
   }
@@ -69,7 +71,8 @@ void PendingUpdates::subscribed(NodeId master, FrameworkId id) {
       continue;
     backlog.updates.push_back(status.uuid);
   }
-  send_later(std::move(backlog), {});  // The master's answer goes first.
+  // Send from a timer, so that the master's answer to the subscription goes out first.
+  send_later(std::move(backlog), {});
 }
 
 void PendingUpdates::send_later(Backlog backlog, Duration delay) {
@@ -85,7 +88,8 @@ void PendingUpdates::send_part(Backlog backlog) {
     router_.send(backlog.master, backlog.session,
                  reactor_.loop().dispatcher().bodies().make(std::move(message)));
   };
-  // The master can handle events during each send, so nothing of it is kept for the next one.
+  // The master may handle events during each send, so its state is looked up again in each
+  // iteration.
   for (std::size_t bytes = 0; bytes < kBacklogPartBytes && !backlog.updates.empty();
        bytes += kPlainUpdateBytes) {
     const Slot slot = master_.frameworks().find(backlog.framework);

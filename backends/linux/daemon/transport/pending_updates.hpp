@@ -1,10 +1,13 @@
-// PendingUpdates are the updates that have reached the master and are not acknowledged. A framework
-// gets them again when it subscribes on a new session, long before their agents repeat them.
+// PendingUpdates keeps the status updates that have reached the master but are not acknowledged
+// yet. When a framework subscribes on a new session, it gets these updates again, long before their
+// agents would repeat them.
 //
-// 1. An update is sent only while it is the master's latest of its task, so their order is kept.
-// 2. It keeps at most two updates for each task of the master.
+// 1. An update is resent only while it is the master's latest update for its task, so the order of
+//    a task's updates is preserved.
+// 2. The number of stored updates is at most twice the number of the master's tasks.
 //
-// To the engine this is a duplicate of a message. Delivery still depends on the agents alone.
+// For the engine, a resent update is just a duplicated message. Reliable delivery still depends
+// only on the agents' retries.
 #pragma once
 
 #include <deque>
@@ -22,19 +25,19 @@ namespace meseta {
 
 class PendingUpdates final : public Observer {
  public:
-  // All arguments must outlive it. It passes all that it observes on to `next`.
+  // All arguments must outlive this object. Every observed event is also passed on to `next`.
   PendingUpdates(Reactor& reactor, SessionRouter& router, const Master& master, Observer& next)
       : reactor_(reactor), router_(router), master_(master), next_(next) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;
 
  private:
-  // What a session has yet to get.
+  // The updates that remain to be resent on one session.
   struct Backlog {
     NodeId master;
     FrameworkId framework;
     SessionId session;
-    std::deque<Uuid> updates;  // Of tasks and operations.
+    std::deque<Uuid> updates;  // The uuids of the task updates and operation updates to resend.
   };
   struct Hash {
     std::size_t operator()(const Uuid& uuid) const noexcept {
@@ -52,7 +55,8 @@ class PendingUpdates final : public Observer {
   const Master& master_;
   Observer& next_;
   std::unordered_map<Uuid, StatusUpdate, Hash> updates_;
-  std::map<FrameworkId, SessionId> sessions_;  // The latest on which each has subscribed.
+  // The most recent session on which each framework has subscribed.
+  std::map<FrameworkId, SessionId> sessions_;
 };
 
 }  // namespace meseta

@@ -18,7 +18,8 @@ void fit_registration(RegisterAgent& message, std::size_t bytes_max) {
     bytes_max -= bytes.size();
     return true;
   };
-  std::map<FrameworkId, Ref<FrameworkInfo>> owners;  // Each is encoded once.
+  // Each framework's description is counted only once, because the message encodes it only once.
+  std::map<FrameworkId, Ref<FrameworkInfo>> owners;
   const auto fit_owner = [&](auto& owned) {
     const auto [known, first] = owners.try_emplace(owned.framework);
     if (first && fits(owned.owner)) known->second = owned.owner;

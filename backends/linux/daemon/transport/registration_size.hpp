@@ -1,7 +1,9 @@
-// The size of a registration is bounded, so that it fits into one frame whatever an agent runs.
+// fit_registration() limits the size of an agent's registration, so that it fits into one frame
+// whatever the agent runs.
 //
-// The master limits the descriptions of an agent's tasks and executors when it launches them. All
-// else that frameworks and executors can make large is limited here. A master can do without it.
+// The master limits the size of task and executor descriptions when it launches them. This file
+// limits everything else that frameworks and executors can make large. A master can work without
+// that extra data.
 #pragma once
 
 #include <cstddef>
@@ -12,8 +14,9 @@ namespace meseta {
 
 inline constexpr std::size_t kRegistrationExtraBytesMax = 32U << 20U;
 
-// Keeps, in this order and as far as `bytes_max` allows: the descriptions of frameworks, the
-// details of the latest statuses, and the latest completed tasks.
+// Removes optional data from `message`, so that what remains of that data takes at most
+// `bytes_max`. In order of preference, it keeps the descriptions of frameworks, the details of the
+// tasks' latest statuses, and the most recently completed tasks.
 void fit_registration(RegisterAgent& message, std::size_t bytes_max = kRegistrationExtraBytesMax);
 
 }  // namespace meseta

@@ -29,7 +29,8 @@ std::optional<std::uint32_t> encoding_of_older_master(const std::string& refusal
   return static_cast<std::uint32_t>(older);
 }
 
-// Whether the text is new.
+// Adds `text` to `texts`, and returns true if it was not there yet. The set is cleared when it is
+// full.
 bool remember_text(std::set<std::string>& texts, const std::string& text) {
   if (texts.size() == kRememberedTextsMax) texts.clear();
   return texts.insert(text).second;
@@ -203,7 +204,8 @@ void RemoteMaster::end_search() {
 void RemoteMaster::hear(const std::string& address, const ProbeAnswer& answer) {
   if (answer.leads()) {
     end_search();
-    // A dial that follows at once saves the leader a second handshake.
+    // Keep the probe's connection for a short time. A dial that reuses it saves the leader a second
+    // TLS handshake.
     found_ = address;
     found_connection_ = answer.connection;
     if (found_connection_) {
@@ -222,7 +224,8 @@ void RemoteMaster::turn_to(const std::string& leader, bool is_new) {
   for (auto& [agent, link] : links_) {
     if (link.active() ? link.address == leader : !is_new) continue;
     if (link.active()) leading_.erase(link.address);
-    // By a time without a leader the agent closes its session, and forgets its backoff.
+    // Announce first that there is no leader, which makes the agent close its session and reset its
+    // backoff.
     reactor_.loop().post(agent, LeaderIs{NodeId{}, kEpoch}, reactor_.clock().now());
     reactor_.loop().post(agent, LeaderIs{node_, kEpoch}, reactor_.clock().now());
     if (link.give_up) dial_at(agent, leader, 0);
@@ -230,7 +233,8 @@ void RemoteMaster::turn_to(const std::string& leader, bool is_new) {
   reactor_.turn();
 }
 
-// Agents try again and again, so the same error is logged once.
+// Logs a connection error. Each distinct error is logged only once until a session begins, because
+// agents retry continually.
 void RemoteMaster::report(const std::string& error) {
   if (!remember_text(reported_, error)) return;
   log_.write(LogLevel::Warning, "master_unreachable", {{"why", error}});

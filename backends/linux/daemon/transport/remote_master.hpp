@@ -1,14 +1,16 @@
-// RemoteMaster is the leading master as the agents of another process see it.
+// RemoteMaster represents the leading master, which runs in another process, for the agents of this
+// process.
 //
-// An agent dials the master that is taken for the leader, and where that redirects it. If there
-// are other masters, a LeaderSearch runs while that one refuses, is late or has ended the session.
-// When the search or the store names a new leader, the agents dial it without their backoff.
+// An agent dials the master that is believed to be the leader, and follows its redirects. If there
+// are other masters, a LeaderSearch runs while that master refuses the agent, answers late, or has
+// closed the session. When the search or the store (ZooKeeper or etcd) names a new leader, the
+// agents dial it without waiting for their backoff.
 //
-//   1. An agent has at most one dial or session. Two addresses can be those of one master, which
-//      pings only the newest connection.
-//   2. A leader that refuses an agent is dialed with the backoff.
-//   3. A store that fails or lists nobody changes nothing.
-//   4. Each dial asks for the newest encoding first, as the master may have been upgraded.
+//   1. An agent has at most one dial or session at a time. Two addresses can belong to the same
+//      master, which pings only the newest connection.
+//   2. If a leader refuses an agent, the agent waits for its backoff before it dials again.
+//   3. If the store fails or lists no master, the known addresses stay as they are.
+//   4. Each dial asks for the newest encoding first, because the master may have been upgraded.
 #pragma once
 
 #include <cstddef>
@@ -36,26 +38,32 @@ struct StoreAccess;
 
 class RemoteMaster final : public RemotePeer {
  public:
-  // Of each LeaderIs for this node. The epochs of a remote master do not matter to agents.
+  // The epoch in every LeaderIs event that names this node. It is constant, because agents do not
+  // need a remote master's real epoch.
   static constexpr Epoch kEpoch{1};
 
-  // `addresses`: see address.hpp. At least one, unless follow() is called.
+  // `addresses` are the masters' addresses, in the format of address.hpp. There must be at least
+  // one, unless follow() is called.
   RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& log,
                std::vector<std::string> addresses, Caller caller,
                Duration silence_max = FrameStream::kSilenceMax);
   ~RemoteMaster() override;
 
-  // Takes the addresses from a store. `changed` gets each new list, with the leader first.
+  // follow() watches ZooKeeper or etcd for the masters' addresses. `changed` is called with each
+  // new list, in which the leader comes first.
   using Listed = std::function<void(const std::vector<std::string>& addresses)>;
   [[nodiscard]] Result<void> follow(const StoreAccess& store, Listed changed);
 
-  // For masters that tell of each other: see accounts/notice.hpp.
+  // on_notice() sets the callback for the notices in which masters announce each other's addresses;
+  // see accounts/notice.hpp.
   void on_notice(std::function<void(std::string_view)> noticed) { noticed_ = std::move(noticed); }
   void set_addresses(std::vector<std::string> addresses) { addresses_ = std::move(addresses); }
 
-  // These are for the process's claim to its identity. See process/identity_keeper.hpp.
+  // The callbacks through which this process claims its identity and learns the master's verdict.
+  // See process/identity_keeper.hpp.
   struct Claimant {
-    std::function<std::string(NodeId)> query;  // Returns further parameters for a dial, after `&`.
+    // Returns additional query parameters for a dial, each preceded by `&`.
+    std::function<std::string(NodeId)> query;
     std::function<void()> admitted;
     std::function<void(NodeId)> refused_as_copy;
     std::function<void()> removed;
@@ -64,7 +72,8 @@ class RemoteMaster final : public RemotePeer {
   // Returns the name by which masters recognize this process.
   [[nodiscard]] const std::string& process() const { return process_; }
 
-  // `heard` gets the messages about the private network. Each session begins with `report()`.
+  // Sets the callbacks for the private network. `heard` is called with each message from the
+  // master. The result of `report()` is sent to the master at the start of each session.
   void on_network(std::function<void(std::string_view)> heard, std::function<std::string()> report);
   void send_network_report();
   void carry(SideMessages& side);
@@ -75,11 +84,12 @@ class RemoteMaster final : public RemotePeer {
   void unwatch() override {}
 
  private:
-  // The latest dial of an agent, and the session that came of it.
+  // An agent's most recent dial, and the session that resulted from it.
   struct Link {
     std::string address;
     std::uint64_t number = 0;
-    std::function<void()> give_up;  // Set while it dials.
+    // Cancels the dial. It is set only while the dial is in progress.
+    std::function<void()> give_up;
     std::weak_ptr<PeerSession> session;
 
     [[nodiscard]] bool active() const { return give_up || !session.expired(); }
@@ -101,18 +111,23 @@ class RemoteMaster final : public RemotePeer {
   SessionRouter& router_;
   EventLog& log_;
   std::vector<std::string> addresses_;
-  std::string leader_;             // The next dial goes there. Empty: no master is known.
-  std::set<std::string> leading_;  // Those that led when they were last heard of.
+  std::string leader_;  // The address that the next dial goes to. Empty if no master is known.
+  // The addresses of the masters that were leading when they last answered.
+  std::set<std::string> leading_;
   Caller caller_;
   Duration silence_max_;
   std::string process_;
-  std::string query_;  // It ends with the name of the parameter for the encoding.
+  // The query string for /peer. It ends with `version=`, to which the encoding is appended.
+  std::string query_;
   Claimant claimant_;
-  std::set<std::string> reported_;  // The errors since the latest session began.
+  // The errors that have been logged since the latest session began.
+  std::set<std::string> reported_;
   NodeId node_;
   std::map<NodeId, Link> links_;
   std::shared_ptr<LeaderSearch> search_;
-  std::string found_;  // The leader that the search has just found, and the connection to it.
+  // The address of the leader that the search has just found, and the open connection to it, which
+  // the next dial reuses.
+  std::string found_;
   std::shared_ptr<ClientConnection> found_connection_;
   std::unique_ptr<MasterWatch> store_;
   std::function<void(std::string_view)> noticed_;

@@ -25,7 +25,8 @@ constexpr std::int64_t kExpiryNoticeSecondsMax = 14 * kReminderSeconds;
 
 std::atomic<std::uint32_t> sighups_received = 0;
 
-// It changes when one of the files is written, replaced or given other permissions.
+// A fingerprint of a set of files. It changes when one of the files is written, replaced or given
+// other permissions.
 struct FilesStamp {
   std::vector<std::int64_t> numbers;
   std::string error;
@@ -55,13 +56,13 @@ void reload_on_sighup() {
   sigaction(SIGHUP, &action, nullptr);
 }
 
-// Files that are read together.
+// A group of files that are reloaded together, such as a certificate and its key.
 struct SecurityWatch::Source {
   std::string name;
   std::vector<std::string> files;
   std::function<Result<void>()> reload;
-  FilesStamp seen;   // At the latest look.
-  FilesStamp tried;  // At the latest read.
+  FilesStamp seen;   // The files' stamp at the latest check.
+  FilesStamp tried;  // The files' stamp at the latest attempt to read them.
   bool first = true;
   std::string error;
   std::uint64_t reloads = 0;
@@ -70,7 +71,8 @@ struct SecurityWatch::Source {
     const FilesStamp before = std::exchange(seen, stamp_of_files(files));
     if (!asked && seen != before) return;
     if (!asked && seen == tried && error.empty()) {
-      // The files can have changed between the first read and the first stamp.
+      // Reload once at the first check, because the files may have changed between their initial
+      // read and the first stamp.
       if (std::exchange(first, false)) std::ignore = reload();
       return;
     }
@@ -85,13 +87,16 @@ struct SecurityWatch::Source {
 struct SecurityWatch::Certificate {
   std::string name;
   std::shared_ptr<const Tls> tls;
-  std::string warning;  // The latest one.
+  // Identifies the latest warning that was logged, so that the same warning is repeated only once a
+  // day.
+  std::string warning;
   std::int64_t warned_at = 0;
 
   void warn(EventLog& log) {
     const Tls::Validity validity = *tls->validity();
     const std::int64_t now = std::time(nullptr);
-    // Tools renew a short-lived certificate when a third of its time is left.
+    // Warn when a quarter of the lifetime is left, but at most 14 days ahead. Tools renew a
+    // short-lived certificate when a third is left, so a timely renewal causes no warning.
     const std::int64_t notice =
         std::min(kExpiryNoticeSecondsMax, (validity.ends_at - validity.begins_at) / 4);
     const std::string fault = validity.fault();
@@ -114,7 +119,8 @@ SecurityWatch::SecurityWatch(Reactor& reactor, EventLog& log, const Security& se
   const auto watch = [this](const std::string& name, const auto& value) {
     if (!value) return;
     const FilesStamp stamp = stamp_of_files(value->files());
-    if (!stamp.error.empty()) {  // A pipe can be read only once.
+    // Watch only regular files. A pipe, for example, can be read only once.
+    if (!stamp.error.empty()) {
       return log_.write(LogLevel::Info, "not_reloadable", {{"files", name}, {"why", stamp.error}});
     }
     sources_.push_back({.name = name,

@@ -1,9 +1,9 @@
-// SecurityWatch is what keeps the certificates and credentials of a process up to date.
+// SecurityWatch reloads the certificates and credentials of a process when their files change.
 //
-// It looks at their files each second, through symbolic links. It reads them again on SIGHUP, and
-// when they have changed and then stayed the same for a second, as a part of a file can be valid.
-// While that fails, the former ones stay in force, and it tries again. It warns of a certificate
-// that ends.
+// It checks the files once a second, following symbolic links. It reloads them on SIGHUP, and when
+// they have changed and then stayed unchanged for a second. The delay is needed because a partly
+// written file can look valid. If a reload fails, the previous contents stay in force and the
+// reload is retried. The watch also logs a warning when a certificate is about to expire.
 #pragma once
 
 #include <cstdint>
@@ -18,13 +18,15 @@ namespace meseta {
 
 class MetricWriter;
 
-// From now on SIGHUP is for the watches of this process, and does not end it. Programs that it
-// starts get the default action.
+// Installs a handler so that SIGHUP makes each SecurityWatch of this process reload its files,
+// instead of terminating the process. Programs that the process starts still get the default action
+// for SIGHUP.
 void reload_on_sighup();
 
 class SecurityWatch {
  public:
-  // Reactor and log must outlive it. It must outlive the reactor's last turn.
+  // `reactor` and `log` must outlive this object, and this object must exist as long as the reactor
+  // runs.
   SecurityWatch(Reactor& reactor, EventLog& log, const Security& security,
                 const std::shared_ptr<const Tls>& store_tls);
   ~SecurityWatch();
@@ -45,7 +47,7 @@ class SecurityWatch {
   std::vector<Source> sources_;
   std::vector<Certificate> certificates_;
   std::uint32_t sighups_served_ = 0;
-  bool looking_ = false;  // A thread has a copy of the sources.
+  bool looking_ = false;  // True while a background thread is checking a copy of `sources_`.
 };
 
 }  // namespace meseta

@@ -1,8 +1,9 @@
-// SessionRouter is the transport of a daemon: it carries the sessions between the components of
-// this process, and those with other processes.
+// SessionRouter is the transport of a daemon. It carries the sessions between the components of
+// this process, and their sessions with other processes.
 //
-// Within the process no message is lost, and every component answers. A remote process is a node of
-// the loop without a component: what is sent to that node goes to its RemoteSession instead.
+// Within the process, no message is lost and every component answers. A remote process is
+// represented by a node of the event loop that has no component. Messages for that node are passed
+// to its RemoteSession instead.
 //
 //     component --send--> router --RemoteSession::send--> network
 //     component <-------- router <--------deliver-------- network
@@ -17,10 +18,11 @@
 
 namespace meseta {
 
-// What an agent says about itself, as JSON. Both parts are empty for agents before 0.4.0.
+// An agent's report of its abilities and conditions, each as JSON. Both are empty for agents older
+// than release 0.4.0.
 struct AgentReport {
   std::string abilities;
-  std::string conditions;  // Empty if it has none.
+  std::string conditions;  // The agent's current conditions. Empty if it has none.
 
   friend bool operator==(const AgentReport&, const AgentReport&) = default;
 };
@@ -33,9 +35,10 @@ class RemoteSession {
   RemoteSession& operator=(const RemoteSession&) = delete;
   virtual ~RemoteSession() = default;
 
-  // Both are called while the loop turns, so neither may call the router.
+  // send() and closed() are called during a turn of the event loop, so neither may call the router.
   virtual void send(const Body& message) = 0;
-  virtual void closed() = 0;  // The component has closed the session. Nothing is sent afterwards.
+  // Called when the local component has closed the session. Nothing is sent afterwards.
+  virtual void closed() = 0;
   virtual void send_trouble(const std::string& /*trouble*/) {}
   virtual void send_report(const AgentReport& /*report*/) {}
 };
@@ -48,9 +51,11 @@ class RemotePeer {
   RemotePeer& operator=(const RemotePeer&) = delete;
   virtual ~RemotePeer() = default;
 
-  // Calls connected() or unreachable() of the router later.
+  // Starts connecting the component `from` to the peer. The implementation must later call the
+  // router's connected() or unreachable().
   virtual void dial(NodeId from) = 0;
-  // As in Transport.
+  // These start and stop the liveness check of the peer, like Transport::watch() and
+  // Transport::unwatch().
   virtual void watch(NodeId from, Duration interval, std::uint32_t misses_max) = 0;
   virtual void unwatch() = 0;
 };
@@ -65,31 +70,37 @@ class SessionRouter final : public Transport {
   void watch(NodeId from, NodeId peer, Duration interval, std::uint32_t misses_max) override;
   void unwatch(NodeId from, NodeId peer) override;
 
-  // Makes a node for a remote process. The peer must outlive the use of the router.
+  // Creates a node for a remote process, and returns it. `peer` must stay alive as long as the
+  // router may use it.
   [[nodiscard]] NodeId add_peer(RemotePeer& peer);
-  // Removes the node. It must have no session.
+  // Removes a node that add_peer() has created. The node must have no open session.
   void remove_peer(NodeId node);
 
-  // Begins a session that a remote process has opened with the component `host`. Without `node` the
-  // session gets a node of its own, which is removed with it. `remote` must outlive the session.
+  // Begins a session that a remote process has opened with the local component `host`. The overload
+  // without `node` creates a node for the session, which is removed when the session ends. `remote`
+  // must outlive the session.
   [[nodiscard]] SessionId accept(RemoteSession& remote, NodeId host);
   [[nodiscard]] SessionId accept(RemoteSession& remote, NodeId node, NodeId host);
-  // The two outcomes of RemotePeer::dial.
+  // These report the outcome of RemotePeer::dial(): connected() if it succeeded, and unreachable()
+  // if it failed.
   [[nodiscard]] SessionId connected(NodeId from, NodeId node, RemoteSession& remote);
   void unreachable(NodeId from, NodeId node);
 
-  // Gives a message of the remote process to the component.
+  // Delivers a message from the remote process to the session's local component.
   void deliver(SessionId session, Body message);
-  // Tells the component that the remote process has closed the session, or that it was lost.
+  // Ends the session, and notifies the local component that the remote process has closed it or
+  // that the connection was lost.
   void end_session(SessionId session);
-  // The same for all sessions with `host` that have a node of their own.
+  // Calls end_session() for each session with `host` that was accepted without a `node` argument.
   void end_sessions_with(NodeId host);
 
-  // Why an agent is degraded; empty if it is not. The master of an agent here is told, also in
-  // later sessions. The engine decides nothing by it, so it is no message.
+  // Records why an agent is degraded; an empty string means that it is not. If the agent runs in
+  // this process, the reason is sent to its master, in the current session and in each later one.
+  // It is not an engine message, because no decision of the engine depends on it.
   void set_trouble(NodeId agent, const std::string& trouble);
   [[nodiscard]] std::string trouble(NodeId agent) const;
-  // The report of an agent reaches its master in the same way, before the agent registers.
+  // Records an agent's report. If the agent runs in this process, the report is sent to its master
+  // when it changes, and in each new session before the agent registers.
   void set_report(NodeId agent, const AgentReport& report);
   [[nodiscard]] const AgentReport& report(NodeId agent) const;
   // Returns a number that grows whenever the abilities in some report change.
@@ -116,7 +127,8 @@ class SessionRouter final : public Transport {
   std::map<NodeId, std::string> troubles_;
   std::map<NodeId, AgentReport> reports_;
   std::uint64_t abilities_revision_ = 0;
-  std::map<NodeId, SessionId> dialed_;  // The latest session that each component has opened.
+  // The most recent session that each local component has opened to a remote process.
+  std::map<NodeId, SessionId> dialed_;
   std::map<NodeId, SessionId> own_nodes_;
   std::set<SessionId> local_;  // Sessions between components of this process.
 };

@@ -1,8 +1,8 @@
-// SideMessages pass between a master and its agents without being events of the engine. So no
-// history and no digest has them.
+// SideMessages carries messages between a master and its agents that are not events of the engine.
+// They therefore appear in no history file and no digest.
 //
-// One is lost if there is no session, and earlier releases skip them. All runs in the reactor's
-// thread, and no listener is called from within a call that sends.
+// A message is lost if there is no session, and earlier releases ignore these messages. Everything
+// runs on the reactor's thread, and a listener is never called from within a function that sends.
 #pragma once
 
 #include <functional>
@@ -18,7 +18,8 @@ namespace meseta {
 class SideMessages {
  public:
   enum class Topic : char { Use = 'u', Data = 'd', Paths = 'p' };
-  // `agent`: its node in this process, as in AgentRecord for a master.
+  // A listener's argument `agent` is the agent's node in this process. On a master, it is the node
+  // in the agent's AgentRecord.
   using Listener = std::function<void(NodeId agent, std::string_view)>;
 
   explicit SideMessages(Reactor& reactor) : reactor_(reactor) {}
@@ -28,7 +29,8 @@ class SideMessages {
   void to_agent(NodeId agent, Topic topic, const std::string& message);
   void to_master(NodeId agent, Topic topic, const std::string& message);
 
-  // These are for the transports. A frame is the topic and the message.
+  // The functions in this group are called by the transports. A frame is the topic's character
+  // followed by the message.
   void add_local_agent(NodeId agent) { local_agents_.insert(agent); }
   void reach_agents_by(Listener send) { remote_agents_ = std::move(send); }
   void reach_master_by(Listener send) { remote_master_ = std::move(send); }
@@ -41,7 +43,8 @@ class SideMessages {
   std::map<Topic, Listener> master_;
   std::set<NodeId> local_agents_;
   Listener remote_agents_;
-  Listener remote_master_;  // Null: the master is in this process.
+  // Sends a frame to the remote master. Null if the master is in this process.
+  Listener remote_master_;
 };
 
 }  // namespace meseta
