@@ -1,8 +1,9 @@
-// AgentHealth is what keeps the agents of a daemon from running tasks: a full disk, or a checkpoint
-// that cannot be written. With such a trouble an agent is degraded.
+// AgentHealth detects problems that keep the agents of a daemon from running tasks: a full disk, or
+// a checkpoint that cannot be written. An agent with such a problem is called degraded.
 //
-// It looks each second. A full disk counts only if a collection of sandboxes has not helped. The
-// trouble then names the disk, and as soon as that is known, what has filled it.
+// The check runs each second. A full disk counts only if garbage collection of sandboxes has not
+// freed enough space. The description of the problem then names the disk and, once a search has
+// found it, the largest user of the disk.
 #pragma once
 
 #include <string>
@@ -15,13 +16,13 @@ namespace meseta {
 
 class AgentHealth {
  public:
-  // The reactor must not run when this or `collector` is gone.
+  // The reactor must not run after this object or `collector` has been destroyed.
   AgentHealth(const DaemonServices& services, SandboxGc& collector)
       : services_(services), collector_(collector) {}
 
-  // The folders of all agents are on one disk.
+  // Adds an agent to watch. The folders of all agents must be on the same disk.
   void add(NodeId agent, const std::string& folder);
-  // Empty if there is none.
+  // Returns a description of the current problem, or an empty string if there is none.
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
 
  private:
@@ -35,7 +36,8 @@ class AgentHealth {
   std::vector<NodeId> agents_;
   std::string folder_;
   std::string trouble_;
-  std::string disk_user_;  // The result of the latest search. Empty while the disk is not full.
+  // The largest user of the disk, as found by the latest search. Empty while the disk is not full.
+  std::string disk_user_;
   Time next_search_;
 };
 

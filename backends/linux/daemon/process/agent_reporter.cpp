@@ -57,7 +57,8 @@ void AgentReporter::report() {
                  {"it lacks the program conntrack", "install the package conntrack there"});
   abilities.note(Ability::WorkingDisk, agents_.status().degraded.empty(),
                  {"its disk is full, or it cannot write its checkpoint"});
-  // A connection would start an engine that an operator has stopped, if systemd holds its socket.
+  // Check the Docker socket without connecting to it. If systemd holds the socket, a connection
+  // would start a Docker engine that an operator has stopped.
   if (abilities.has.contains(Ability::Docker)) {
     const bool has_socket = access(docker_socket_.c_str(), R_OK | W_OK) == 0;
     abilities.note(Ability::DockerEngine, has_socket,

@@ -1,5 +1,6 @@
-// AgentReporter is how the agents of a daemon tell their master what they can do, and what is wrong
-// with them. It reports before they register, and again within seconds of each change.
+// AgentReporter reports the abilities and the problems of a daemon's agents to their master. It
+// makes the first report before the agents register, and reports again within seconds of each
+// change.
 #pragma once
 
 #include "backends/linux/daemon/process/daemon_options.hpp"
@@ -12,7 +13,8 @@ class LocalAgents;
 
 class AgentReporter {
  public:
-  // All arguments must outlive it, and the reactor must not run when it is gone.
+  // All arguments must outlive the reporter. The reactor must not run after the reporter is
+  // destroyed.
   AgentReporter(const DaemonServices& services, const DaemonOptions& options, LocalAgents& agents);
 
  private:
@@ -21,7 +23,7 @@ class AgentReporter {
   DaemonServices services_;
   LocalAgents& agents_;
   std::string docker_socket_;
-  services::Abilities lasting_;  // What cannot change while the process runs.
+  services::Abilities lasting_;  // The abilities that cannot change while the process runs.
 };
 
 }  // namespace meseta

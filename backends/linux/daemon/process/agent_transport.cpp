@@ -17,7 +17,8 @@ namespace meseta {
 
 namespace {
 
-// The registration itself has the details of the present state, but not its source and reason.
+// Adds the history of a running task's states to the agent's registration. The current state is
+// included, because the registration has its details but not its source and reason.
 void add_earlier_changes(std::span<const api::StateChange> all, RegisterAgent::Running& running) {
   if (all.empty() || all.back().state != running.state || is_terminal(running.state)) return;
   std::vector<api::StateChange> earlier;
@@ -53,8 +54,11 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
       add_earlier_changes(changes_.of(from, {task.framework, info.name}), task);
     }
     changes_.add_to(from, agent.completed);
-    api::restore_priorities(agent);  // Of tasks that an earlier release has launched.
-    hold_folder_frameworks(agent);   // For a master in this process.
+    // Restore the priorities of tasks that an earlier release has launched.
+    api::restore_priorities(agent);
+    // Apply held_framework.hpp here for a local master. For a remote master, its PeerSession does
+    // so.
+    hold_folder_frameworks(agent);
     fit_registration(agent);
     message = bodies_.make(std::move(agent));
   }
@@ -80,7 +84,8 @@ Ref<StatusDetails> AgentTransport::completed(const Key& task, TaskState state,
   return make_ref(std::move(all));
 }
 
-// Also to TASK_RUNNING, because many frameworks show nothing of TASK_STARTING.
+// Puts the container's warning into the message of TASK_STARTING and TASK_RUNNING. TASK_RUNNING
+// gets it too, because many frameworks do not show TASK_STARTING.
 void AgentTransport::add_warning(NodeId agent, StatusUpdate& status) const {
   const bool begins = status.state == TaskState::Starting || status.state == TaskState::Running;
   if (!begins || status.reason != StatusReason::None || !status.message.empty()) return;
@@ -149,13 +154,14 @@ void AgentTransport::keep_inspection(const Key& task) {
   if (text) inspections_.emplace(task, Text(*text));
 }
 
-// No end is sent of the tasks of a framework that was removed.
+// Queues the inspection output of an ended task for removal. Sending the final update normally
+// removes it, but no final update is sent for the tasks of a framework that was removed.
 void AgentTransport::forget_inspection_later(const Key& task) {
   if (!inspections_.contains(task)) return;
   inspected_ended_.push_back(task);
   if (inspected_ended_.size() <= kEndedMax) return;
   const Key& oldest = inspected_ended_.front();
-  // A later task may have the same name.
+  // Keep the entry if a newer task with the same name is running.
   if (!launcher_.find_started(oldest.first, oldest.second)) inspections_.erase(oldest);
   inspected_ended_.pop_front();
 }
@@ -165,7 +171,7 @@ void AgentTransport::forget_later(const Key& task) {
   if (ended_.size() <= kEndedMax) return;
   const auto oldest = tasks_.find(ended_.front());
   ended_.pop_front();
-  // A later task may have the same name.
+  // Keep the entry if it belongs to a newer task with the same name that has not ended.
   if (oldest != tasks_.end() && oldest->second.ended) tasks_.erase(oldest);
 }
 

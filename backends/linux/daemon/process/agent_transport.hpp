@@ -1,13 +1,14 @@
-// AgentTransport is the transport of a daemon. It adds to the status updates of its agents in which
-// container each task runs, as only the launcher knows that:
+// AgentTransport wraps the transport of a daemon. It adds the task's container to each status
+// update that an agent sends, because only the launcher knows the container:
 //
 //     agent --Update{RUNNING}--> AgentTransport --Update{RUNNING, container 4ce0}--> master
 //
-// It also adds the `data` of a Docker container to TASK_RUNNING, and the `limitation` to the end of
-// a task that has exceeded a limit.
+// It also adds the `data` of a Docker container to TASK_RUNNING, and the `limitation` to the final
+// update of a task that has exceeded a limit.
 //
-// An agent repeats updates, also of tasks that have ended. So the latest of these are remembered.
-// When the agent registers, it adds to the ended tasks when they reached their states.
+// An agent also resends the updates of tasks that have ended, so the containers of the most
+// recently ended tasks are remembered. When an agent registers, the transport adds to each ended
+// task the times at which the task reached its states.
 #pragma once
 
 #include <cstddef>
@@ -28,21 +29,25 @@ namespace meseta {
 
 class AgentTransport final : public Transport {
  public:
-  static constexpr std::size_t kEndedMax = 1'000;  // Tasks that have ended and are remembered.
+  // The maximum number of ended tasks that are remembered.
+  static constexpr std::size_t kEndedMax = 1'000;
 
-  // All arguments must outlive it.
+  // All arguments must outlive the transport.
   AgentTransport(Transport& next, Bodies& bodies, const HostLauncher& launcher)
       : next_(next), bodies_(bodies), launcher_(launcher) {}
 
-  // The address of the containers, which use the network of this computer.
+  // Sets the IP address that is reported for containers that use the host's network.
   void set_ip(std::string ip) { ip_ = std::move(ip); }
   void set_ip6(std::string ip6) { ip6_ = std::move(ip6); }
-  // Ends the message of tasks whose executor has not registered in time.
+  // Sets the text that is appended to the status message of a task whose executor has not
+  // registered in time.
   void set_registration_hint(std::string hint) { registration_hint_ = std::move(hint); }
-  // Returns null for a task that the agent does not have.
+  // A function that looks up a task of an agent. It returns null if the agent does not have the
+  // task.
   using FindTask = std::function<Ref<TaskInfo>(NodeId, const TaskId&)>;
   void set_tasks(FindTask find) { find_task_ = std::move(find); }
-  // For the launcher. A short task can be gone before its TASK_RUNNING is sent.
+  // Returns the listener to register with the launcher. The listener saves a Docker container's
+  // `data` when the task starts, because a short task can end before its TASK_RUNNING is sent.
   [[nodiscard]] HostLauncher::Listener listener();
   [[nodiscard]] const TaskChanges& changes() const { return changes_; }
 
@@ -61,7 +66,8 @@ class AgentTransport final : public Transport {
     bool ended = false;
   };
 
-  // The details with the container of the task, if it is known. `executor`: of the task, or empty.
+  // Returns `details` with the task's container added, if the container is known. `executor` is the
+  // id of the task's executor, or empty.
   [[nodiscard]] Ref<StatusDetails> completed(const Key& task, TaskState state,
                                              const Ref<StatusDetails>& details,
                                              const std::string& executor);
@@ -78,13 +84,16 @@ class AgentTransport final : public Transport {
   Bodies& bodies_;
   const HostLauncher& launcher_;
   std::string ip_;
-  std::string ip6_;  // Empty if the agent has no --ip6.
+  std::string ip6_;  // The IPv6 address of the agent. Empty if the agent has no --ip6.
   std::string registration_hint_;
   std::map<Key, Known> tasks_;
-  std::deque<Key> ended_;  // In the order in which they are forgotten.
+  // The ended tasks in `tasks_`, in the order in which they will be removed.
+  std::deque<Key> ended_;
   TaskChanges changes_;
   FindTask find_task_ = [](NodeId, const TaskId&) { return Ref<TaskInfo>(); };
-  std::map<Key, Text> inspections_;  // Of Docker containers, until a later update is sent.
+  // The inspection output of each Docker container. It is kept until an update after the first
+  // TASK_RUNNING is sent.
+  std::map<Key, Text> inspections_;
   std::deque<Key> inspected_ended_;
 };
 

@@ -43,7 +43,7 @@ MasterOptions policy_of(const DaemonOptions& options) {
   return policy;
 }
 
-// Whether an agent or a framework asks for a connection that lasts.
+// Returns true if the request is from an agent or a framework that opens a long-lived connection.
 bool opens_session(const accounts::Route& route, const HttpRequest& request) {
   if (route.handler == accounts::Handler::Peers) return !request.header("Upgrade").empty();
   return route.handler == accounts::Handler::Schedulers &&
@@ -59,12 +59,13 @@ DaemonInfo::Team team_of(const Security& security, const Subject& reader) {
   return is_team ? found->second : nullptr;
 }
 
-// Whether the ACLs of this process alone say which clients can launch tasks.
+// Returns true if the ACLs of this process alone decide which clients can launch tasks.
 bool decided_by_acls(const DaemonOptions& options) {
   return options.master.empty() && !options.policy.authorization_policy;
 }
 
-// With port mapping the agent hands out its ephemeral ports itself, so they are not offered.
+// Configures the network/port_mapping isolator. With it, the agent assigns its ephemeral ports to
+// containers itself, so these ports are removed from the offered resources.
 Result<void> set_port_mapping(DaemonOptions& options) {
   if (options.isolation.find("network/port_mapping") == std::string::npos) return {};
   Resources offered;
@@ -99,7 +100,8 @@ void set_cgroup_home(DaemonOptions& options) {
   }
 }
 
-// An agent of Mesos applies `run_tasks` to the tasks of frameworks, too.
+// Warns if an agent's ACLs contain `run_tasks`. A Mesos agent applies that ACL to the tasks of
+// frameworks too, but a Meseta agent does not.
 void warn_of_task_acls(const DaemonOptions& options, EventLog& log) {
   const auto is_for_tasks = [](const Acl& acl) { return acl.action == Action::RunTasks; };
   if (options.master.empty() || std::ranges::none_of(options.policy.acls.list, is_for_tasks))
@@ -163,7 +165,7 @@ Daemon::~Daemon() {
 }
 
 Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
-  raise_file_limit();  // Each task and each client needs some.
+  raise_file_limit();  // Each task and each client needs file descriptors.
   TRY(set_port_mapping(options));
   set_watched_ports(options);
   set_cgroup_home(options);
@@ -198,12 +200,13 @@ Result<void> Daemon::begin() {
   return {};
 }
 
-// Makes sure that no other process uses the folder. A standby master waits for that later.
+// Locks the work folder, so that no other process uses it. A standby master does not fail if the
+// folder is locked, but waits for the lock later.
 Result<void> Daemon::lock_folder() {
   std::error_code error;
   std::filesystem::create_directories(options_.work, error);
   if (error) return refuse(options_.work + ": " + error.message());
-  // Tasks start in other folders, where a relative path would not work.
+  // Make the path absolute, because tasks start in other working directories.
   options_.work = std::filesystem::absolute(options_.work, error).string();
   if (options_.master.empty()) {
     auto store = MasterStore::open(reactor_, log_, options_);
@@ -344,14 +347,16 @@ Result<void> Daemon::add_agents() {
     if (remote_master_)
       identity_ = std::make_unique<IdentityKeeper>(services(), options_, agents_, *remote_master_);
   }
-  // Containers of an earlier process can have networks, whatever the isolators are now.
+  // Watch container networks even without a network isolator, because containers that an earlier
+  // process has started can still have networks.
   if (!options_.launcher && geteuid() == 0) {
     networks_.start(std::move(folders), !options_.containers.cni.config_folder.empty());
   }
   return {};
 }
 
-// They store their ids, but nothing reads those: frameworks here are new in each process.
+// Adds the frameworks that run in this process. They store their ids, but the ids are never read
+// back: each process starts its frameworks as new ones.
 Result<void> Daemon::add_frameworks() {
   if (options_.frameworks.empty()) return {};
   auto opened = RecordLog::open(options_.work + "/frameworks.db");
@@ -384,7 +389,9 @@ std::shared_ptr<HttpExchange> Daemon::watched(const HttpRequest& request,
   return streams_.watched(request.principal.value_or(""), std::move(exchange));
 }
 
-// A principal with a new secret keeps its streams, or each change of secrets would end frameworks.
+// Closes the streams and agent sessions of principals that were removed from the credentials file,
+// and repeats each second. A principal whose secret has only changed keeps its streams, because
+// otherwise each change of secrets would disconnect frameworks.
 void Daemon::end_removed_principals(const std::shared_ptr<const Credentials>& before) {
   const auto now = options_.security.credentials_file->get();
   if (now != before) {
@@ -419,7 +426,8 @@ void Daemon::authenticate(HttpRequest& head,
   }
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
-    // A probe of the daemon's health must not depend on the server that a module asks.
+    // Skip the authenticator module for routes that need no credential, so that a health probe does
+    // not depend on the external server that the module calls.
     if (!unknown || route->get == accounts::Need::Nothing || agents_.executors().knows(head))
       return admit(*route, head, identity, decided);
     module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {

@@ -4,8 +4,8 @@
 //     meseta master   a master; remote agents and frameworks connect to the same port
 //     meseta agent    an agent with a remote master
 //
-// Its state is in one folder. A daemon that is started there later recovers it, and the tasks of
-// frameworks with checkpointing go on.
+// A daemon keeps its state in one folder. A daemon that is later started with the same folder
+// recovers the state, and the tasks of frameworks that use checkpointing keep running.
 #pragma once
 
 #include <cstdint>
@@ -47,23 +47,26 @@ class Daemon {
  public:
   using Options = DaemonOptions;
 
-  // An error if the folder, its contents or the address cannot be used.
+  // Creates and starts a daemon. Returns an error if the work folder, its contents or the listening
+  // address cannot be used.
   [[nodiscard]] static Result<std::unique_ptr<Daemon>> start(Options options);
   ~Daemon();
   Daemon(const Daemon&) = delete;
   Daemon& operator=(const Daemon&) = delete;
 
-  void run();             // Until stop().
-  void stop();            // Thread-safe.
-  void stop_on_signal();  // SIGINT or SIGTERM call stop(). For SIGUSR1 see departure.hpp.
-  // Returns true if run() has ended because the machine has a new address. Only a new process can
-  // announce that address.
+  void run();   // Runs the daemon until stop() is called.
+  void stop();  // Makes run() return. Any thread may call this.
+  // Makes SIGINT and SIGTERM call stop(). For the effect of SIGUSR1, see departure.hpp.
+  void stop_on_signal();
+  // Returns true if run() has returned because the machine has a new IP address. Only a new process
+  // can announce that address.
   [[nodiscard]] bool needs_restart() const;
 
-  [[nodiscard]] std::uint16_t port() const { return options_.port; }  // On which it listens.
+  // Returns the port on which the daemon listens.
+  [[nodiscard]] std::uint16_t port() const { return options_.port; }
   [[nodiscard]] const Resources& resources() const { return options_.resources; }
 
-  // For other parts of this process.
+  // These accessors are for other components that run in the same process.
   [[nodiscard]] Reactor& reactor() { return reactor_; }
   [[nodiscard]] const Master& master() const { return master_; }
 
@@ -86,42 +89,48 @@ class Daemon {
   void admit(const accounts::Route& route, HttpRequest& head,
              const Authenticator::Identity& identity,
              const std::function<void(HttpServer::Admission)>& decided);
-  // Applies --teams. On an agent it also limits the request to the tasks of the team.
+  // Applies --teams to a request, and returns the refusal if the caller's team may not use the
+  // route. On an agent, it also restricts the request to the team's tasks.
   [[nodiscard]] std::optional<HttpResponse> refusal_for_team(const accounts::Route& route,
                                                              HttpRequest& head) const;
-  // Says whether to read the body of a request.
+  // Decides from the head of a request whether to read its body or to refuse the request.
   [[nodiscard]] HttpServer::Admission admission(const accounts::Route& route,
                                                 const HttpRequest& head);
   [[nodiscard]] bool admits_session(const accounts::Route& route, const HttpRequest& request);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
 
   Options options_;
-  // One of these two holds the lock of the folder, so they outlive all that writes there.
+  // Either `lock_` or `master_store_` holds the lock of the work folder. They are declared first,
+  // so that they outlive every member that writes to the folder.
   FileLock lock_;
-  std::unique_ptr<MasterStore> master_store_;  // If the master is local.
+  std::unique_ptr<MasterStore> master_store_;  // Null if the master is remote.
   Reactor reactor_;
   SessionRouter router_{reactor_.loop(), reactor_.clock()};
   SideMessages side_{reactor_};
   BatchingStore store_{reactor_};
   EventLog log_{options_.log_level};
   SecurityWatch security_watch_{reactor_, log_, options_.security, options_.store.tls};
-  std::unique_ptr<HttpMessenger> messenger_;  // Also if v0 is off, to tell senders so.
-  Master master_;                             // Not part of the loop if the master is remote.
+  // The messenger also exists if the v0 protocol is off, so that it can report that to senders.
+  std::unique_ptr<HttpMessenger> messenger_;
+  // The master. It is not added to the event loop if the daemon uses a remote master.
+  Master master_;
   EngineObserver engine_observer_{log_, master_};
   LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};
   PendingUpdates pending_updates_{reactor_, router_, master_, lost_agents_};
   NetworkUpkeep networks_{reactor_, log_};
-  NodeId master_node_;  // Of the local or the remote master.
+  NodeId master_node_;  // The node id of the master, whether local or remote.
   std::vector<NodeId> framework_nodes_;
   std::unique_ptr<RemoteMaster> remote_master_;
   std::unique_ptr<LocalMaster> local_master_;
-  accounts::OpenStreams streams_;  // By principal, with --teams.
+  accounts::OpenStreams streams_;  // The open streams of each principal. Used only with --teams.
   std::unique_ptr<accounts::AgentGate> agent_gate_;
-  accounts::Gate* gate_ = nullptr;  // That, or the one of the master. Null without accounts.
+  // The gate that authenticates requests: the agent's on an agent, the master's on a master. Null
+  // without accounts.
+  accounts::Gate* gate_ = nullptr;
   LocalAgents agents_;
-  std::unique_ptr<NetworkLink> network_link_;   // Null without agents.
-  std::unique_ptr<VolumeTransfers> transfers_;  // The same.
-  std::unique_ptr<AgentReporter> reporter_;     // Null without agents.
+  std::unique_ptr<NetworkLink> network_link_;   // Null if the daemon has no agents.
+  std::unique_ptr<VolumeTransfers> transfers_;  // Null if the daemon has no agents.
+  std::unique_ptr<AgentReporter> reporter_;     // Null if the daemon has no agents.
   std::unique_ptr<IdentityKeeper> identity_;    // Null if the master is local.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};

@@ -20,7 +20,7 @@ std::string agent_name(const DaemonOptions& options) {
   return options.advertise_ip.empty() ? machine_hostname() : options.advertise_ip;
 }
 
-// Frameworks connect to this name, so it must resolve.
+// Returns the master's host name. Frameworks connect to this name, so it must be resolvable.
 std::string master_name(const DaemonOptions& options) {
   if (!options.hostname.empty()) return options.hostname;
   if (!options.advertise_ip.empty()) return options.advertise_ip;
@@ -29,13 +29,16 @@ std::string master_name(const DaemonOptions& options) {
 
 KnownSites sites_of(const DaemonOptions& options, std::uint16_t port, const std::string& masters) {
   KnownSites sites = options.security.sites;
-  // Other machines use names that are unknown here. With TLS a browser checks the name itself.
+  // Accept any host name if other machines can connect, because they may use names that this
+  // machine does not know. Also accept any name with TLS, where the browser verifies the name
+  // itself.
   const bool tls = options.security.caller.tls != nullptr;
   if (sites.hosts.empty() && (tls || !options.ip.starts_with("127."))) sites.hosts = {"*"};
   sites.hosts.insert(sites.hosts.end(),
                      {master_name(options), machine_hostname(), reachable_ip(options.ip)});
   if (options.ip == "0.0.0.0") sites.hosts.emplace_back("localhost");
-  // The web interface of Mesos asks the agents, and its master by that master's own name.
+  // Allow requests from the Mesos web interface. It calls the agents directly, and calls its master
+  // under the name that the master advertises.
   const std::string scheme = tls ? "https" : "http";
   for (const std::string& name : {master_name(options), advertised_ip(options)}) {
     sites.add_daemon(scheme, name, std::to_string(advertised_port(options)));
@@ -49,9 +52,11 @@ KnownSites sites_of(const DaemonOptions& options, std::uint16_t port, const std:
   return sites;
 }
 
-// Tasks need the other half of the files.
+// Returns the maximum number of incoming connections, given the limit on open files. A daemon that
+// runs tasks leaves half of its file descriptors for the tasks.
 std::size_t connections_max(const DaemonOptions& options) {
-  constexpr std::size_t kOtherFiles = 1'024;  // The spare connections, the store, logs and so on.
+  // The file descriptors that are left for spare connections, the store, logs and so on.
+  constexpr std::size_t kOtherFiles = 1'024;
   const std::size_t files = file_limit();
   const std::size_t links =
       options.v0.enabled ? std::min<std::size_t>(options.v0.connections_max, files / 4) : 0;

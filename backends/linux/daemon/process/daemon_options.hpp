@@ -27,77 +27,119 @@
 namespace meseta {
 
 struct DaemonOptions {
-  std::string work;  // The folder of the state. Created if necessary.
+  std::string work;  // The folder that holds the daemon's state. It is created if necessary.
   std::string init;  // The path of meseta-init.
   std::string ip = "127.0.0.1";
-  std::uint16_t port = 5050;  // 0: chosen by the kernel.
-  std::string socket_file;    // Also listens there, see socket_file.hpp; empty: does not.
-  std::string hostname;       // For others; empty: that of this computer.
-  std::uint32_t connections_max = 20'000;  // Fewer if the process cannot open so many files.
+  std::uint16_t port = 5050;  // If 0, the kernel chooses the port.
+  // The path of a Unix domain socket on which the daemon also listens (socket_file.hpp). If empty,
+  // there is no such socket.
+  std::string socket_file;
+  // The host name that the daemon announces to others. If empty, the name of this computer is used.
+  std::string hostname;
+  // The maximum number of incoming connections. The actual limit is lower if the process cannot
+  // open this many files.
+  std::uint32_t connections_max = 20'000;
   Security security;
 
-  std::string master;    // Addresses of the remote masters; empty: the master is here.
-  bool standby = false;  // The master here waits while another leads in the same folder.
-  Duration leader_timeout = seconds(10);  // With `standby`: a leader that hangs is replaced.
-  StoreAccess store;                      // Without servers: election and registry are in `work`.
-  std::string cluster;                    // The name of the cluster, for the master here.
-  ClusterId cluster_id;                   // Unknown: the stored one, or a new one.
-  std::string webui_dir;                  // Files of the web page; empty: the embedded ones.
-  Duration heartbeat_interval = seconds(15);      // On the streams of frameworks and operators.
-  Duration event_stream_timeout = seconds(30);    // For an operator that does not read its events.
-  Duration master_silence_timeout = seconds(30);  // Then agents leave a remote master.
-  // Ends an upgrade: with `standby` the registry else keeps the format of an earlier release.
+  // The addresses of the remote masters. If empty, the master runs in this process.
+  std::string master;
+  // If true, this master waits as a standby while another master leads in the same folder.
+  bool standby = false;
+  // With `standby`, a leader that hangs for this long is replaced.
+  Duration leader_timeout = seconds(10);
+  // The ZooKeeper or etcd store. If it has no servers, the election and the registry use `work`.
+  StoreAccess store;
+  std::string cluster;  // The name of the cluster. It is used by the master in this process.
+  // The id of the cluster. If it is not set, the stored id is used, or a new id is generated.
+  ClusterId cluster_id;
+  // The folder with the files of the web page. If empty, the files in the binary are used.
+  std::string webui_dir;
+  // The interval between heartbeats on the event streams of frameworks and operators.
+  Duration heartbeat_interval = seconds(15);
+  // An operator that does not read its event stream for this long is disconnected.
+  Duration event_stream_timeout = seconds(30);
+  // An agent leaves a remote master that has not answered for this long.
+  Duration master_silence_timeout = seconds(30);
+  // If true, a registry in the format of an earlier release is converted, which completes an
+  // upgrade. With `standby` or a remote store, the registry otherwise keeps its old format.
   bool upgrade_registry = false;
-  MasterOptions policy;     // Of the master here.
-  ReadWhitelist whitelist;  // Later versions of the policy's whitelist; empty: it never changes.
-  Re2Matchers::Options regexes;        // Limits of the expressions that frameworks send.
-  std::vector<Component*> frameworks;  // In this process. They must outlive run().
+  MasterOptions policy;  // The options of the master in this process.
+  // Reads the current agent whitelist, which replaces the whitelist in `policy`. If null, the
+  // whitelist never changes.
+  ReadWhitelist whitelist;
+  Re2Matchers::Options regexes;  // The limits on the regular expressions that frameworks send.
+  // The frameworks that run in this process. They must stay alive until Daemon::run() returns.
+  std::vector<Component*> frameworks;
 
-  std::uint32_t agents = 1;  // In this process. The fields below hold for each of them.
-  bool strict = true;        // An agent with damaged records does not start.
-  Duration recovery_timeout = minutes(15);  // So long tasks go on without their agent.
-  Resources resources;                      // Empty: an equal part of this computer.
-  std::string default_role = "*";           // Detected resources are reserved for it; `*`: not.
+  // The number of agents in this process. The fields below apply to each agent.
+  std::uint32_t agents = 1;
+  bool strict = true;  // If true, an agent whose checkpoint is damaged does not start.
+  // How long tasks keep running while their agent is down.
+  Duration recovery_timeout = minutes(15);
+  // The resources of each agent. If empty, the agents share this computer's resources equally.
+  Resources resources;
+  // The role for which detected resources are reserved. With `*` they are not reserved.
+  std::string default_role = "*";
   Attributes attributes;
-  Text domain;                           // `region/zone`; empty: unknown.
-  AgentOptions agent;                    // Its `info` is made of the other fields.
-  std::vector<Ref<AgentInfo>> infos;     // One for each agent, if they differ.
+  Text domain;  // The fault domain, in the form `region/zone`. Empty if it is unknown.
+  // The engine's options for each agent. Their `info` is built from the other fields of this
+  // struct.
+  AgentOptions agent;
+  // One AgentInfo for each agent, if the agents differ from each other. Otherwise empty.
+  std::vector<Ref<AgentInfo>> infos;
   std::string containerizers = "mesos";  // See containerizers/containerizers.hpp.
-  std::string isolation;                 // See containerizers/isolation.hpp; empty: none.
+  // The list of isolators (containerizers/isolation.hpp). If empty, none is used.
+  std::string isolation;
   IsolationOptions containers;
   SandboxOptions sandboxes;
   SandboxGc::Options sandbox_gc;
-  std::int64_t disk_reserve_bytes = 32U << 20U;  // For the master, and for all agents together.
+  // The disk space that is preallocated so that records can be written on a full disk. The master
+  // reserves this much, and all agents together reserve this much again.
+  std::int64_t disk_reserve_bytes = 32U << 20U;
   DockerOptions docker;
-  MakeLauncher launcher;  // Replaces the containerizers.
+  // If set, creates the launcher that is used instead of the containerizers.
+  MakeLauncher launcher;
   OversubscriptionOptions oversubscription;
 
-  std::shared_ptr<Hook> hook;  // Of the master and the agents here, or null.
+  // The hook module for the master and the agents in this process, or null.
+  std::shared_ptr<Hook> hook;
 
   LogLevel log_level = LogLevel::Off;
-  std::map<std::string, std::string> flags;  // Shown on the page /flags.
-  std::string default_container_json;        // Of `containers.otherwise`; empty: none.
+  std::map<std::string, std::string> flags;  // The flags that the page /flags shows.
+  // The JSON text of the default container, `containers.otherwise`. Empty if there is no default.
+  std::string default_container_json;
 
-  // Where others reach this daemon, if something forwards their connections.
-  std::string advertise_ip;          // Empty: at `ip`.
-  std::uint16_t advertise_port = 0;  // 0: at `port`.
+  // The address at which others reach this daemon, if a NAT or a proxy forwards their connections.
+  std::string advertise_ip;          // If empty, others reach the daemon at `ip`.
+  std::uint16_t advertise_port = 0;  // If 0, others reach the daemon at `port`.
 
-  std::string secrets_key;  // A file, see namespaces/secrets_key.hpp. Empty: one in `work`.
-  Duration services_drain_timeout = minutes(5);  // So long a drain spares instances of namespaces.
+  // The file with the key for secrets (namespaces/secrets_key.hpp). If empty, a file in `work` is
+  // used, unless the store is remote.
+  std::string secrets_key;
+  // How long a drain waits for the instances of namespaces to move to other agents.
+  Duration services_drain_timeout = minutes(5);
 
-  std::string usage_dir;  // Where the master records its tasks. Empty: it does not.
+  // The folder in which the master records the usage of its tasks. If empty, nothing is recorded.
+  std::string usage_dir;
   std::int64_t usage_bytes_max = 256U << 20U;
-  std::uint32_t usage_queue_max = 200'000;  // Events that wait for the disk.
+  // The maximum number of usage events that wait to be written to disk.
+  std::uint32_t usage_queue_max = 200'000;
 
   V0Options v0;
-  std::string java_library;  // libmesos.so, for MESOS_NATIVE_JAVA_LIBRARY of tasks. Empty: none.
+  // The path of libmesos.so, which tasks get as MESOS_NATIVE_JAVA_LIBRARY. If empty, it is not set.
+  std::string java_library;
 
-  std::uint32_t subscribers_max = 256;            // Of the events of the operator API.
-  std::uint32_t completed_executors_max = 1'000;  // Of each framework, in /state of an agent.
+  // The maximum number of subscribers to the events of the operator API.
+  std::uint32_t subscribers_max = 256;
+  // The maximum number of completed executors per framework that an agent's /state shows.
+  std::uint32_t completed_executors_max = 1'000;
   ListedRoles roles;
-  std::string ip6;  // Agents report this address for tasks in their network. Empty: there is none.
+  // The IPv6 address that agents report for tasks that use the host's network. Empty if there is
+  // none.
+  std::string ip6;
 
-  services::NetworkTerms private_network;  // Of the master here.
+  // The settings of the private network. They are used by the master in this process.
+  services::NetworkTerms private_network;
 
   // If true, `socket_file` is open to all users and serves only executors. See executor_socket.hpp.
   bool executor_socket = false;

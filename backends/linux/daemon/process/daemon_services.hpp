@@ -1,4 +1,4 @@
-// DaemonServices are what the master and the agents of a daemon share.
+// DaemonServices refers to the components that the master and the agents of a daemon share.
 #pragma once
 
 #include "backends/linux/daemon/log/event_log.hpp"
@@ -16,7 +16,7 @@ struct DaemonServices {
   SessionRouter& router;
   BatchingStore& store;
   EventLog& log;
-  Messenger* messenger = nullptr;  // Null: the v0 protocol is off.
+  Messenger* messenger = nullptr;  // Null if the v0 protocol is off.
   SideMessages& side;
 };
 

@@ -15,7 +15,9 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kDeparturePause = milliseconds(100);  // Also lets the last message go out.
+// The interval between checks whether all tasks have ended. The pause also gives the agents' last
+// message time to be sent.
+constexpr Duration kDeparturePause = milliseconds(100);
 
 std::atomic<int> departure_event = -1;
 

@@ -1,5 +1,5 @@
-// Departure is how an operator takes an agent out of its cluster: on SIGUSR1 the agents of the
-// process unregister and kill their tasks. The reactor stops when these have ended.
+// Departure lets an operator take an agent out of its cluster. On SIGUSR1, the agents of the
+// process unregister and kill their tasks. The reactor stops when all tasks have ended.
 #pragma once
 
 #include "backends/linux/daemon/process/daemon_services.hpp"
@@ -7,7 +7,8 @@
 
 namespace meseta {
 
-// Once in a process. The reactor must not run when `agents` is gone.
+// Installs the SIGUSR1 handler that makes the agents leave the cluster. Call it at most once per
+// process. The reactor must not run after `agents` has been destroyed.
 void leave_on_sigusr1(const DaemonServices& services, const LocalAgents& agents);
 
 }  // namespace meseta

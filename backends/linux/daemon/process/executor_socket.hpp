@@ -1,8 +1,8 @@
-// The executor socket is a Unix domain socket at which the executors of all users reach their
-// agent.
+// The executor socket is a Unix domain socket through which executors reach their agent, whichever
+// user they run as.
 //
-// A client of the socket may be in a network from which the agent's port is out of reach. So the
-// socket grants only what the port grants to another machine, and only a part of that:
+// A client of the socket may be in a network that cannot reach the agent's port. So the socket
+// grants only a subset of what the port grants to a client on another machine:
 //   1. It serves the executor API and no other path.
 //   2. Its clients do not count as local, so each call needs the token of an executor.
 //   3. It has no TLS, and cannot be used if the port requires certificates of its clients.
@@ -25,8 +25,8 @@ namespace meseta {
 // Lets all users connect to the socket file at `path`.
 [[nodiscard]] Result<void> open_socket_to_all_users(const std::string& path);
 
-// Marks a request that has arrived at the executor socket as not local. Returns the refusal if its
-// route is not the executor API.
+// Marks a request that has arrived at the executor socket as not local. Returns a 403 response
+// unless the request is for the executor API, and nullopt if it is.
 [[nodiscard]] std::optional<HttpResponse> restrict_to_executors(const accounts::Route& route,
                                                                 HttpRequest& head);
 

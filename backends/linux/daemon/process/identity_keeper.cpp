@@ -19,7 +19,8 @@ IdentityKeeper::IdentityKeeper(const DaemonServices& services, const DaemonOptio
   if (!options.security.machine_folder.empty()) {
     folder_.emplace(options.security.machine_folder);
     process_lock_ = accounts::announce_agent_process(*folder_, master.process());
-    accounts::mark_as_removed(*folder_, false);  // The leader says so again if it still holds.
+    // Clear the removal mark. If the machine is still removed, the leader reports that again.
+    accounts::mark_as_removed(*folder_, false);
     is_copy_ = accounts::is_marked_as_copy(*folder_);
   }
   master.claim_by({.query = std::bind_front(&IdentityKeeper::query, this),
@@ -33,7 +34,8 @@ std::string IdentityKeeper::query(NodeId node) const {
   std::string text;
   const std::vector<NodeId>& nodes = agents_.nodes();
   const AgentId id = agents_.agents().at(std::ranges::find(nodes, node) - nodes.begin())->id();
-  // An id without a cluster can belong to another agent in another cluster.
+  // Send the agent id only if it includes a cluster id. An id without a cluster could also belong
+  // to an agent of another cluster.
   if (id.valid() && id.cluster.valid()) text += "&agent=" + to_string(id);
   Doubt doubt = folder_ ? accounts::doubt_of(*folder_) : Doubt::None;
   if (is_copy_) doubt = Doubt::RefusedBefore;
@@ -59,7 +61,8 @@ void IdentityKeeper::yield(NodeId node) {
   options_.containers.private_network->withdraw();
 }
 
-// Without accounts, nothing has verified the master, and only the engine obeys it.
+// Handles the leader's report that this machine was removed. Without accounts the master has not
+// been authenticated, so this function does nothing, and only the engine reacts.
 void IdentityKeeper::leave() {
   if (!folder_ || std::exchange(has_left_, true)) return;
   accounts::mark_as_removed(*folder_, true);

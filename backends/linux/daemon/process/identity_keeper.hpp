@@ -1,8 +1,9 @@
-// IdentityKeeper is the agent's side of the rule that an identity belongs to one machine. The
-// leader's side is transport/identity_guard.hpp.
+// IdentityKeeper is the agent's side of the rule that only one machine may use an agent's identity.
+// The leader's side is in transport/identity_guard.hpp.
 //
-// If the leader says that this machine is a copy, or that it was removed, the agent ends its tasks
-// and leaves the private network. It keeps its data. A copy goes on trying to register.
+// If the leader reports that this machine is a copy of another machine, or that it was removed from
+// the cluster, the agent kills its tasks and leaves the private network. It keeps its data. A copy
+// keeps trying to register.
 #pragma once
 
 #include <optional>
@@ -20,7 +21,7 @@ class RemoteMaster;
 
 class IdentityKeeper {
  public:
-  // All arguments must outlive it, and the reactor must not run when it is gone.
+  // All arguments must outlive the keeper. The reactor must not run after the keeper is destroyed.
   IdentityKeeper(const DaemonServices& services, const DaemonOptions& options,
                  const LocalAgents& agents, RemoteMaster& master);
 
@@ -33,10 +34,12 @@ class IdentityKeeper {
   DaemonServices services_;
   const DaemonOptions& options_;
   const LocalAgents& agents_;
-  std::optional<accounts::MachineFolder> folder_;  // Empty in a cluster without accounts.
+  // The machine's folder. Nullopt in a cluster without accounts.
+  std::optional<accounts::MachineFolder> folder_;
   FileLock process_lock_;
   bool is_copy_ = false;
-  bool has_yielded_ = false;  // This process has been refused since its latest session.
+  // True if the leader has refused this process as a copy since the process was last admitted.
+  bool has_yielded_ = false;
   bool has_left_ = false;
 };
 

@@ -14,7 +14,7 @@ struct LimitWords {
   const char* effect;
 };
 
-// In the order of ServerLimit.
+// The name and the effect of each limit, in the order of the enum ServerLimit.
 constexpr std::array<LimitWords, kServerLimits> kLimitWords{{
     {"connections", "an idle connection was closed; raise --max-connections or the open files"},
     {"sessions",

@@ -1,4 +1,4 @@
-// LimitWatch is what logs and counts the limits that the HTTP server of a daemon reaches.
+// LimitWatch logs and counts each time that a daemon's HTTP server reaches one of its limits.
 #pragma once
 
 #include <array>
@@ -14,7 +14,7 @@ class MetricWriter;
 
 class LimitWatch {
  public:
-  // It must outlive the last turn of the server's reactor.
+  // The watch must stay alive for as long as the server's reactor runs.
   LimitWatch(const Clock& clock, EventLog& log, HttpServer& server);
   LimitWatch(const LimitWatch&) = delete;
   LimitWatch& operator=(const LimitWatch&) = delete;

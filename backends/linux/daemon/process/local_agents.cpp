@@ -25,7 +25,8 @@ namespace meseta {
 
 namespace {
 
-// An agent from before clusters had ids belongs to the cluster of the master in the same process.
+// Adds the cluster id to an agent identity that an earlier release has stored without one. Such an
+// agent belongs to the cluster of the master in the same process.
 Result<void> add_cluster(const DaemonOptions& options, std::vector<Record>& records,
                          RecordLog& log) {
   for (Record& record : records) {
@@ -39,7 +40,8 @@ Result<void> add_cluster(const DaemonOptions& options, std::vector<Record>& reco
   return {};
 }
 
-// Of equal shares, as far as that is possible, the one with this index.
+// Splits `ports` into `agents` shares that are as equal as possible, and returns the share with
+// this `index`.
 Ranges own_share(const Ranges& ports, std::uint64_t index, std::uint64_t agents) {
   const std::uint64_t count = ports.count();
   std::uint64_t take = count / agents + (index < count % agents ? 1 : 0);
@@ -47,7 +49,8 @@ Ranges own_share(const Ranges& ports, std::uint64_t index, std::uint64_t agents)
   std::vector<Range> share;
   for (const Range& range : ports.list()) {
     if (take == 0) break;
-    const std::uint64_t last = range.end - range.begin;  // Its size may be too large for a number.
+    // The offset of the range's last port. The size itself, which is one more, could overflow.
+    const std::uint64_t last = range.end - range.begin;
     if (skip > last) {
       skip -= last + 1;
       continue;
@@ -60,7 +63,8 @@ Ranges own_share(const Ranges& ports, std::uint64_t index, std::uint64_t agents)
   return Ranges(std::move(share));
 }
 
-// All agents here use the ports of this computer, so each of them has other ones.
+// Returns the resources of the agent with this `index`. All agents of the process use the same
+// computer, so the ports are divided among them. Other resources are unchanged.
 Resources own_share(const Resources& all, std::size_t index, std::uint32_t agents) {
   Resources share;
   all.for_each([&](Resource resource) {
@@ -72,8 +76,8 @@ Resources own_share(const Resources& all, std::size_t index, std::uint32_t agent
   return share;
 }
 
-// Warns if systemd kills the tasks, also checkpointed ones, whenever it stops or restarts this
-// process.
+// Warns if systemd is configured to kill all tasks, including checkpointed ones, whenever it stops
+// or restarts this process.
 void check_service(const DaemonServices& services) {
   const auto service = ServiceUnit::find(read_file("/proc/self/cgroup").value_or(""));
   if (!service || !services.log.writes(LogLevel::Warning)) return;
@@ -185,7 +189,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   TRY(log);
   if ((*log)->replaced()) {
     services_.log.write(LogLevel::Error, "records_damaged", {{"file", checkpoint}});
-    // Nothing is known of its tasks any more, so they end when the launcher joins.
+    // The agent has no record of its earlier tasks, so have the launcher kill them in join().
     for (const TaskFolder& task : TaskFolder::leftovers(folder, true)) task.end_with_agent();
   }
   auto records = (*log)->read_compacted();
@@ -213,7 +217,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   services_.store.insist(node);
   health_.add(node, folder);
   services_.side.add_local_agent(node);
-  // An advertised address need not be reachable from this machine.
+  // Executors get the listening address, as this machine may not reach the advertised address.
   const std::string endpoint = reachable_ip(options_.ip) + ":" + std::to_string(options_.port);
   const HostLauncher::Access access{
       .endpoint = endpoint,
@@ -304,7 +308,8 @@ void LocalAgents::count(const SandboxGc::Run& run) {
                       {{"sandboxes", std::to_string(run.removed)}});
 }
 
-// The fetcher is a process of each task, so only the disk knows the size of its cache.
+// Measures the size of the fetcher caches on disk. Each task runs its own fetcher process, so the
+// agent has no other record of that size.
 void LocalAgents::measure_caches() {
   const auto bytes = std::make_shared<std::uint64_t>(0);
   const TreeVisitor add_file{.found = [bytes](int, const char*, const struct stat& about) {

@@ -1,8 +1,8 @@
-// LocalAgents are the agents of a daemon, with the launcher of their tasks and the endpoint of
-// their executors.
+// LocalAgents owns the agents of a daemon, the launcher of their tasks, and the endpoint that their
+// executors call.
 //
-// Each agent has a folder `agents/N` in the daemon's work folder: its checkpoint, the key of its
-// executors' tokens, its sandboxes and its volumes.
+// Each agent has a folder `agents/N` in the daemon's work folder. It holds the agent's checkpoint,
+// the key for its executors' tokens, its sandboxes and its volumes.
 #pragma once
 
 #include <cstdint>
@@ -30,23 +30,25 @@ class UseReporter;
 
 class LocalAgents {
  public:
-  // `services` and `options` must outlive it. `observe` is called with each step of a container.
+  // `services` and `options` must outlive this object. `observe` is called for each step in
+  // creating or destroying a container.
   LocalAgents(const DaemonServices& services, const DaemonOptions& options,
               const Containerizers::Factory& containerizers,
               std::function<void(const ContainerEvent&)> observe);
-  // Ends the tasks without checkpointing.
+  // Kills the tasks that do not use checkpointing.
   ~LocalAgents();
   LocalAgents(const LocalAgents&) = delete;
   LocalAgents& operator=(const LocalAgents&) = delete;
 
-  // Adds the next agent. Returns its folder.
+  // Creates the next agent, and returns the path of its folder.
   [[nodiscard]] Result<std::string> add(const DaemonInfo& info);
 
   [[nodiscard]] HostLauncher& launcher() { return *launcher_; }
-  // Of the whole process.
+  // Returns the transport for all components of the process, not only for the agents.
   [[nodiscard]] Transport& transport() { return transport_; }
   [[nodiscard]] const TaskChanges& task_changes() const { return transport_.changes(); }
-  // The N of its `slave(N)`. 1 if the agent is in another process, where it is alone.
+  // Returns the N in the agent's v0 process id `slave(N)`. Returns 1 for an agent in another
+  // process, because such an agent is the only one in its process.
   [[nodiscard]] std::uint32_t number_of(AgentId agent) const;
   [[nodiscard]] ExecutorEndpoint& executors() { return executors_; }
   [[nodiscard]] const std::vector<std::unique_ptr<Agent>>& agents() const { return agents_; }
@@ -56,10 +58,11 @@ class LocalAgents {
 
  private:
   [[nodiscard]] Result<Ref<AgentInfo>> agent_info(std::size_t index, const DaemonInfo& info) const;
-  // For the latest agent.
+  // Starts to receive v0 messages for the most recently added agent, if the v0 protocol is on.
   [[nodiscard]] Result<void> receive_v0(const std::string& pid, const std::string& folder);
   [[nodiscard]] Result<void> start_measuring(Agent& agent, NodeId node, const std::string& folder);
-  // Counts each step of a container, and passes it on to `next`.
+  // Returns an observer that counts container steps in `status_`, and passes each step on to
+  // `next`.
   [[nodiscard]] ContainerObserver counting(ContainerObserver next);
   void count(const SandboxGc::Run& run);
   void measure_caches();
@@ -67,11 +70,13 @@ class LocalAgents {
   DaemonServices services_;
   const DaemonOptions& options_;
   AgentStatus status_;
-  std::set<std::string> caches_;  // The folders of the fetcher cache. Agents can share one.
+  // The folders of the fetcher caches. Several agents can share a folder.
+  std::set<std::string> caches_;
   std::unique_ptr<HostLauncher> launcher_;
   AgentTransport transport_;
   SandboxGc sandbox_gc_;
-  std::string removal_failure_;  // Kept so that the same failure is logged once.
+  // The latest error in removing a sandbox. It is kept so that a repeated error is logged once.
+  std::string removal_failure_;
   AgentHealth health_;
   ExecutorEndpoint executors_;
   std::vector<std::unique_ptr<Agent>> agents_;

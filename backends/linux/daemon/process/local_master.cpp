@@ -45,7 +45,8 @@ MasterCandidate::Options candidate_options(const DaemonOptions& options,
           .tls = options.security.caller.tls};
 }
 
-// Masters that share a folder also share the key that a single one has made there.
+// Returns the key for secrets. Only a master that has no standbys creates the key file. Masters
+// that later share its work folder use the key that it has created there.
 SecretsKey secrets_key_of(const DaemonOptions& options) {
   const bool remote = !options.store.url.servers.empty();
   const bool in_work = options.secrets_key.empty() && !remote;
@@ -53,7 +54,8 @@ SecretsKey secrets_key_of(const DaemonOptions& options) {
                      .creates = !remote && !options.standby});
 }
 
-// A standby must not keep the registry open.
+// Returns a function that writes entries to the registry under the WriteWatch. It holds only a weak
+// pointer, because a master that has become a standby must not keep the registry open.
 MasterNamespaces::Put watched_put(std::weak_ptr<RegistryStore> claimed,
                                   std::shared_ptr<WriteWatch> writes) {
   return [claimed = std::move(claimed),
@@ -123,7 +125,9 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
 
 LocalMaster::~LocalMaster() = default;
 
-// After a failed write to ZooKeeper or etcd, only a new claim can write again.
+// Called after a write to the registry. Returns true if this master may keep leading, and resigns
+// otherwise. After a failed write to ZooKeeper or etcd, the registry must be claimed again before
+// it accepts more writes.
 bool LocalMaster::goes_on(bool written) {
   if (election_.holds() && (written || options_.store.url.servers.empty())) return true;
   election_.resign();
@@ -299,7 +303,8 @@ Result<Election::Tenure> LocalMaster::lead() {
     TRY(gate_->keeper().lead(content->entries, watched_put(registry, candidate_->writes())));
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
-  // A master of an earlier release can still take over, and would not know ids with a cluster.
+  // With an old registry format, a master of an earlier release can still take over. It would not
+  // understand ids that include a cluster id, so use plain ids.
   const bool plain_ids = content->encoding < kClusterIdsEncoding;
   if (content->encoding < kEncoding) {
     services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
@@ -325,12 +330,13 @@ Result<Election::Tenure> LocalMaster::lead() {
   if (v0_) v0_->begin();
   endpoints_.settings().send_whitelist();
   elected_(epoch);
-  // A master of an earlier release knows only the first registry and no leases.
+  // Use no lease while a master of an earlier release can take over. Such a master knows nothing of
+  // leases, and only opens the original registry file.
   return plain_ids ? Election::Tenure::UntilItEnds : Election::Tenure::Lease;
 }
 
-// Before all other events, as another master may lead already. But not before its election,
-// if that is still in the queue.
+// Ends this master's leadership. The Deposed event goes before all queued events, because another
+// master may already lead. If the Elected event is still queued, Deposed goes after it instead.
 void LocalMaster::step_down() {
   services_.reactor.loop().post(node_, Deposed{},
                                 master_.leading() ? Time{} : services_.reactor.clock().now());
@@ -346,7 +352,8 @@ void LocalMaster::step_down() {
 bool LocalMaster::redirect(const accounts::Route& route, const HttpRequest& request,
                            const std::shared_ptr<HttpExchange>& exchange) {
   if (!election_.holds()) election_.resign();
-  // The request may have waited while this process hung, and come before the next turn.
+  // Let the engine handle the Deposed event first. The request may have waited while this process
+  // hung, and may be served before the next turn of the event loop.
   for (bool due = true; due && deposed_ && master_.leading();)
     due = services_.reactor.loop().step();
   if (master_.leading() || !route.needs_leader) return false;
@@ -362,7 +369,7 @@ HttpResponse LocalMaster::report_page(const accounts::Route& route,
   const Subject reader = subject_of(request);
   if (route.path == "/masters") return candidate_->page();
   if (route.path == "/abilities") return reports_->abilities_page(request, reader);
-  // Conditions name flags and their values.
+  // Conditions can reveal flags and their values, so they need the right to view flags.
   if (!master_.authorizer().permits(reader, Action::ViewFlags, {}))
     return refused(403, "Not authorized to view the conditions, which needs view_flags");
   return reports_->conditions_page(address_);

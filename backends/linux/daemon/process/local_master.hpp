@@ -1,7 +1,7 @@
 // LocalMaster is the master of a daemon, with its HTTP endpoints and its part in the election.
 //
-// The master exists all the time, but its registry is open only while it leads: at other times
-// another master writes to it, which may be of another version.
+// The master object always exists, but it has the registry open only while it leads. At other times
+// another master, possibly of a different version, writes to the registry.
 #pragma once
 
 #include <cstdint>
@@ -38,7 +38,7 @@ class MasterGate;
 
 class LocalMaster {
  public:
-  // All arguments must outlive it.
+  // All arguments must outlive this object.
   LocalMaster(const DaemonServices& services, const DaemonOptions& options, Master& master,
               MasterStore& store, DaemonPages& pages, DaemonCalls& daemon_calls);
   ~LocalMaster();
@@ -47,13 +47,16 @@ class LocalMaster {
   [[nodiscard]] MasterStatus status() const;
   void write_upkeep(MetricWriter& out) const;
 
-  // Takes part in the election. `elected` is called with each epoch in which this master leads.
+  // Enters the election. `elected` is called with the new epoch each time this master becomes the
+  // leader.
   [[nodiscard]] Result<void> run(std::function<void(Epoch)> elected);
 
-  // For a master with the folder of a machine, before run().
+  // Enables accounts. Call it before run(), if the master has a machine folder.
   [[nodiscard]] Result<void> add_accounts();
-  [[nodiscard]] accounts::MasterGate* gate() const { return gate_.get(); }  // Null without them.
-  // The refusal of the gate. A standby may not know a new login yet, and leaves it to the leader.
+  // Returns the gate that authenticates requests, or null in a cluster without accounts.
+  [[nodiscard]] accounts::MasterGate* gate() const { return gate_.get(); }
+  // Passes the request through the gate, and returns the refusal, if any. For a route that needs
+  // the leader, a standby returns a redirect instead, because it may not know a new login yet.
   [[nodiscard]] std::optional<HttpResponse> admit(const accounts::Route& route, HttpRequest& head);
 
   void disconnect_agents(const std::string& principal) {
@@ -62,10 +65,12 @@ class LocalMaster {
 
   [[nodiscard]] const MasterEndpoints& endpoints() const { return endpoints_; }
   [[nodiscard]] MasterNetwork& network() const { return *network_; }
-  // False if the path is not one of the master's endpoints.
+  // Serves the request and returns true, or returns false if the path is not one of the master's
+  // endpoints.
   [[nodiscard]] bool handle(const accounts::Route& route, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
-  // Redirects requests that only the leader can answer. False if this master can answer it.
+  // If this master is a standby and only the leader can answer the request, redirects the client
+  // and returns true. Returns false if this master can answer the request.
   [[nodiscard]] bool redirect(const accounts::Route& route, const HttpRequest& request,
                               const std::shared_ptr<HttpExchange>& exchange);
 
@@ -93,8 +98,10 @@ class LocalMaster {
   Master& master_;
   MasterStore& store_;
   Election& election_;
-  std::shared_ptr<Claim> claim_;  // Between prepare() and lead().
-  std::string address_;           // HOST:PORT, where clients are redirected to.
+  // The claim of the registry that is in progress. It is set only between prepare() and lead().
+  std::shared_ptr<Claim> claim_;
+  // The HOST:PORT to which other masters redirect clients while this master leads.
+  std::string address_;
   std::unique_ptr<MasterCandidate> candidate_;
   accounts::RouteAccess access_;
   NodeId node_;
@@ -106,12 +113,14 @@ class LocalMaster {
   std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<accounts::MasterGate> gate_;
   std::unique_ptr<ReadinessWatch> readiness_;
-  std::unique_ptr<V0Schedulers> v0_;           // Null if that protocol is off.
+  std::unique_ptr<V0Schedulers> v0_;           // Null if the v0 protocol is off.
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
-  std::shared_ptr<UsageRecorder> usage_;       // Null without a folder for it.
+  std::shared_ptr<UsageRecorder> usage_;       // Null if no folder for usage records is configured.
   std::function<void(Epoch)> elected_;
   Duration registry_read_;
-  bool deposed_ = false;  // The engine may not know it yet.
+  // True once the election has deposed this master, even if the engine has not yet handled that
+  // event.
+  bool deposed_ = false;
 };
 
 }  // namespace meseta

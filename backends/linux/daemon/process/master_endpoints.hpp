@@ -16,7 +16,7 @@ namespace meseta {
 
 class MasterEndpoints {
  public:
-  // All references must outlive the endpoints.
+  // The referenced objects must outlive the endpoints.
   struct Parts {
     Reactor& reactor;
     SessionRouter& router;
@@ -24,17 +24,21 @@ class MasterEndpoints {
     const DaemonOptions& options;
     Master& master;
     NodeId node;
-    DaemonPages& pages;  // With their info and their master.
+    // The daemon's pages. Their DaemonInfo must be set, and the master must have been added to
+    // them.
+    DaemonPages& pages;
     DaemonCalls& daemon_calls;
     SchedulerTap* tap = nullptr;
   };
 
   MasterEndpoints(const Parts& parts, MasterSettings::Options settings);
 
-  // Returns true if the request opens a session for an agent or a framework that has one.
+  // Returns true if the request comes from an agent or a framework that already has a session,
+  // which the new session would replace.
   [[nodiscard]] bool replaces_session(const accounts::Route& route,
                                       const HttpRequest& request) const;
-  // Returns false if the request is not for frameworks, operators or browsers.
+  // Serves a request from a framework, an operator or a browser, and returns true. Returns false
+  // for any other request.
   [[nodiscard]] bool handle(const accounts::Route& route, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
 

@@ -35,7 +35,8 @@ class MasterInFolder final : public MasterStore {
                    .gone_agents_max = options_.policy.gone_agents_max}});
   }
 
-  // In the background, so that agents and frameworks do not wait for the disk once more.
+  // Saves the cluster's identity in the work folder. It does so in the background, so that agents
+  // and frameworks need not wait for another disk write.
   void claimed(const RegistryContent& content) override {
     const auto written = std::make_shared<Result<void>>();
     reactor_.run_in_background(
@@ -50,7 +51,8 @@ class MasterInFolder final : public MasterStore {
         });
   }
 
-  void leave() override {}  // The lock is held until all writes have ended.
+  // Does nothing, because the lock must stay held until all writes have ended.
+  void leave() override {}
 
  private:
   Reactor& reactor_;
@@ -113,7 +115,8 @@ class MasterInStore final : public MasterStore {
   StoreGuard guard_;
   std::unique_ptr<ElectionKeeper> keeper_;
   std::optional<StoreElection> election_;
-  std::shared_ptr<RemoteRegistry> registry_;  // The latest.
+  // The registry that registry() has returned most recently.
+  std::shared_ptr<RemoteRegistry> registry_;
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// MasterStore is where a master is elected and finds the registry: its work folder, or with
-// `--store` ZooKeeper or etcd.
+// MasterStore gives a master its election and its registry. Both are in the master's work folder
+// or, with `--store`, in ZooKeeper or etcd.
 #pragma once
 
 #include <memory>
@@ -15,7 +15,8 @@ namespace meseta {
 
 class MasterStore {
  public:
-  // An error if another process uses the work folder, and this master cannot stand by there.
+  // Opens the store that `options` select. Returns an error if another process uses the work folder
+  // and this master cannot wait there as a standby.
   [[nodiscard]] static Result<std::unique_ptr<MasterStore>> open(Reactor& reactor, EventLog& log,
                                                                  const DaemonOptions& options);
   MasterStore() = default;
@@ -23,12 +24,14 @@ class MasterStore {
   MasterStore& operator=(const MasterStore&) = delete;
   virtual ~MasterStore() = default;
 
-  [[nodiscard]] virtual Election& enter(const api::MasterAddress& master) = 0;  // Once.
-  // It is not claimed yet.
+  // Returns the election in which the master takes part. Call it only once.
+  [[nodiscard]] virtual Election& enter(const api::MasterAddress& master) = 0;
+  // Returns the registry, which the caller must still claim.
   [[nodiscard]] virtual std::shared_ptr<RegistryStore> registry(
       const Election::Mandate& mandate) = 0;
   virtual void claimed(const RegistryContent& content) = 0;
-  // Lets another master lead. Call it when the reactor has stopped, and before that is destroyed.
+  // Leaves the election, so that another master can lead. Call it after the reactor has stopped,
+  // and before the reactor is destroyed.
   virtual void leave() = 0;
 };
 

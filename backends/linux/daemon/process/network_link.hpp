@@ -1,4 +1,5 @@
-// A NetworkLink runs the private network of a process with agents, and connects it to their master.
+// A NetworkLink runs the private network for the agents of a process. It applies their master's
+// updates, and sends the network's reports to that master.
 #pragma once
 
 #include <memory>
@@ -16,7 +17,8 @@ class RemoteMaster;
 
 class NetworkLink {
  public:
-  // One of the two masters is null. All must outlive the link.
+  // Exactly one of `local_master` and `remote_master` is null. The referenced objects must outlive
+  // the link.
   struct Parts {
     Reactor& reactor;
     EventLog& log;
@@ -39,8 +41,10 @@ class NetworkLink {
 
   Parts parts_;
   std::shared_ptr<AgentNetwork> network_;
-  std::string failure_;        // As it was logged.
-  std::string why_unchecked_;  // As it was logged.
+  // The network failure that was last logged, kept so that it is not logged again.
+  std::string failure_;
+  // The reason last logged for not checking the firewall, kept so that it is not logged again.
+  std::string why_unchecked_;
 };
 
 }  // namespace meseta

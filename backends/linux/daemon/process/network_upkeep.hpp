@@ -1,7 +1,7 @@
-// NetworkUpkeep looks after the networks of containers while their agent runs.
+// NetworkUpkeep maintains the networks of containers while their agent runs.
 //
-// It removes networks again whose removal has failed, at growing intervals. And it warns if
-// containers in CNI networks cannot use the name servers of the host.
+// It retries the removal of networks whose removal has failed, at growing intervals. It also warns
+// if containers in CNI networks cannot use the host's name servers.
 #pragma once
 
 #include <map>
@@ -18,10 +18,10 @@ class NetworkUpkeep {
   static constexpr Duration kInterval = seconds(5);
   static constexpr Duration kRetryMax = minutes(10);
 
-  // Both must outlive it.
+  // `reactor` and `log` must outlive this object.
   NetworkUpkeep(Reactor& reactor, EventLog& log) : reactor_(reactor), log_(log) {}
 
-  // `works`: the folders of the agents.
+  // Starts the periodic checks. `works` lists the work folders of the agents.
   void start(std::vector<std::string> works, bool has_cni);
 
  private:
@@ -31,15 +31,19 @@ class NetworkUpkeep {
   };
 
   void look();
-  // One at a time, as a plugin can hang.
+  // Retries the removal of the network that is due next. Only one removal runs at a time, because a
+  // CNI plugin can hang.
   void remove_next();
 
   Reactor& reactor_;
   EventLog& log_;
   std::vector<std::string> works_;
   bool has_cni_ = false;
-  std::string name_servers_;            // As they were at the last look.
-  std::map<std::string, Retry> stuck_;  // By the network's folder.
+  // The host's name servers at the last check, kept so that the warning is logged only after a
+  // change.
+  std::string name_servers_;
+  // The networks whose removal has failed, keyed by the network's folder.
+  std::map<std::string, Retry> stuck_;
 };
 
 }  // namespace meseta

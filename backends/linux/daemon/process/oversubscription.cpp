@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kIntervalMin = milliseconds(10);  // Mesos has 0 as a default.
+// The shortest interval between two rounds. A minimum is needed because Mesos has 0 as a default.
+constexpr Duration kIntervalMin = milliseconds(10);
 
 AgentLoad::Container container_load(const RunTask& run,
                                     const HostLauncher::RunningContainer& container) {

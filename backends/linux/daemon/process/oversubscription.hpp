@@ -1,9 +1,11 @@
-// Oversubscription is the loop in which an agent lends unused resources and takes them back.
+// Oversubscription runs the loops in which an agent offers allocated but unused resources as
+// revocable, and evicts tasks to take them back.
 //
 //     launcher --usage--> ResourceEstimator --amounts--> agent --> master --> revocable offers
 //                     --> QosController --evictions--> launcher
 //
-// Each of the two measures, decides, and then waits for its interval.
+// The estimator and the controller each have a loop that measures the usage, decides, and then
+// waits for its own interval.
 #pragma once
 
 #include <functional>
@@ -18,7 +20,8 @@
 namespace meseta {
 
 struct OversubscriptionOptions {
-  // They make an object for one agent. Empty: there is no such module.
+  // Factories that create the estimator and the controller for one agent. A factory is null if no
+  // such module is configured.
   std::function<Result<std::shared_ptr<ResourceEstimator>>()> estimator;
   std::function<Result<std::shared_ptr<QosController>>()> controller;
   Duration estimate_interval = seconds(15);
@@ -27,16 +30,18 @@ struct OversubscriptionOptions {
 
 class Oversubscription {
  public:
-  // The reactor must not run when this is gone. All arguments must outlive it.
+  // All arguments must outlive this object. The reactor must not run after this object is
+  // destroyed.
   Oversubscription(const DaemonServices& services, HostLauncher& launcher, const Agent& agent,
                    NodeId node, const OversubscriptionOptions& options)
       : services_(services), launcher_(launcher), agent_(agent), node_(node), options_(options) {}
 
-  // Refused: a module cannot be created.
+  // Creates the modules and starts their loops. Returns an error if a module cannot be created.
   [[nodiscard]] Result<void> start();
 
  private:
-  // `tasks`: for each container, the name by which the launcher knows it.
+  // The callback that receives a measurement. `tasks[i]` is the task id under which the launcher
+  // knows `load.containers[i]`.
   using Measured = std::function<void(const AgentLoad& load, const std::vector<TaskId>& tasks)>;
 
   void measure(Measured done);

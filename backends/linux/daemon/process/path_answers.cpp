@@ -22,13 +22,15 @@ services::PathKind kind_at_path(const std::string& path) {
   if (type == fs::file_type::not_found) return PathKind::Missing;
   if (error) return PathKind::Unknown;
   if (type != fs::file_type::directory) return PathKind::Other;
-  // A folder that the agent may not list probably belongs to a program that has written to it.
+  // A folder that the agent is not allowed to list counts as not empty. It probably belongs to a
+  // program that has written to it.
   return fs::is_empty(path, error) ? PathKind::EmptyFolder : PathKind::Folder;
 }
 
 }  // namespace
 
-// A path on a file server can hang, so a question that is still open is not asked again.
+// Access to a path on a file server can hang, so a repeated question is ignored while the first one
+// is still being answered.
 void answer_path_questions(Reactor& reactor, SideMessages& side) {
   const auto open = std::make_shared<std::set<std::pair<NodeId, std::string>>>();
   side.on_agents(

@@ -1,5 +1,5 @@
-// The path answers tell the leader what the machine of an agent has at the paths that a Compose
-// service mounts. See services/path_question.hpp.
+// Path answers report to the leader what an agent's machine has at the host paths that a Compose
+// service mounts: nothing, an empty folder, and so on. See services/path_question.hpp.
 #pragma once
 
 #include "backends/linux/daemon/transport/side_messages.hpp"
@@ -7,7 +7,7 @@
 
 namespace meseta {
 
-// Answers the questions to all agents of this process from now on.
+// Registers the handler that answers the leader's path questions for all agents of this process.
 void answer_path_questions(Reactor& reactor, SideMessages& side);
 
 }  // namespace meseta

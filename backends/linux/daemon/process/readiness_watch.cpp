@@ -12,7 +12,8 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kFirstReadinessLook = seconds(2);  // Not during the election.
+// The delay before the first check, which keeps the check from running during the election.
+constexpr Duration kFirstReadinessLook = seconds(2);
 constexpr Duration kReadinessLookInterval = minutes(1);
 
 std::uint32_t present_id(SecretsKey key) {

@@ -1,6 +1,6 @@
-// ReadinessWatch is what a master measures of the things that it will need in order to lead: room
-// in its store, and the key for secrets. A standby uses neither, so nothing else would show a
-// fault.
+// ReadinessWatch periodically checks what a master will need in order to lead: free capacity in its
+// store, and the key for secrets. A standby uses neither, so without this check a fault would stay
+// hidden until the standby is elected.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,8 @@ class MetricWriter;
 
 class ReadinessWatch {
  public:
-  // It must outlive the run of the reactor. It calls `key_read` at once, and after each look.
+  // The watch must stay alive for as long as the reactor runs. It calls `key_read` with the id of
+  // the key for secrets, once in the constructor and again after each check.
   ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess store, SecretsKey key,
                  std::function<void(std::uint32_t id)> key_read);
 
@@ -27,7 +28,8 @@ class ReadinessWatch {
  private:
   struct Reading {
     std::optional<EtcdRoom> room;
-    std::optional<std::uint64_t> log_bytes;  // Of ZooKeeper.
+    // The size of ZooKeeper's logs and snapshots, if it is known.
+    std::optional<std::uint64_t> log_bytes;
     std::uint32_t key = 0;
 
     [[nodiscard]] bool is_filling() const;
@@ -38,7 +40,9 @@ class ReadinessWatch {
   Reactor& reactor_;
   EventLog& log_;
   const StoreAccess store_;
-  const SecretsKey key_;  // Never read: a copy reads the file as it is now.
+  // The key file is only read through copies of this object, so that each check sees its current
+  // contents.
+  const SecretsKey key_;
   const std::function<void(std::uint32_t id)> key_read_;
   Reading latest_;
 };

@@ -24,10 +24,12 @@ constexpr Duration kEarlyCheckRepeat = seconds(15);
 constexpr Duration kSignalPause = seconds(1);
 constexpr Duration kSignalPauseMax = seconds(5);
 
-// Returns the processes that got a signal.
+// Writes the files of the refill into the sandbox, and signals the program. Returns the ids of the
+// processes that were signaled.
 Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& container,
                                           const api::Refill& refill) {
-  const std::string note = container.folder + "/refill";  // `TICKET`, and then `TICKET done`.
+  // This file holds `TICKET` while a refill runs, and `TICKET done` when the refill has finished.
+  const std::string note = container.folder + "/refill";
   const std::string latest = read_file(note).value_or("");
   const std::string ticket = std::to_string(refill.ticket);
   std::vector<int> receivers;
@@ -69,7 +71,9 @@ void RefillingAgent::handle(const Event& event, Time now, Outbox& out) {
   }
 }
 
-// Most programs need a moment to start, which is no news. A message can be lost, so it is repeated.
+// Reports to the scheduler why a new instance fails its health checks. Failures in the first
+// moments are not reported, because most programs need time to start. The report is repeated,
+// because a message can be lost.
 void RefillingAgent::tell_early_check(const TaskChecked& check, Time now, Outbox& out) {
   const TaskId task{check.framework, check.task};
   if (check.purpose != CheckPurpose::Health) return;
@@ -97,7 +101,8 @@ void RefillingAgent::tell_early_check(const TaskChecked& check, Time now, Outbox
                                                Text(api::write_early_check(checks.failure))});
 }
 
-// The launcher does not know the tasks of custom executors.
+// Starts a refill, or queues it if the task already has one in progress. A refill for a task of a
+// custom executor is ignored, because the launcher does not know such tasks.
 void RefillingAgent::serve(const TaskId& task, Request request) {
   const auto container = launcher_.find_started(node_, task);
   if (!container) return;

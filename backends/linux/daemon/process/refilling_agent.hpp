@@ -1,14 +1,15 @@
-// A RefillingAgent is an Agent that also serves refills (api/refill.hpp). They change nothing that
-// the engine knows.
+// A RefillingAgent is an Agent that also serves refills: requests to rewrite files in a task's
+// sandbox and signal its program (api/refill.hpp). Refills do not change the engine's state.
 //
-// It also tells the scheduler of a service how its early checks fail (api/early_check.hpp).
+// It also reports to the scheduler of a service why a new instance fails its first health checks
+// (api/early_check.hpp).
 //
-// A task has one refill at a time, and the latest one waits behind it. A refill that fails is
-// logged and not answered, so the framework repeats it. The latest ticket is in the folder of the
-// task.
+// Only one refill runs for a task at a time, and only the newest later request waits for it. A
+// refill that fails is logged and not answered, so the framework repeats it. The ticket number of
+// the latest refill is stored in the task's folder.
 //
-// A program can lose a signal while it still acts on the one before, as HAProxy does. So the next
-// refill waits for a second, and for some more while the program is at work.
+// A program such as HAProxy can lose a signal while it still handles the previous one. So the next
+// refill waits for one second, and for up to five seconds while the program is busy.
 #pragma once
 
 #include <map>
@@ -26,7 +27,8 @@ namespace meseta {
 
 class RefillingAgent final : public Agent {
  public:
-  // Adds itself to the loop. The reactor must not run when this or `launcher` is gone.
+  // Creates the agent and adds it to the event loop. The reactor must not run after this object or
+  // `launcher` has been destroyed.
   RefillingAgent(Options options, const DaemonServices& services, const HostLauncher& launcher)
       : Agent(std::move(options)),
         services_(services),
@@ -42,11 +44,12 @@ class RefillingAgent final : public Agent {
     api::Refill refill;
   };
 
-  // The health checks of a task that have failed since its start.
+  // The state of a task whose health checks have all failed since it started.
   struct EarlyChecks {
     Time first;
     Time told;
-    std::string failure;  // As the scheduler was told. Empty: it was not told yet.
+    // The failure that was last reported to the scheduler. Empty if none has been reported yet.
+    std::string failure;
   };
 
   void tell_early_check(const TaskChecked& check, Time now, Outbox& out);
@@ -58,10 +61,14 @@ class RefillingAgent final : public Agent {
   DaemonServices services_;
   const HostLauncher& launcher_;
   NodeId node_;
-  std::map<TaskId, std::optional<Request>> busy_;  // With the request that waits.
-  std::string failure_;                            // Its repetitions are not logged.
+  // The tasks that have a refill in progress, each with the request that waits next, if any.
+  std::map<TaskId, std::optional<Request>> busy_;
+  // The latest refill failure. It is kept so that a repeated failure is logged once.
+  std::string failure_;
   SessionId master_session_;
-  std::map<TaskId, std::optional<EarlyChecks>> early_checks_;  // Nothing: a check has passed.
+  // The failed early checks of each task. The value is nullopt once a check has passed, or if the
+  // task is not an instance of a service.
+  std::map<TaskId, std::optional<EarlyChecks>> early_checks_;
 };
 
 }  // namespace meseta

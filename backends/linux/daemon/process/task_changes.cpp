@@ -16,7 +16,8 @@ void TaskChanges::note(NodeId agent, const StatusUpdate& status) {
   }
   std::vector<api::StateChange>& changes = tasks_[key];
   api::StateChange change = api::change_of(status);
-  // An earlier task had the same name. Updates are also repeated.
+  // An update after a terminal state belongs to a new task with the same name, so start a new
+  // history. An update with the same time is only a resend of the final update.
   if (!changes.empty() && is_terminal(changes.back().state) && changes.back().at != change.at) {
     changes.clear();
   }
@@ -38,7 +39,8 @@ std::span<const api::StateChange> TaskChanges::of(NodeId agent, const TaskId& ta
 }
 
 void TaskChanges::add_to(NodeId agent, std::vector<CompletedTask>& completed) const {
-  std::set<TaskId> added;  // Of several tasks with one name, the changes are those of the latest.
+  // If several tasks have the same name, the recorded changes belong only to the latest one.
+  std::set<TaskId> added;
   for (auto task = completed.rbegin(); task != completed.rend(); ++task) {
     const TaskId id{task->framework, task->task->name};
     const auto* const known = tasks_.find({agent, id});

@@ -1,5 +1,5 @@
-// TaskChanges is when the tasks of a process's agents reached their states, for a master that is
-// elected after they have ended.
+// TaskChanges records when the tasks of this process's agents reached each of their states. A
+// master that is elected after a task has ended gets these times when the agent registers.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +17,16 @@ namespace meseta {
 
 class TaskChanges {
  public:
-  static constexpr std::size_t kTasksMax = 10'000;  // The latest ones are remembered.
+  // The maximum number of tasks that are remembered. The oldest are forgotten first.
+  static constexpr std::size_t kTasksMax = 10'000;
 
-  // The agent sends this update.
+  // Records a status update that `agent` sends.
   void note(NodeId agent, const StatusUpdate& status);
-  // Those of the latest task with this id. Valid until the next update.
+  // Returns the state changes of the latest task with this id. The span is valid until the next
+  // call of note().
   [[nodiscard]] std::span<const api::StateChange> of(NodeId agent, const TaskId& task) const;
-  // Adds the changes to the tasks of a registration, the oldest first.
+  // Adds the recorded state changes to the completed tasks in an agent's registration. `completed`
+  // must be ordered from oldest to newest.
   void add_to(NodeId agent, std::vector<CompletedTask>& completed) const;
 
  private:
@@ -35,7 +38,7 @@ class TaskChanges {
   };
 
   Lookup<Key, std::vector<api::StateChange>, KeyHash> tasks_;
-  std::deque<Key> order_;  // In which `tasks_` forgets them.
+  std::deque<Key> order_;  // The keys of `tasks_`, in the order in which they will be removed.
 };
 
 }  // namespace meseta

@@ -24,8 +24,12 @@ using Ordered = services::DataOrder::Kind;
 using WorkState = services::DataAnswer::Work;
 using GuardState = services::VolumeGuard::Phase;
 
-constexpr Duration kForsakenAfter = minutes(15);  // A copy goes on while the masters are away.
-constexpr std::uint32_t kOrdersAtDiskMax = 4;     // Of one volume. The others are repeated.
+// A transfer is dropped if its order has not been repeated for this long. The time is long so that
+// a copy continues while the masters are unavailable.
+constexpr Duration kForsakenAfter = minutes(15);
+// The maximum number of orders for one volume that wait for disk access. Further orders are
+// dropped, and the leader repeats them.
+constexpr std::uint32_t kOrdersAtDiskMax = 4;
 constexpr std::size_t kFailureSizeMax = 500;
 
 std::optional<PersistentVolume> volume_with(const std::string& mark, const std::string& principal,
@@ -39,7 +43,8 @@ std::optional<PersistentVolume> volume_with(const std::string& mark, const std::
   return std::nullopt;
 }
 
-// It also knows those whose containers have no plan yet. One with data folders names the volume.
+// Returns true if a launched task uses the volume, including a task whose container is not planned
+// yet. A task that mounts data folders of the volume is recognized by the volume id in its payload.
 bool has_task_with(const Agent& agent, const PersistentVolume& volume) {
   return std::ranges::any_of(agent.launched(), [&](const RunTask& run) {
     const TaskInfo& task = *run.task;
@@ -52,7 +57,8 @@ bool has_task_with(const Agent& agent, const PersistentVolume& volume) {
   });
 }
 
-// Reads the folders of tasks, so it also finds containers that the agent no longer lists.
+// Returns true if a running container uses the volume. It reads the task folders on disk, so it
+// also finds containers that the agent no longer lists.
 bool has_container_with(const std::string& work, const PersistentVolume& volume) {
   for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
     const InitFolder folder(task.path());
@@ -63,7 +69,8 @@ bool has_container_with(const std::string& work, const PersistentVolume& volume)
   return false;
 }
 
-// A launch that comes later meets the guard, so the tasks are sought after it is stored.
+// Applies the order to the volume's guard on disk, and fills in `answer`. It looks for containers
+// that use the volume only after the guard is stored, because any later launch sees the new guard.
 Result<void> obey_on_disk(const services::DataOrder& order, const std::string& work,
                           const PersistentVolume& volume, services::DataAnswer& answer) {
   TRY(check_volume_is_ready(work, volume));
@@ -76,7 +83,8 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
                                  "transfer: incomplete"};
     if (auto written = write_guard(work, volume, answer.guard); !written) {
       if (order.kind != Ordered::Release) return written;
-      answer.guard = *before;  // The order is repeated until there is room.
+      // Report the old guard, so that the Release order is repeated until the disk has free space.
+      answer.guard = *before;
       return {};
     }
     fault_point(kPoints.at(static_cast<std::size_t>(answer.guard.phase)));
@@ -87,7 +95,8 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
   return {};
 }
 
-// An import reads the other folders only from the volume that is sealed for this very copy.
+// An import of one folder copies the other folders from the old volume. Returns an error unless
+// that old volume is sealed for exactly this import.
 Result<void> check_replaced(const services::DataOrder& order, const std::string& work,
                             const std::optional<PersistentVolume>& replaced) {
   if (order.kind != Ordered::Receive || order.part.folder.empty()) return {};
@@ -161,7 +170,8 @@ void VolumeTransfers::go_on(const Asked& asked, services::DataAnswer made) {
   if ((order.kind == Ordered::Seal && is_readable) || order.kind == Ordered::Send) {
     if (const auto whole = check_has_all_files(asked.work, asked.volume.folder(asked.work));
         !whole) {
-      // The scheduler gives up a seal whose volume is not found, and an export whose work fails.
+      // Report the failure in the form on which the scheduler gives up: "volume not found" for a
+      // Seal, and "work failed" for an export.
       made.found = order.kind == Ordered::Send;
       made.work = WorkState::Failed;
       made.failure = whole.error().message;
@@ -219,7 +229,8 @@ void VolumeTransfers::fetch(Work& work) {
       ending(work));
 }
 
-// The work exists for as long as its copy does.
+// Returns the callback for the end of the work's copy. The callback can rely on finding the work in
+// `works_`, because the work owns the copy.
 ArchiveDone VolumeTransfers::ending(const Work& work) {
   return [this, name = WorkName(work.asked.order.mark, work.asked.order.kind)](
              const std::optional<ArchiveFailure>& failure) {
@@ -244,7 +255,8 @@ ArchiveDone VolumeTransfers::ending(const Work& work) {
   };
 }
 
-// What has filled the disk would keep its source from being released. The folder itself stays.
+// Deletes the contents of a volume whose copy has failed, but keeps its folder. Otherwise a partial
+// copy that has filled the disk could keep the source volume from being released.
 void VolumeTransfers::empty_copy(const Asked& asked) const {
   services_.reactor.run_in_background(
       Reactor::BackgroundQueue::Ordered,

@@ -1,12 +1,13 @@
-// VolumeTransfers serves the orders of services::DataMover for the agents of a process, and the
-// route by which the files of a volume come and go:
+// VolumeTransfers carries out the orders of services::DataMover for the agents of a process. It
+// also serves the route through which a volume's files are downloaded and uploaded:
 //
-//     GET  /data/archive     the volume as a tar archive
-//     POST /data/archive     fills it
+//     GET  /data/archive     returns the volume as a tar archive
+//     POST /data/archive     fills the volume from a tar archive
 //
-// A request has `Authorization: Bearer SECRET`, and needs nothing else. The secret names one
-// transfer of one volume, which the leader has ordered for a caller that may change its service.
-// With `?probe=true` the answer only says whether the agent waits for that request: 204, or 404.
+// A request needs only the header `Authorization: Bearer SECRET`. The secret identifies one
+// transfer of one volume, which the leader has ordered for a caller that may change the volume's
+// service. With `?probe=true` nothing is transferred: the status is 204 if the agent expects the
+// request, and 404 otherwise.
 #pragma once
 
 #include <map>
@@ -28,11 +29,12 @@ class VolumeTransfers {
  public:
   static constexpr std::string_view kRoute = "/data/archive";
 
-  // `program`: the path of meseta-archive. `tls`: that of the process as a client, or null.
+  // `program` is the path of meseta-archive. `tls` holds the TLS settings for outgoing connections,
+  // and is null without TLS.
   VolumeTransfers(const DaemonServices& services, std::string program,
                   const std::shared_ptr<const Tls>& tls);
 
-  // `work` is the folder of the agent.
+  // Adds an agent whose volumes can be transferred. `work` is the agent's folder.
   void add(NodeId node, const Agent& agent, std::string work);
   [[nodiscard]] HttpServer::Admission admission(const HttpRequest& head);
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
@@ -42,7 +44,7 @@ class VolumeTransfers {
     const Agent* agent = nullptr;
     std::string work;
   };
-  // The latest order about a volume.
+  // An order from the leader, together with the agent and the volume that it concerns.
   struct Asked {
     NodeId node;
     services::DataOrder order;
@@ -50,19 +52,24 @@ class VolumeTransfers {
     std::string work;
     std::optional<PersistentVolume> replaced;  // The volume that `order.replaced` names.
   };
-  // Of Seal: the readiness to be read by another agent. Else what that order has begun.
+  // A transfer that an order has started. For a Seal order, it stands for the volume waiting to be
+  // read by another agent.
   struct Work {
     Asked asked;
     services::VolumeGuard guard;
     Time renewed;
-    std::string secret;  // Of Seal.
-    std::string key;     // The hash of the secret that a request must have. Empty: it takes none.
+    // For a Seal order: the secret with which another agent can read the volume.
+    std::string secret;
+    // The hash of the secret that a request must present. If empty, the transfer accepts no
+    // requests.
+    std::string key;
     services::DataAnswer::Work state = services::DataAnswer::Work::Waiting;
     std::uint64_t bytes = 0;
     std::string failure;
     std::unique_ptr<ArchiveCopy> copy;
   };
-  using WorkName = std::pair<std::string, services::DataOrder::Kind>;  // With the mark.
+  // The key of a transfer: the DataVolume::mark of its volume, and the kind of its order.
+  using WorkName = std::pair<std::string, services::DataOrder::Kind>;
 
   void hear(NodeId node, std::string_view bytes);
   void go_on(const Asked& asked, services::DataAnswer answer);
@@ -81,7 +88,8 @@ class VolumeTransfers {
   std::string program_;
   std::shared_ptr<const Tls> tls_;
   std::map<NodeId, Member> members_;
-  std::map<std::string, std::uint32_t> at_disk_;  // Orders that wait for the disk, by mark.
+  // The number of orders that are waiting for disk access, for each volume mark.
+  std::map<std::string, std::uint32_t> at_disk_;
   std::map<WorkName, Work> works_;
 };
 

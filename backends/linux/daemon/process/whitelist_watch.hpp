@@ -1,7 +1,7 @@
-// WhitelistWatch reports the whitelist of agents when operators have changed it.
+// WhitelistWatch calls a callback when an operator has changed the whitelist of agents.
 //
-// It reads the whitelist every few seconds in the background. While that fails, the previous one
-// stays in use.
+// It reads the whitelist every few seconds in the background. While reading fails, the previous
+// whitelist stays in use.
 #pragma once
 
 #include <functional>
@@ -24,7 +24,8 @@ class WhitelistWatch {
     Duration interval = seconds(5);
   };
 
-  // All arguments must outlive it. It must outlive the reactor's last turn.
+  // `reactor` and `log` must outlive the watch. The watch must stay alive for as long as the
+  // reactor runs.
   WhitelistWatch(Reactor& reactor, EventLog& log, Changed changed, Options options);
 
  private:
@@ -35,7 +36,7 @@ class WhitelistWatch {
   EventLog& log_;
   Changed changed_;
   Options options_;
-  std::string latest_error_;  // Empty if the latest read succeeded.
+  std::string latest_error_;  // The error of the latest read, or empty if that read succeeded.
 };
 
 }  // namespace meseta
