@@ -52,7 +52,8 @@ void DemandAges::set_demand(SessionId session, const RoleDemand& demand, Time no
   const FrameworkId* const id = sessions_.find(session);
   if (id == nullptr) return;
   Asker& asker = frameworks_[*id];
-  // Without shapes the role has had ordinary offers, for which these tasks may have waited.
+  // If the role had no shapes before, it was getting ordinary offers. These tasks may already have
+  // been waiting for such offers, so their times are unknown.
   const auto known = asker.roles.find(demand.role);
   const bool dated = known == asker.roles.end() ? asker.is_new : !known->second.empty();
   Shapes& shapes = asker.roles[demand.role];
@@ -65,7 +66,9 @@ void DemandAges::set_demand(SessionId session, const RoleDemand& demand, Time no
   }
 }
 
-// A call that a rate limit has delayed is carried out in another event, which names no offers.
+// Returns the shape that the task's offer was made for, or null if that cannot be determined. For
+// example, an Accept that a rate limit has delayed is carried out during another event, which names
+// no offers.
 DemandAges::Shape* DemandAges::offered_shape(const Event& event, const TaskInfo& task,
                                              Shapes& shapes) const {
   if (event.kind() != kind_of<Accept>) return nullptr;

@@ -14,7 +14,9 @@ namespace meseta {
 
 namespace {
 
-constexpr std::int64_t kUsageFiles = 16;  // So many fill the folder.
+// A new file is started when the current one reaches `bytes_max` divided by this number, so a full
+// folder has about this many files.
+constexpr std::int64_t kUsageFiles = 16;
 constexpr std::size_t kUsageWriteBytes = 1U << 16U;
 
 bool write_usage_at(int file, std::string_view text, std::int64_t& offset) {

@@ -1,9 +1,11 @@
-// UsageFolder is the files into which a master writes its record of usage. Its calls block.
+// UsageFolder manages the files in which a master records the cluster's usage. Its functions block
+// on disk I/O.
 //
-// 1. A batch is in a file whole or not at all, unless the process ends meanwhile.
-// 2. After a loss, events go only into a new file, which begins with all that runs.
-// 3. A gap is noted in that file, and in room that the file before has kept. So it can be read
-//    while the disk is still full.
+// 1. A batch is written to a file completely or not at all, unless the process ends meanwhile.
+// 2. After events were lost, further events go only into a new file. That file begins with a
+//    list of all current agents and tasks.
+// 3. The gap is recorded in the new file, and also in space that the previous file has reserved for
+//    this purpose. So the gap can be seen even while the disk is still full.
 #pragma once
 
 #include <cstdint>
@@ -20,22 +22,27 @@ namespace meseta {
 
 struct UsageBatch {
   std::vector<UsageEvent> events;
-  std::uint64_t dropped = 0;  // After these, as the queue was full.
-  Time complete;              // No event before this time is among the dropped ones.
+  // The number of events that were dropped after `events` because the queue was full.
+  std::uint64_t dropped = 0;
+  // The time up to which the record is complete. No event before this time was dropped.
+  Time complete;
   Time at;
   std::uint64_t waiting = 0;
-  // All agents and running tasks at that time. With them a new file begins, after the events.
+  // All agents and running tasks at the time `at`. If it is set, a new file is started with this
+  // list after `events` have been written.
   std::optional<std::vector<UsageEvent>> present;
   std::string cluster;
-  bool last = false;  // The master has ceased to lead.
+  bool last = false;  // True if this is the final batch, because the master has stopped leading.
 };
 
 class UsageFolder {
  public:
   struct Outcome {
-    bool wants_file = false;  // The next batch should have `present`.
-    std::uint64_t lost = 0;   // Events, since the start.
-    std::string error;        // Why it cannot write now. Empty: it can.
+    // True if a new file is needed, so the next batch should set `present`.
+    bool wants_file = false;
+    // The number of events that have been lost since this object was created.
+    std::uint64_t lost = 0;
+    std::string error;  // The reason why writing currently fails. Empty if writing works.
   };
 
   // Creates the folder if it is missing.
@@ -58,12 +65,16 @@ class UsageFolder {
   std::int64_t bytes_max_;
   Descriptor file_;
   std::int64_t size_ = 0;
-  std::int64_t first_size_ = 0;  // Of what the file began with.
+  // The size of the current file's initial content, which lists the agents and tasks at its start.
+  std::int64_t first_size_ = 0;
   std::int64_t gap_offset_ = 0;
   Time begun_;
-  Time complete_;  // The latest mark. Zero before the first batch of a leader.
+  // The time up to which the written record is complete. It is zero before the first batch after an
+  // election.
+  Time complete_;
   std::optional<UsageGap> gap_;
-  std::deque<std::pair<std::string, std::int64_t>> older_;  // Paths and sizes, the oldest first.
+  // The path and size of each earlier file, the oldest first.
+  std::deque<std::pair<std::string, std::int64_t>> older_;
   Outcome outcome_;
 };
 

@@ -1,6 +1,7 @@
-// UsageEvent is one line of a record of usage, before it becomes text.
+// A UsageEvent is the start or end of a task or an agent. It becomes one line in the usage record.
 //
-// It has nothing of the engine's, whose references must stay in one thread.
+// It contains no objects of the engine, because references to those must stay in one thread, and
+// events are written by another thread.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +14,17 @@
 namespace meseta {
 
 struct UsageEvent {
-  std::shared_ptr<const UsageTask> task;  // One of these two is null.
+  std::shared_ptr<const UsageTask> task;  // Exactly one of `task` and `agent` is set.
   std::shared_ptr<const UsageAgent> agent;
-  Time end;                // Zero: it begins.
-  std::string_view state;  // In which a task ends. A constant.
+  Time end;  // The time at which the task or agent ended. Zero if the event is its start.
+  std::string_view state;  // The state in which the task ended. It must point to a string constant.
 };
 
 [[nodiscard]] std::string usage_head_line(const std::string& cluster, Time at);
 [[nodiscard]] std::string usage_line(const UsageEvent& event);
 [[nodiscard]] std::string usage_mark_line(Time at, std::uint64_t waiting);
-// Always of the same length. Without `why` it only keeps the room.
+// Returns the line that records a gap. All such lines have the same length, so that one can
+// overwrite another. If `gap.why` is empty, the line is a placeholder that only reserves the space.
 [[nodiscard]] std::string usage_gap_line(const UsageGap& gap);
 
 }  // namespace meseta

@@ -114,7 +114,8 @@ void UsageRecorder::add_task(const MasterNews& news, const Handled& what) {
       .resources = usage_amounts(*info.resources),
       .priority = info.priority ? info.priority : owner.priority,
       .start = what.now,
-      // The registration of an unreachable agent is complete when it is stored.
+      // A task is `found` if a registering agent has reported it. The tasks of an agent that was
+      // unreachable are added only at the Stored event that completes its registration.
       .found = what.event.kind() == kind_of<RegisterAgent> || what.event.kind() == kind_of<Stored>,
       .executor = static_cast<bool>(info.executor)});
   const TaskId id{status.framework, status.task};

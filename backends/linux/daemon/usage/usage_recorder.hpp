@@ -2,7 +2,8 @@
 //
 //     news of the master --> queue --each tick, if the writer is idle--> UsageWriter --> files
 //
-// The engine never waits for the disk. Events for which the queue has no room are counted.
+// The engine never waits for the disk. If the queue is full, further events are dropped and
+// counted.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +28,8 @@ class UsageRecorder {
     std::uint32_t queue_max = 0;
   };
 
-  // The references must outlive it, and the reactor must not run after its end.
+  // All reference arguments must outlive this object, and this object must exist as long as the
+  // reactor runs.
   UsageRecorder(Reactor& reactor, EventLog& log, const Master& master, Options options);
   ~UsageRecorder();
   UsageRecorder(const UsageRecorder&) = delete;
@@ -36,10 +38,11 @@ class UsageRecorder {
   void handled(const Handled& what, std::span<const Want> wants, std::span<const MasterNews> news);
 
  private:
-  // What an agent has said when it asked to register.
+  // The data from an agent's registration message that are needed when its tasks are added.
   struct Report {
     Time at;
-    std::map<TaskId, Time> since;  // When its tasks reached their states.
+    // The time at which each of the agent's tasks reached its current state.
+    std::map<TaskId, Time> since;
   };
 
   void note(const MasterNews& news, const Handled& what);
@@ -60,9 +63,11 @@ class UsageRecorder {
   DemandAges demands_;
   std::map<AgentId, std::shared_ptr<const UsageAgent>> agents_;
   std::unordered_map<TaskId, std::shared_ptr<const UsageTask>, LookupHash> tasks_;
-  std::map<AgentId, Report> reports_;  // An unreachable agent is added in a later event.
+  // The recent registration of each agent. It is kept because an agent that was unreachable is
+  // added only in a later event.
+  std::map<AgentId, Report> reports_;
   UsageBatch batch_;
-  Time handed_;  // The latest batch.
+  Time handed_;  // The time at which the latest batch was handed to the writer.
   UsageFolder::Outcome outcome_;
   UsageWriter writer_;
 };

@@ -1,6 +1,8 @@
-// UsageWriter is the thread that writes batches into a UsageFolder, in their order.
+// UsageWriter runs a thread that writes batches to a UsageFolder, in the order in which they were
+// submitted.
 //
-// It is not a queue of the reactor, as it must finish its work when the reactor has stopped.
+// It does not use one of the reactor's background queues, because it must finish its work after the
+// reactor has stopped.
 #pragma once
 
 #include <condition_variable>
@@ -16,12 +18,13 @@ namespace meseta {
 class UsageWriter {
  public:
   explicit UsageWriter(UsageFolder folder);
-  ~UsageWriter();  // Waits until all is written.
+  ~UsageWriter();  // Waits until all submitted batches have been written.
   UsageWriter(const UsageWriter&) = delete;
   UsageWriter& operator=(const UsageWriter&) = delete;
 
   void write(UsageBatch batch);
-  // That of the latest batch. Absent until all are written.
+  // Returns the outcome of the latest batch, or nullopt while any batch is still waiting or being
+  // written.
   [[nodiscard]] std::optional<UsageFolder::Outcome> outcome();
 
  private:
@@ -30,7 +33,8 @@ class UsageWriter {
   UsageFolder folder_;
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<UsageBatch> batches_;  // The first one is being written.
+  // The batches that are not written yet. The first one is being written.
+  std::deque<UsageBatch> batches_;
   UsageFolder::Outcome outcome_;
   bool ends_ = false;
   std::thread thread_;
