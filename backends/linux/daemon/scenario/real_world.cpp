@@ -48,7 +48,8 @@ Result<std::unique_ptr<RealWorld>> RealWorld::start(const Scenario& scenario, Ce
   TRY(daemon);
   world->daemon_ = *std::move(daemon);
   Reactor& reactor = world->daemon_->reactor();
-  // Replaces the daemon's pages, which have no readers here.
+  // This replaces the observer that feeds the daemon's pages. Nobody reads those pages during a
+  // scenario.
   reactor.loop().dispatcher().observe(world.get());
   reactor.when_signaled([self = world.get()] {
     self->interrupted_ = true;

@@ -1,10 +1,12 @@
 // RealWorld runs the cluster of a scenario on this computer, with real processes as tasks.
 //
-// Like `meseta local` it is one process, with the same components as the simulator makes for the
-// scenario. Agents have the resources of the scenario, not those of this computer.
+// Like `meseta local`, it runs in one process. It has the same components that the simulator
+// creates for the scenario. Agents have the resources that the scenario gives them, not the
+// resources of this computer.
 //
-// The run ends after the scenario's duration, or without one when no task can change any more.
-// SIGINT and SIGTERM end it early. All tasks end with this object.
+// The run ends after the scenario's duration or, if the scenario has no duration, when no task can
+// change its state any more. SIGINT and SIGTERM end the run early. All tasks are killed when this
+// object is destroyed.
 #pragma once
 
 #include <functional>
@@ -23,22 +25,23 @@ namespace meseta {
 class RealWorld final : private Observer {
  public:
   struct Options {
-    std::string work;  // A new folder.
+    std::string work;  // The work folder, which must be new.
     std::string init;  // The path of meseta-init.
     Observer* observer = nullptr;
-    std::function<void(Time now, std::uint64_t events)> progress;  // Called several times a second.
+    // Called several times a second with the current time and the number of events handled so far.
+    std::function<void(Time now, std::uint64_t events)> progress;
   };
 
-  // The scenario and the census must outlive the result. SIGINT and SIGTERM take effect in run()
-  // from now on.
+  // Creates the cluster. `scenario` and `census` must outlive the result. From this call on, SIGINT
+  // and SIGTERM are caught, and take effect during run().
   [[nodiscard]] static Result<std::unique_ptr<RealWorld>> start(const Scenario& scenario,
                                                                 Census& census, Options options);
 
   void run();
-  // Ends the run early. Its results are incomplete then.
+  // Ends the run early, which leaves its results incomplete.
   void stop() { daemon_->stop(); }
 
-  // Whether SIGINT or SIGTERM has ended the run.
+  // Returns true if SIGINT or SIGTERM has ended the run.
   [[nodiscard]] bool interrupted() const { return interrupted_; }
   [[nodiscard]] Time begin() const { return begin_; }
   [[nodiscard]] Time end() const { return end_; }
@@ -57,7 +60,8 @@ class RealWorld final : private Observer {
 
   struct Task {
     Ref<Resources> resources;
-    Time started = kTimeMax;  // kTimeMax: not started.
+    // The time at which the task started, or kTimeMax if it has not started yet.
+    Time started = kTimeMax;
   };
 
   RealWorld(const Scenario& scenario, Census& census, Options options);
@@ -73,13 +77,16 @@ class RealWorld final : private Observer {
   Options options_;
   ScenarioComponents cast_;
   std::unique_ptr<Daemon> daemon_;
-  std::vector<ProcessComponent> frameworks_;  // They own components of the daemon's loop.
-  std::map<std::uint32_t, NodeId> nodes_;     // By framework, if jobs wait for jobs.
+  // The frameworks of the scenario. They own components that run in the daemon's event loop.
+  std::vector<ProcessComponent> frameworks_;
+  // The node of each framework, by the framework's index. It is filled only if some jobs wait for
+  // other jobs.
+  std::map<std::uint32_t, NodeId> nodes_;
 
   Time begin_;
   Time end_;
   bool interrupted_ = false;
-  std::map<TaskId, Task> tasks_;  // Launched, and not ended.
+  std::map<TaskId, Task> tasks_;  // The tasks that have been launched and have not ended.
   Usage usage_;
   Series series_{Time{}, kSampleInterval};
 };

@@ -6,7 +6,7 @@ namespace meseta {
 
 namespace {
 
-// Seconds as an argument for sleep: `1.000000005`.
+// Formats `span` in seconds as an argument for sleep, for example `1.000000005`.
 std::string sleep_time(Duration span) {
   constexpr std::size_t kDigits = 9;
   std::string fraction = std::to_string(span.ns % seconds(1).ns);
@@ -35,7 +35,8 @@ std::string shell_line(const TaskScript& script) {
 void ScriptLauncher::launch(NodeId agent, const RunTask& run) {
   const auto script = decode_task_script(run.task->payload);
   if (!script || script->outcome == TaskScript::Outcome::LaunchFail) {
-    return launcher_->launch(agent, run);  // It fails, since the payload has no command.
+    // Pass the task on unchanged. The launch then fails, because the payload has no command.
+    return launcher_->launch(agent, run);
   }
   TaskInfo task = *run.task;
   task.user = Text();

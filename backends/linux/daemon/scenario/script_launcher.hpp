@@ -1,8 +1,8 @@
-// ScriptLauncher runs the tasks of workloads as real processes, which take as long and end as their
-// scripts say.
+// ScriptLauncher runs the tasks of a scenario's workloads as real processes. Each process runs for
+// as long, and ends in the way, that its TaskScript says.
 //
-// So the frameworks of a scenario send the same messages here as in the simulator. All tasks run as
-// the user of this process and end with it, also if their framework wants checkpointing.
+// The frameworks of a scenario can therefore send the same messages as in the simulator. All tasks
+// run as the user of this process and end when it ends, even if their framework uses checkpointing.
 #pragma once
 
 #include <functional>
@@ -54,7 +54,8 @@ class ScriptLauncher final : public HostLauncher {
   std::unique_ptr<HostLauncher> launcher_;
 };
 
-// A shell command that does what the script says; empty if the launch must fail.
+// Returns a shell command that behaves as `script` says, or an empty string if the launch must
+// fail.
 [[nodiscard]] std::string shell_line(const TaskScript& script);
 
 }  // namespace meseta
