@@ -20,8 +20,8 @@ constexpr std::size_t kRelayPartBytes = 256U << 10U;
 constexpr Duration kListingTimeout = seconds(10);
 constexpr Duration kDownloadTimeout = minutes(2);
 
-// An agent may admit all clients with a certificate. So the master shows its own only for readers
-// that have shown one.
+// Returns the TLS configuration for requests to agents. An agent may admit every client that has a
+// certificate. So the master presents its own certificate only if it requires one from its readers.
 std::shared_ptr<const Tls> tls_for_readers(const std::shared_ptr<const Tls>& tls) {
   if (!tls || tls->options().require_client) return tls;
   return tls->without_certificate();
@@ -40,7 +40,8 @@ HttpResponse agent_refusal(const HttpRequest& request, const HttpResponse& answe
   if (answer.status == 401 && !request.login.empty())
     return refused(403, answer.body.substr(0, std::min(answer.body.find('\n'), kReasonBytesMax)));
   if (answer.status == 401 && request.principal) {
-    // With 401 a browser would forget the credential that the master accepts.
+    // Answer with 403, because a 401 would make the browser forget a credential that the master
+    // accepts.
     return refused(403, "The agent does not accept the credential of '" + *request.principal +
                             "'; add it to the agent's --http-credentials");
   }
@@ -55,7 +56,8 @@ HttpResponse agent_refusal(const HttpRequest& request, const HttpResponse& answe
   return response;
 }
 
-// `place` is held until the client has taken the last part.
+// Returns the response that passes the agent's `body` on to the client. It holds `place`, the
+// request's slot in the concurrency limit, until the client has read the last part.
 HttpResponse agent_content(const HttpRequest& request, std::string body,
                            std::shared_ptr<int> place) {
   HttpResponse response = json_response({});
@@ -106,7 +108,8 @@ void AgentFiles::handle(const HttpRequest& request, const Subject& reader,
     return exchange->answer(refused(404, "Unknown agent: " + id));
   }
   const AgentRecord& agent = master_.agents()[slot];
-  // Another process may have its address meanwhile, and must not get the reader's credential.
+  // Do not contact a disconnected agent. Another process may have taken over its address, and must
+  // not get the reader's credential.
   if (!agent.session.valid()) return exchange->answer(refused(503, "The agent is disconnected"));
   const std::string address = agent.info->ip.str() + ":" + agent.info->port.str();
   if (address == pages_.info().ip + ":" + std::to_string(pages_.info().port)) {

@@ -1,12 +1,14 @@
-// AgentFiles are the sandboxes of registered agents on the master's port, so that a browser needs
-// no other host.
+// AgentFiles proxies the sandbox files of registered agents through the master's port, so that a
+// browser needs to reach only the master.
 //
 //     GET /agents/ID/files/browse  read  download      see pages/sandbox_files.hpp
 //
-// 1. The master asks only the address that the agent has registered, for only these three pages.
+// 1. The master contacts only the address that the agent has registered, and only for these pages.
 // 2. The agent decides what the reader may see. The master lends the reader none of its own rights:
-//    no credential, no certificate that the reader did not need too, and not its loopback address.
-// 3. Of the agent's answer only the status and the body are used, and the body is never a document.
+//    it does not send its own credential, it shows its certificate only if readers must show one
+//    too, and it contacts a loopback address only for a reader on its own machine.
+// 3. Only the status and the body of the agent's answer are used. The body is never served as a
+//    document that a browser would render.
 #pragma once
 
 #include <cstddef>
@@ -25,15 +27,18 @@ namespace meseta {
 
 class AgentFiles {
  public:
-  // Requests from their start until the client has the answer. Further ones get 503.
+  // The maximum numbers of concurrent read or browse requests, and of concurrent downloads. A
+  // request counts until its client has received the answer. Further requests get status 503.
   static constexpr std::size_t kReadsMax = 64;
   static constexpr std::size_t kDownloadsMax = 4;
 
-  // `tls`: that of the master, or null. The references must outlive it.
+  // `tls` is the master's TLS configuration, or null without TLS. `reactor`, `master` and `pages`
+  // must outlive this object.
   AgentFiles(Reactor& reactor, const Master& master, DaemonPages& pages,
              const std::shared_ptr<const Tls>& tls);
 
-  // With accounts an agent gets a ticket in place of the reader's credential.
+  // In a cluster with accounts, the master sends the agent a ticket instead of the reader's
+  // credential. This function returns the Authorization header for a request to the given agent.
   using Ticket = std::function<std::string(const HttpRequest&, const std::string& agent)>;
   void use_tickets(Ticket ticket) { ticket_ = std::move(ticket); }
 
@@ -52,7 +57,8 @@ class AgentFiles {
   Ticket ticket_ = [](const HttpRequest& request, const std::string&) {
     return std::string(request.header("Authorization"));
   };
-  // Each request holds a copy of one of these, so their use counts are the numbers of requests.
+  // Each request in progress holds a copy of one of these two pointers, so their use counts track
+  // the number of requests.
   std::shared_ptr<int> reads_ = std::make_shared<int>();
   std::shared_ptr<int> downloads_ = std::make_shared<int>();
 };

@@ -1,5 +1,6 @@
-// WebEndpoint is what a master serves only for browsers: the files of the web page, and those of
-// agents. All of it is read-only, and for the same clients as the master's other pages.
+// WebEndpoint serves the paths of a master that exist only for browsers: the files of the web page,
+// and the sandbox files of agents. All these paths are read-only, and open to the same clients as
+// the master's other pages.
 #pragma once
 
 #include <memory>
@@ -15,7 +16,8 @@ class WebEndpoint {
   WebEndpoint(WebFiles files, AgentFiles agent_files)
       : files_(std::move(files)), agent_files_(std::move(agent_files)) {}
 
-  // False if the path is not one of its own.
+  // Answers the request and returns true if its path belongs to this endpoint. Returns false
+  // without answering for any other path.
   [[nodiscard]] bool handle(const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
 

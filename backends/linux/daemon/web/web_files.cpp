@@ -18,7 +18,8 @@ constexpr std::string_view kDygraphsFolder = "assets/dygraphs/";
 constexpr std::string_view kOwnPolicy =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-// The web interface of Mesos has inline scripts, and loads scripts from agents.
+// The Content-Security-Policy for files from --webui-dir. It is loose, because the web interface of
+// Mesos has inline scripts and loads scripts from agents.
 constexpr std::string_view kFolderPolicy = "frame-ancestors 'self'";
 
 constexpr auto kFileTypes = std::to_array<std::pair<std::string_view, std::string_view>>({
@@ -43,7 +44,8 @@ std::string_view file_type(std::string_view name) {
   return "application/octet-stream";
 }
 
-// The path below the folder. Empty if the request must not read it.
+// Returns the file's path relative to the web folder, or an empty string if the requested path must
+// not be served.
 std::string file_name_of(const std::string& path) {
   if (path == "/") return std::string(kIndexFile);
   const std::string decoded = percent_decoded(path);
@@ -58,7 +60,7 @@ std::optional<std::string> embedded_file(std::string_view name) {
 }
 
 std::optional<std::string> regular_file(const std::string& path) {
-  std::error_code error;  // Also if it is a folder or a pipe.
+  std::error_code error;  // file_size() also fails if the path is a folder or a pipe.
   const auto size = std::filesystem::file_size(path, error);
   return error || size > WebFiles::kFileBytesMax ? std::nullopt : read_file(path);
 }
@@ -66,7 +68,7 @@ std::optional<std::string> regular_file(const std::string& path) {
 std::optional<std::string> folder_file(const std::string& folder, const std::string& name) {
   if (auto text = regular_file(folder + "/" + name)) return text;
   if (name == kIndexFile) return regular_file(folder + "/master/static/" + name);
-  // So a copy of web/ works as it is.
+  // Fall back to the embedded dygraphs, so that a plain copy of web/ works as --webui-dir.
   return name.starts_with(kDygraphsFolder) ? embedded_file(name) : std::nullopt;
 }
 
