@@ -1,5 +1,6 @@
-// The JSON of abilities is what an agent reports to its master, and what the master's page
-// /abilities answers. docs/reference/conditions.md lists the keys.
+// These functions convert the abilities of agents to and from JSON. Agents report this JSON to
+// their master, and the master serves it at /abilities. docs/reference/conditions.md lists the
+// keys.
 #pragma once
 
 #include <map>
@@ -12,13 +13,14 @@
 
 namespace meseta {
 
-// Writes the keys `user`, `has` and `lacks` into an object that is open.
+// Writes the keys `user`, `has` and `lacks` into the JSON object that `json` currently has open.
 void write_abilities(const services::Abilities& abilities, JsonWriter& json);
-// It skips the abilities of later releases.
+// Parses an object that write_abilities() has written. Unknown abilities from later releases are
+// skipped.
 [[nodiscard]] services::Abilities abilities_from(Json object);
 
 void write_quota_limits(const std::vector<services::QuotaLimit>& limits, JsonWriter& json);
-// The next two functions parse the page /abilities. FrameworkCodec supplies the ids of agents.
+// The next two functions parse the page /abilities. Agent ids are converted with FrameworkCodec.
 [[nodiscard]] std::vector<services::QuotaLimit> quota_limits_from(Json page);
 [[nodiscard]] services::ClusterAbilities cluster_abilities_from(Json page);
 

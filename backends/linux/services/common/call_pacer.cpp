@@ -40,7 +40,7 @@ void CallPacer::hear_error(std::string_view error) {
   const auto capacity = api::exceeded_call_capacity(error);
   if (!capacity) return;
   const std::size_t half = *capacity / 2;
-  // Other frameworks can have the same queue.
+  // Use only half of the queue's capacity, because other frameworks can share the same queue.
   batch_ = half == 0 ? kBatchMax : std::min(half, kBatchMax);
   pause_ = half == 0 ? std::clamp(pause_ * 2, kCallPauseMin, kCallPauseMax) : Duration{};
 }

@@ -44,7 +44,9 @@ mustache::data listed_instance(const services::Address& instance) {
 using TemplatePart = mustache::component<std::string>;
 
 constexpr std::uint64_t kFilledBytesMax = 64U << 20U;
-constexpr std::uint64_t kTemplatePartBytes = 16;  // What a value takes, and a step of the filling.
+// The estimated size of one filled value. It is added for each part, so it also limits the number
+// of steps in filling a template.
+constexpr std::uint64_t kTemplatePartBytes = 16;
 constexpr int kSectionDepthMax = 8;
 
 Result<TemplatePart> template_parts(const std::string& pattern) {
@@ -57,7 +59,8 @@ Result<TemplatePart> template_parts(const std::string& pattern) {
   return root;
 }
 
-// Estimates the size of the filled part, and adds the services that it names to `values`.
+// Returns an estimate of the size of `part` after filling, and adds the services that `part` names
+// to `values`.
 std::uint64_t prepare_filling(const TemplatePart& part, const services::Addresses& addresses,
                               mustache::data& values) {
   std::uint64_t bytes = kTemplatePartBytes + part.text.size() + part.tag.name.size();

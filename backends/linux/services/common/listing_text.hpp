@@ -4,8 +4,8 @@
 //       server {{task}} {{address}}:{{port}}
 //     {{/web}}
 //
-// Agents choose their hostnames. So a value has `_` for all that could mean something in a
-// configuration file.
+// Agents choose their own hostnames, so hostnames and addresses are not trusted. Each character in
+// them that could have a special meaning in a configuration file is replaced by `_`.
 #pragma once
 
 #include <string>
@@ -18,12 +18,13 @@ namespace meseta {
 
 [[nodiscard]] Result<std::string> listing_text(const std::string& pattern,
                                                const services::State& state);
-// Refuses a text that would grow beyond about 64 MB, as sections within sections can.
+// Fills the template `pattern` with `addresses`. Returns an error if the text would exceed about 64
+// MB, which can happen with nested sections.
 [[nodiscard]] Result<std::string> filled_text(const std::string& pattern,
                                               const services::Addresses& addresses);
 
-// The services whose sections the template of an instance has, sorted. Refuses tags that would
-// always be empty.
+// Returns the sorted names of the services for which an instance's template has sections. Returns
+// an error if the template has a tag that would always be empty.
 [[nodiscard]] Result<std::vector<std::string>> services_in_template(const std::string& pattern);
 
 }  // namespace meseta

@@ -79,7 +79,8 @@ services::Publication ListingWriter::publication() const {
   return failures_.empty() ? services::Publication::Pending : services::Publication::Failed;
 }
 
-// In turns, so that a file that always fails does not keep the others out of date.
+// Starts to write and reload the next file that is out of date. Files are taken round-robin, so
+// that a file that always fails does not block the others.
 void ListingWriter::write_next() {
   problem_ =
       failures_.empty() ? unfilled_ : failures_.begin()->first + ": " + failures_.begin()->second;
@@ -99,7 +100,8 @@ void ListingWriter::write_next() {
 
 Result<void> ListingWriter::begin(const services::Listing& listing) {
   TRY(write_durably(listing.file.name, listing.file.text));
-  chmod(listing.file.name.c_str(), 0644);  // A proxy may run as another user.
+  // Make the file readable for everyone, because a proxy that reads it may run as another user.
+  chmod(listing.file.name.c_str(), 0644);
   const auto pid = start_reload(listing);
   TRY(pid);
   const auto running = std::make_shared<bool>(true);

@@ -1,8 +1,9 @@
 // ListingWriter keeps the files that list the healthy instances up to date, and runs their reload
 // commands, one at a time.
 //
-// A file is current when its reload has succeeded. One that fails is tried again. A new writer
-// reloads all files, as the one before may have ended between a write and its reload.
+// A file is current once its reload command has succeeded. A failed reload is retried. A new writer
+// reloads all files, because the previous writer may have stopped between writing a file and
+// reloading it.
 #pragma once
 
 #include <functional>
@@ -21,28 +22,33 @@ class ListingWriter {
   ListingWriter(Reactor& reactor, std::function<void()> changed)
       : reactor_(reactor), changed_(std::move(changed)) {}
 
-  // Call it after each change of the state.
+  // Brings the listings up to date with `state`. Call it after each change of the state.
   void update(const services::State& state);
   void update(const std::vector<services::Listing>& listings, const services::Addresses& addresses);
 
   [[nodiscard]] services::Publication publication() const;
-  // Why a file is not current. Empty if nothing has failed.
+  // Returns the error that keeps a file from being current, or an empty string if nothing has
+  // failed.
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
  private:
   void write_next();
   [[nodiscard]] Result<void> begin(const services::Listing& listing);
   void end(const services::Listing& listing, const Result<void>& result);
-  // Runs `work` later, unless this object is gone by then.
+  // Returns a function that runs `work`, unless this object has been destroyed by the time of the
+  // call.
   [[nodiscard]] std::function<void()> guarded(std::function<void()> work) const;
 
   Reactor& reactor_;
   std::function<void()> changed_;
-  // By path. They have the text of the file in place of the template.
+  // The listings as they should be and as they currently are, keyed by path. Each holds the filled
+  // text of its file instead of the template.
   std::map<std::string, services::Listing> wanted_;
   std::map<std::string, services::Listing> current_;
   std::map<std::string, std::string> failures_;
-  std::string unfilled_;  // Why a template gives no text. Its file stays as it is.
+  // The reason why a template could not be filled, or empty. The file of such a template is left
+  // unchanged.
+  std::string unfilled_;
   std::string last_tried_;
   bool busy_ = false;
   std::string problem_;

@@ -42,7 +42,8 @@ Result<void> fill_templates(const services::InstanceFacts& facts, services::Task
   return {};
 }
 
-// A launch cannot be refused here, so the instance fails and its log says why.
+// Replaces the task's commands with a command that prints `why` and fails. The launch cannot be
+// refused at this point, so the instance fails instead, and its log shows the reason.
 void fail_at_start(services::TaskSpec& task, std::string why) {
   task.environment = {{.name = "FAILURE", .text = std::move(why)}};
   task.command = R"(printf '%s\n' "$FAILURE" >&2; exit 1)";
@@ -52,8 +53,9 @@ void fail_at_start(services::TaskSpec& task, std::string why) {
   task.templates.clear();
 }
 
-// Only the agent knows the registry of a short name. So each task gets all logins of its service,
-// and the agent takes the one whose registry it asks.
+// Adds all registry logins of the service to each task, because only the agent knows which image
+// registry a short image name refers to. The agent picks the login for the registry that it pulls
+// from.
 void add_registry_logins(const services::Service& service, services::Payloads& all) {
   if (service.logins.empty()) return;
   const std::string config =
@@ -89,7 +91,8 @@ services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
           : services::Payloads{.task = payload(facts.service, task, facts.instance)};
   add_registry_logins(facts.service, all);
   if (options_.owner.in_cluster) return all;
-  // The scheduler of a folder also serves Mesos.
+  // The scheduler of a state folder may run on Mesos, so it sends secrets as ordinary variables
+  // (api/plain_secrets.hpp).
   all.task = api::with_plain_secrets(all.task);
   for (Text& companion : all.companions) companion = api::with_plain_secrets(companion);
   return all;
@@ -104,7 +107,8 @@ bool RealHost::refill(const services::InstanceFacts& facts, std::uint64_t ticket
     request.files.push_back({one.file.name, *std::move(text), one.signal});
   }
   if (request.files.empty()) return true;
-  // A call that the master refuses would end the subscription.
+  // Do not send a refill that is too large, because a call that the master refuses would end the
+  // subscription.
   if (const std::string data = api::write_refill(request); data.size() <= api::kRefillBytesMax) {
     options_.send(
         {.agent = facts.instance.agent, .executor = facts.instance.task, .data = Text(data)});

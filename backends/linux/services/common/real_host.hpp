@@ -1,4 +1,5 @@
-// RealHost is the Host of the policy of services on a real cluster, in a master or in `meseta up`.
+// RealHost implements services::Host, through which the services policy acts, for a real cluster.
+// Both the master and `meseta up` use it.
 #pragma once
 
 #include <functional>
@@ -15,12 +16,13 @@ class RealHost final : public services::Host {
     services::Owner owner;
     std::function<services::Publication()> publication;
     std::function<bool()> master_preempts;
-    // Makes the call MESSAGE. It is called within a step of the policy.
+    // Sends the scheduler API call MESSAGE. The policy calls this function in the middle of a step.
     std::function<void(MessageToExecutor)> send;
     services::AgentTimeouts agent_timeouts = {};
-    // See services::Host. Can be null.
+    // Implements services::Host::host_of_volume(). May be null.
     std::function<std::string(const std::string&, const std::string&)> host_of_volume = {};
-    // The same. Only a namespace has these.
+    // The remaining fields implement the corresponding functions of services::Host, and may be
+    // null. The scheduler of a state folder sets only `abilities` and `quota_limits`.
     services::AddressPool* address_pool = nullptr;
     std::function<std::string(AgentId)> network_obstacle = {};
     std::function<bool(const services::NetworkEntry&)> is_routed = {};
@@ -36,7 +38,8 @@ class RealHost final : public services::Host {
 
   explicit RealHost(Options options) : options_(std::move(options)) {}
 
-  // For each event MESSAGE. True if it is news for the policy: woken() of the policy must follow.
+  // Passes a MESSAGE event to the policy. Returns true if it was an early check or the answer to a
+  // refill. The caller must then arrange for the policy's woken() to be called.
   [[nodiscard]] static bool hear(const MessageToFramework& message,
                                  services::ServicesPolicy& policy);
 

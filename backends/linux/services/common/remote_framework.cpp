@@ -7,9 +7,10 @@ namespace meseta {
 namespace {
 
 constexpr NodeId kAnyMaster{UINT32_MAX - 1};
-constexpr std::uint32_t kWakeAlarm = UINT32_MAX;  // No alarm of a Driver has this kind.
+// The kind of the alarm that wake() posts. The Driver never uses this kind for its own alarms.
+constexpr std::uint32_t kWakeAlarm = UINT32_MAX;
 
-// A loop needs one, but only agents launch.
+// A launcher that does nothing. An event loop requires a launcher, but only agents launch tasks.
 class NoLauncher final : public Launcher {
   void launch(NodeId, const RunTask&) override {}
   void check(NodeId, const RunTask&, CheckPurpose) override {}
@@ -57,7 +58,8 @@ void RemoteFramework::Ports::close(NodeId from, SessionId session) {
   frameworks_.at(from)->close(session);
 }
 
-// The owner stores id() before the next flush().
+// Confirms the record at once without storing it. The owner stores id() itself, before the next
+// flush() sends any call.
 void RemoteFramework::Ports::persist(NodeId from, std::uint64_t ticket, Ref<Record>) {
   frameworks_.at(from)->post(Stored{ticket});
 }
@@ -119,7 +121,7 @@ void RemoteFramework::reconcile(Reconcile call) {
   active_ = true;
 }
 
-// Not by the Driver, which would close the subscription before the call has left.
+// Queues TEARDOWN directly. The Driver would close the subscription before the call has been sent.
 void RemoteFramework::tear_down() {
   if (!subscribed() || !subscription_ || std::exchange(tearing_down_, true)) return;
   unsent_.add(codec_.write(reactor_.loop().dispatcher().bodies().make(Teardown{})));
@@ -144,7 +146,8 @@ void RemoteFramework::send(SessionId session, const Body& message) {
     if (call.empty()) return;
     const bool is_repeated = message.is<Ack>() || message.is<Kill>() || message.is<Reconcile>();
     is_repeated ? unsent_.add_once(std::move(call)) : unsent_.add(std::move(call));
-  } else if (!subscription_) {  // The Driver repeats it while the master is slow.
+  } else if (!subscription_) {
+    // Connect only once, although the Driver repeats Subscribe while the master is slow.
     subscription_ = connect_(codec_.write(message),
                              {.received = [this](const std::string& record) { receive(record); },
                               .ended = [this](const std::string& why) { lose(why); }},
@@ -166,7 +169,7 @@ void RemoteFramework::receive(const std::string& record) {
   if (std::holds_alternative<Subscribed>(*message)) {
     problem_.clear();
     preemption_ = subscription_->preemption();
-    tearing_down_ = false;  // The call was lost.
+    tearing_down_ = false;  // A new subscription means that any earlier TEARDOWN call was lost.
   }
   if (const auto* const error = std::get_if<FrameworkError>(&*message)) {
     problem_ = error->message.str();
@@ -197,7 +200,8 @@ void RemoteFramework::lose(const std::string& why) {
   subscription_.reset();
   unsent_.clear();
   ++lost_;
-  // The Driver first handles what has come before. A refusal says more than the end after it.
+  // Report the closed session later, so that the Driver first handles the events that came before.
+  // If one of them is a refusal, keep its message, which says more than the disconnection.
   reactor_.after({},
                  [this, &ports = ports_, why, session = std::exchange(session_, {}), node = node_] {
                    if (!ports.frameworks_.contains(node) || refused()) return;

@@ -1,11 +1,12 @@
 // RemoteFramework runs a SchedulerPolicy against masters that speak the scheduler API.
 //
-// It is the Driver that the simulator uses, with a subscription in place of each session. A
-// subscription that fails is followed by another.
+// It wraps the same Driver that the simulator uses, and maps each of the Driver's sessions to an
+// API subscription. When a subscription fails, it subscribes again.
 //
-// Calls wait until flush(). So the owner can store id() and the policy's state after a turn of the
-// reactor, before the master hears of anything that the turn has decided. It must flush()
-// after each turn, as a call can wait longer for the master to catch up (CallPacer).
+// Calls are queued until flush(). This lets the owner store id() and the policy's state after a
+// turn of the reactor, before the master receives anything that was decided in that turn. The owner
+// must call flush() after every turn, because CallPacer can hold a call back for several turns
+// until the master has caught up.
 #pragma once
 
 #include <map>
@@ -23,14 +24,17 @@ namespace meseta {
 
 class RemoteFramework final : private Component {
  public:
-  // Sends SUBSCRIBE to a master, in another thread. `lost`: how many subscriptions have failed.
+  // A function that sends SUBSCRIBE to a master. It runs on another thread. `lost` is the number of
+  // subscriptions that have failed so far.
   using Open = std::function<Result<MasterStream::Opened>(const HttpRequest&, std::size_t lost)>;
 
-  // Begins a subscription with this call. `pause` follows each later one.
+  // A function that starts a subscription with the call `subscribe`. The returned link waits for
+  // `pause` after each later call.
   using Connect = std::function<std::unique_ptr<MasterLink>(std::string subscribe,
                                                             MasterLink::Listener, Duration pause)>;
 
-  // The ports of a reactor's loop that has only such frameworks. It must outlive them.
+  // The transport and the store for an event loop that runs only RemoteFrameworks. It must outlive
+  // those frameworks.
   class Ports final : private Transport, private Store {
    public:
     explicit Ports(Reactor& reactor);
@@ -46,45 +50,55 @@ class RemoteFramework final : private Component {
     void persist(NodeId from, std::uint64_t ticket, Ref<Record> record) override;
     void step_down(NodeId) override {}
 
-    std::map<NodeId, RemoteFramework*> frameworks_;  // Those that are started.
+    std::map<NodeId, RemoteFramework*> frameworks_;  // The frameworks that are currently started.
   };
 
-  // Over HTTP. It is the only user of the reactor's loop.
+  // Creates a framework that reaches the masters over HTTP. It must be the only user of the
+  // reactor's event loop.
   RemoteFramework(Reactor& reactor, Open open);
-  // If the reactor goes on, stop() must come before the destructor.
+  // Creates a framework that shares `ports` with other frameworks. If the reactor keeps running,
+  // call stop() before destroying the framework.
   RemoteFramework(Reactor& reactor, Ports& ports, Connect connect);
 
-  // Ends what runs, and subscribes. `id` is empty for a new framework. The policy must exist until
-  // the next start() or stop().
+  // Stops any previous run, and subscribes with `policy`. `id` is empty for a new framework. The
+  // policy must exist until the next start() or stop().
   void start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, std::string id);
   void stop();
-  // Calls woken() of the policy in the next turn.
+  // Arranges for the policy's woken() to be called in the next turn of the reactor.
   void wake();
   void flush();
   [[nodiscard]] bool has_unsent() const { return !unsent_.empty(); }
-  // Whether the policy has run, or flush() can send more, since the last call.
+  // Returns true if, since the previous call, the policy has run or flush() has become able to send
+  // more calls.
   [[nodiscard]] bool take_activity() { return std::exchange(active_, false); }
-  // Asks about tasks that the policy need not know. It does nothing without a subscription.
+  // Asks the master for the state of tasks, which may include tasks that the policy does not know.
+  // Does nothing without a subscription.
   void reconcile(Reconcile call);
-  // Framework messages, which the Driver does not know. One is lost without a subscription.
+  // These two functions send and receive framework messages, which the Driver does not handle. A
+  // message that is sent without a subscription is lost.
   void send_message(MessageToExecutor message);
   void on_message(std::function<void(const MessageToFramework&)> hear) { hear_ = std::move(hear); }
-  // Asks the master to remove the framework, once in each subscription.
+  // Asks the master to remove the framework. The TEARDOWN call is sent at most once per
+  // subscription.
   void tear_down();
   [[nodiscard]] bool tearing_down() const { return tearing_down_ && subscribed(); }
-  // The master has accepted that call, or has refused the next subscription after it.
+  // Returns true if the master has accepted the TEARDOWN call, or has refused the next subscription
+  // after that call.
   [[nodiscard]] bool torn_down() const;
-  // The master had accepted that call when the latest subscription ended.
+  // Returns true if the master had accepted the TEARDOWN call by the time the latest subscription
+  // ended.
   [[nodiscard]] bool ended_after_teardown() const { return ended_after_teardown_; }
 
   [[nodiscard]] const std::string& id() const { return codec_.framework(); }
   [[nodiscard]] std::string agent_id(AgentId agent) const { return codec_.agent(agent); }
   [[nodiscard]] bool subscribed() const { return driver_ && driver_->subscribed(); }
-  // Of the latest subscription.
+  // Returns what the master has announced about preemption in the latest subscription.
   [[nodiscard]] const api::PreemptionNotice& preemption() const { return preemption_; }
-  // Why the latest subscription has ended. Empty while one stands.
+  // Returns the reason why the latest subscription ended, or an empty string while the framework is
+  // subscribed.
   [[nodiscard]] const std::string& problem() const { return problem_; }
-  // The master has refused the framework with problem(). Only start() tries again.
+  // Returns true if the master has refused the framework. problem() then gives the reason. The
+  // framework does not subscribe again until start() is called.
   [[nodiscard]] bool refused() const { return driver_ && driver_->ended(); }
   [[nodiscard]] Error refusal() const { return {{problem_}, api::classify_error(problem_)}; }
 

@@ -17,15 +17,19 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kEmbeddedSizeMax = 32'768;  // It travels in an environment variable.
+// The maximum size of a secret, script or template. It is small because the text is passed to the
+// task in an environment variable.
+constexpr std::size_t kEmbeddedSizeMax = 32'768;
 constexpr std::size_t kListingTemplateSizeMax = 1U << 20U;
-constexpr std::size_t kSourcesSizeMax = 64U << 20U;  // A file counts each time that it is named.
+// The maximum total size of all source files. A file is counted each time that it is named.
+constexpr std::size_t kSourcesSizeMax = 64U << 20U;
 
 std::string source_path(const std::string& folder, const std::string& path) {
   return (std::filesystem::path(folder) / path).lexically_normal();
 }
 
-// The file `backup.sh` for `./backup.sh --all`. Empty if the command names none.
+// Returns the name of the script that the command runs, such as `backup.sh` for `./backup.sh
+// --all`. Returns an empty string if the command does not start with such a script.
 std::string script_of(const std::string& command) {
   if (!command.starts_with("./")) return {};
   const std::string name = command.substr(2, command.find_first_of(" \t\n;&|<>") - 2);
@@ -36,7 +40,8 @@ class SourceReader {
  public:
   explicit SourceReader(StackSources sources) : sources_(std::move(sources)) {}
 
-  // Sets the text, without the byte order mark of some editors.
+  // Reads the file `named.source` into `named.text`, and removes the byte order mark that some
+  // editors add.
   Result<void> read(services::NamedText& named, std::size_t size_max) {
     const std::string path = source_path(sources_.folder, named.source);
     const auto found = sources_.text_of(std::exchange(named.source, ""), size_max);
@@ -120,7 +125,8 @@ class SourceReader {
     return count(bytes);
   }
 
-  // `command: ./backup.sh` means the file next to the services file, if there is one.
+  // If the command starts with a script such as `./backup.sh`, and a file with that name is next to
+  // the services file, adds the file to the task.
   void add_script(const std::string& command, services::TaskSpec& task) const {
     const std::string name = script_of(command);
     const auto is_file = [&](const services::NamedText& file) { return file.name == name; };
@@ -156,7 +162,8 @@ class SourceReader {
 
   StackSources sources_;
   std::size_t size_ = 0;
-  std::map<std::string, std::vector<std::string>> named_;  // The services of each template.
+  // A cache of the services that each template names, keyed by the template's path.
+  std::map<std::string, std::vector<std::string>> named_;
 };
 
 }  // namespace
@@ -188,7 +195,9 @@ StackSources sources_on_disk(const std::string& folder, SourceTexts& record) {
       std::error_code ignored;
       if (next->is_regular_file(ignored)) names.insert(next->path().lexically_relative(top));
     }
-    if (error) names.clear();  // A part of a folder would do more harm than a refusal.
+    // If the folder cannot be listed completely, return no files, which causes an error. Mounting
+    // only part of a folder would do more harm.
+    if (error) names.clear();
     return std::vector<std::string>(names.begin(), names.end());
   };
   return {.text_of = text_of, .folder = folder, .has_file = has_file, .files_in = files_in};

@@ -1,5 +1,5 @@
-// The JSON of a ServiceStatus is what `meseta ps --json` prints, and what a master answers.
-// docs/reference/services_api.md lists its keys.
+// These functions convert a ServiceStatus to and from the JSON that `meseta ps --json` prints and
+// that a master returns. docs/reference/services_api.md lists the keys.
 #pragma once
 
 #include "services/status.hpp"
@@ -8,12 +8,14 @@
 
 namespace meseta {
 
-// Without `instances` it also leaves out the history and the runs.
+// Writes `status` as a JSON object. If `instances` is false, it leaves out the instances, and also
+// their ends, the events, the history and the runs.
 void write_status(const services::ServiceStatus& status, JsonWriter& json, bool instances = true);
-// Missing keys keep their defaults. Times are whole seconds.
+// Parses an object that write_status() has written. Fields whose keys are missing keep their
+// defaults. Times have a precision of one second.
 [[nodiscard]] services::ServiceStatus status_from(Json object);
 
-// Writes the keys of the condition into an object that is open.
+// Writes the keys of `condition` into the JSON object that `json` currently has open.
 void write_condition(const services::ConditionStatus& condition, JsonWriter& json);
 void write_conditions(const std::vector<services::ConditionStatus>& conditions, JsonWriter& json);
 [[nodiscard]] services::ConditionStatus condition_from(Json object);
@@ -23,7 +25,7 @@ void write_effects(const std::vector<services::ChangeEffect>& effects, JsonWrite
 [[nodiscard]] std::vector<services::ChangeEffect> effects_from(Json list);
 
 void write_addresses(const std::vector<services::Address>& listed, JsonWriter& json);
-// An object with such a list for each service.
+// Parses an object that maps the name of each service to a list that write_addresses() has written.
 [[nodiscard]] services::Addresses addresses_from(Json object);
 
 void write_texts(const std::vector<std::string>& texts, JsonWriter& json);
