@@ -1,7 +1,7 @@
-// Diagnoses are what the allocator has found for one question of /why.
+// Diagnoses collects the allocator's diagnoses that are needed to answer one /why request.
 //
-// A diagnosis looks at each agent, which in a large cluster would keep launches waiting. So it is
-// made in steps, and the engine runs between them.
+// A diagnosis examines every agent, which in a large cluster would delay launches. So it is
+// computed in steps, and the engine runs between the steps.
 #pragma once
 
 #include <cstddef>
@@ -17,15 +17,17 @@ class Diagnoses {
  public:
   static constexpr std::size_t kAgentsAtOnce = 64;
 
-  // The first call for a query makes its first step. Null if it needs more, or if the framework has
-  // been removed.
+  // Returns the diagnosis for the framework and role. If it is not finished, this call runs one
+  // step of it. Returns null if the diagnosis needs more steps, or if the framework has been
+  // removed.
   [[nodiscard]] const OfferDiagnosis* find(const AllocatorBooks& allocator, FrameworkId framework,
                                            const std::optional<Text>& role, Time now);
 
-  // The number of queries that need more steps.
+  // Returns the number of diagnoses that need more steps.
   [[nodiscard]] std::size_t unfinished() const { return unfinished_.size(); }
-  // Makes a step of one of them. From then on find() answers a new query in a single step, so that
-  // frameworks that come and go cannot delay the answer for ever.
+  // Runs one step of an unfinished diagnosis. After the first call of this function, find()
+  // completes each new diagnosis in a single step, so that frameworks that keep being added cannot
+  // delay the answer forever.
   void advance(const AllocatorBooks& allocator, Time now);
 
  private:

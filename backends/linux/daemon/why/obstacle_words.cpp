@@ -9,11 +9,14 @@ namespace {
 
 struct ObstacleWords {
   const char* reason;
-  const char* cause;  // The agents follow, if the obstacle is not the client's own.
+  // The text that follows "because". Unless the obstacle is the framework's own, the number of
+  // affected agents is appended to it.
+  const char* cause;
   const char* cause_on_demand = cause;
 };
 
-// In the order of OfferObstacle, up to the last that is more than a matter of time.
+// The words for each OfferObstacle, in the order of that enum. The obstacles from `Waits` on only
+// require waiting, and have no entry.
 constexpr std::array<ObstacleWords, static_cast<std::size_t>(OfferObstacle::Waits)> kObstacleWords{{
     {"not_connected", "it is not connected to the master"},
     {"not_subscribed", "it is not subscribed to that role"},

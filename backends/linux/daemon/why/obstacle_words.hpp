@@ -1,4 +1,4 @@
-// Explanation is a diagnosis of the allocator in plain words.
+// An Explanation states a diagnosis of the allocator in plain words.
 #pragma once
 
 #include <string>
@@ -8,15 +8,17 @@
 namespace meseta {
 
 struct Explanation {
-  std::string reason;  // One word for programs, such as `quota_limit`.
+  std::string reason;  // A short code for programs, such as `quota_limit`.
   std::string text;
 };
 
-// The obstacle on the agents that come closest to an offer. To remove it helps most.
+// Returns the obstacle whose removal would help most. That is an obstacle of the framework itself
+// if it has one, and otherwise the obstacle on the agents that come closest to being offered.
 [[nodiscard]] OfferObstacle main_obstacle(const ClientDiagnosis& client);
 
-// The text follows the name of the framework: `receives no offers because ...`. It names no other
-// framework, and no role but the client's and those above it.
+// Explains why the client gets no offers. The text is meant to follow the framework's name, as in
+// `receives no offers because ...`. It names no other framework, and no role except the client's
+// role and its ancestors.
 [[nodiscard]] Explanation explain_obstacle(const ClientDiagnosis& client, Time now);
 
 }  // namespace meseta

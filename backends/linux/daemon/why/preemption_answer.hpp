@@ -1,4 +1,5 @@
-// PreemptionAnswer is what /why says of priorities and preemption for a framework in one role.
+// PreemptionAnswer is the part of a /why answer that explains priorities and preemption for a
+// framework in one role.
 //
 // It names only the tasks, groups and quotas that the reader may see.
 #pragma once
@@ -17,14 +18,16 @@ class PreemptionAnswer {
   static constexpr std::size_t kShapesMax = 16;
   static constexpr std::size_t kShapesInTextMax = 3;
 
-  // `shape`: the only one to explain. Empty: all that wait.
+  // `shape` names the only shape of the demand to explain. If it is empty, all waiting shapes are
+  // explained.
   PreemptionAnswer(const Master& leader, const View& view, const ClientDiagnosis& client,
                    const Text& shape, Time now);
 
   [[nodiscard]] bool makes_room() const;
-  // Further sentences, each after `. `.
+  // Returns the sentences to append to the main answer. Each one begins with `. `.
   [[nodiscard]] std::string text() const;
-  void write(JsonWriter& json) const;  // Members of an open object.
+  // Writes the member `shapes` into the open JSON object, if there are shapes to explain.
+  void write(JsonWriter& json) const;
 
  private:
   struct Shape {
@@ -49,10 +52,12 @@ class PreemptionAnswer {
   ClientDiagnosis client_;
   Time now_;
   std::vector<Shape> shapes_;
-  std::size_t waiting_ = 0;  // With the shapes that are left out.
+  // The number of waiting shapes, including those beyond kShapesMax that `shapes_` leaves out.
+  std::size_t waiting_ = 0;
 };
 
-// Adds a task's preemption and its capped priority to what is said of its state.
+// Extends the explanation of a task's state with sentences about its preemption and about a cap on
+// its priority, where these apply.
 [[nodiscard]] Explanation with_rank(Explanation state, const TaskRank& rank, Time now);
 
 }  // namespace meseta

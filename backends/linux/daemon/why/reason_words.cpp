@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Returns nothing for a reason that says why an update was sent, and not why a task has ended.
+// Returns the cause of a task's end in words. Returns an empty string for a reason that only says
+// why an update was sent, such as a reconciliation.
 std::string_view cause_in_words(StatusReason reason) {
   switch (reason) {
     case StatusReason::ExecutorTerminated:

@@ -1,4 +1,4 @@
-// reason_in_words() says why a task has ended, for people.
+// reason_in_words() explains in plain words why a task has ended.
 #pragma once
 
 #include <string>

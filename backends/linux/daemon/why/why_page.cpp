@@ -19,7 +19,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kDiagnosedMax = 16;  // Frameworks of a role. Each costs a look at all agents.
+// The maximum number of a role's frameworks that are diagnosed. Each diagnosis examines all agents.
+constexpr std::size_t kDiagnosedMax = 16;
 
 class WhyPage {
  public:
@@ -49,7 +50,7 @@ class WhyPage {
       return page(id.empty() ? of_role(frameworks, role) : of_framework(*frameworks.front(), role));
     }
     is_task_unknown_ = false;
-    // A team means its own task, even if others have a task of that name.
+    // Search a team's own frameworks first, because other teams may have a task with the same name.
     auto own = frameworks;
     std::erase_if(own, [&](const FrameworkRecord* one) { return reader_.hides_details(*one); });
     if (auto found = of_task(own, task)) return *std::move(found);
@@ -101,15 +102,16 @@ class WhyPage {
     return all;
   }
 
-  // Explains the end of the task that `rank_` describes. A preemption has a sentence of its own.
+  // Explains the end of the task that `rank_` describes. If the task was preempted, the reason is
+  // left out, because with_rank() adds a sentence about the preemption.
   Explanation ended_as(const api::StateChange& end) {
     end_ = end;
     return {"ended", "has ended in the state " + std::string(to_string(end.state)) +
                          (rank_->preemption ? "" : reason_in_words(end))};
   }
 
-  // Returns the change with which a task has ended. If that was before the election, only the
-  // report of its agent has the change.
+  // Returns the state change with which a task has ended. If the task ended before this master's
+  // election, the change is taken from its agent's report.
   [[nodiscard]] api::StateChange end_of(const FrameworkRecord& owner, const TaskInfo& task,
                                         TaskState state) const {
     const auto seen = master_history_.changes(owner.id, task.name);
@@ -162,7 +164,8 @@ class WhyPage {
     return std::nullopt;
   }
 
-  // `shape`: empty for any.
+  // Returns true if the framework's demand in `role` has waiting copies of `shape`. An empty
+  // `shape` matches any shape.
   [[nodiscard]] bool waits_for(FrameworkId framework, const Text& role, const Text& shape) const {
     return std::ranges::any_of(
         master_.outlook(framework, role, now_), [&](const ShapeOutlook& one) {
@@ -170,7 +173,8 @@ class WhyPage {
         });
   }
 
-  // Before its launch a task or a service is known only as a shape of a demand.
+  // Looks for a waiting shape called `name`, and diagnoses its framework. Returns true on success.
+  // Before its launch, a task or a service is known to the master only as a shape in a demand.
   bool find_shape(const std::vector<const FrameworkRecord*>& frameworks, const Text& name,
                   const std::string& role) {
     for (const FrameworkRecord* const framework : frameworks) {
@@ -218,7 +222,8 @@ class WhyPage {
     return count;
   }
 
-  // Keeps the client that comes closest to an offer. True if all agents were looked at.
+  // Diagnoses the framework, and updates `closest_` if the framework comes closer to an offer in
+  // one of its roles. Returns true if the diagnosis had to examine all agents.
   bool diagnose(const FrameworkRecord& framework, const std::optional<Text>& role) {
     if (master_.frameworks().find(framework.id) == kNoSlot) return false;
     const auto* const found = diagnoses_.find(*master_.allocator(), framework.id, role, now_);
@@ -276,7 +281,7 @@ class WhyPage {
     return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "")};
   }
 
-  // Says how much of their limits the teams of the framework have taken.
+  // Returns a text that says how much of its limits each team that owns the framework is using.
   [[nodiscard]] std::string team_limits() const {
     const FrameworkInfo& info = *owner_->info;
     std::string text;
@@ -295,7 +300,8 @@ class WhyPage {
     return text;
   }
 
-  // A limit of one resource stops no offers, but can make them useless.
+  // Returns a text that describes the quota limits of the role `own` and its ancestors. A limit on
+  // one resource does not stop offers, but it can make them useless.
   [[nodiscard]] std::string limits_over(const Text& own) const {
     const Quotas& quotas = master_.allocator()->quotas();
     std::string text;
@@ -351,16 +357,19 @@ class WhyPage {
   const MasterHistory& master_history_;
   View view_;
   MasterReader reader_;
-  std::optional<bool> is_task_unknown_;  // Absent if the question names no task.
+  // True if the requested task is unknown to the master. Unset if the request names no task.
+  std::optional<bool> is_task_unknown_;
   Diagnoses& diagnoses_;
   Time now_;
   const FrameworkRecord* owner_ = nullptr;  // The framework that the answer is about, if any.
   std::optional<ClientDiagnosis> closest_;
-  std::size_t offers_ = 0;  // The unanswered offers of that client.
-  bool waits_ = false;      // It has a demand that preemption could help.
-  Text shape_;              // The one that the question names, if any.
+  // The number of unanswered offers that the framework holds in the role of `closest_`.
+  std::size_t offers_ = 0;
+  bool waits_ = false;  // True if `closest_` has a waiting demand that preemption could help.
+  Text shape_;  // The name of the shape that the request asks about. Empty if there is none.
   std::optional<TaskRank> rank_;
-  std::optional<api::StateChange> end_;  // Set if the answer is about a task that has ended.
+  // The final state change of the task, if the answer is about a task that has ended.
+  std::optional<api::StateChange> end_;
   std::optional<PreemptionAnswer> preemption_;
 };
 

@@ -1,9 +1,10 @@
-// why_page() is the answer to the question why a task, a framework or a role receives nothing.
+// why_page() produces the page /why, which explains why a task, a framework or a role gets no
+// resources.
 //
 //     GET /why?role=R   ?framework_id=F[&role=R]   ?task_id=T[&framework_id=F]
 //     {"sentence": "Framework 'web' in role 'eng' receives no offers because ...", "reason": ...}
 //
-// What the client may not see is unknown to it.
+// Objects that the client may not see are reported as unknown.
 #pragma once
 
 #include <optional>
@@ -14,7 +15,8 @@
 
 namespace meseta {
 
-// The master must be the leader. Nothing if `diagnoses` need more steps: call it again after them.
+// Returns the response, or nullopt if `diagnoses` needs more steps. In that case, advance
+// `diagnoses` until it is finished and call this function again. The master must be the leader.
 [[nodiscard]] std::optional<HttpResponse> why_page(const MasterSources& sources,
                                                    const HttpRequest& request,
                                                    const Subject& client, Diagnoses& diagnoses,
