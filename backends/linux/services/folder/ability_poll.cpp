@@ -20,7 +20,8 @@ constexpr std::size_t kAbilityPageBytesMax = 64U << 20U;
 void AbilityPoll::follow(const std::string& leader) {
   const std::scoped_lock lock(mutex_);
   leader_ = leader;
-  reactor_.post([this] { poll(); });  // The first launches wait for the answer.
+  // Poll at once, because the first launches wait for the answer.
+  reactor_.post([this] { poll(); });
 }
 
 void AbilityPoll::poll() {
@@ -41,7 +42,8 @@ void AbilityPoll::poll() {
             [this](const ErrorOr<HttpResponse>& answer) { read(answer); });
 }
 
-// Without an answer, a list that stayed would keep instances from each agent that joins later.
+// Handles the master's answer. If the request has failed, the known abilities are discarded,
+// because an outdated list would keep instances away from every agent that joins later.
 void AbilityPoll::read(const ErrorOr<HttpResponse>& answer) {
   is_asking_ = false;
   const bool is_refused = answer && answer->status >= 400 && answer->status < 500;

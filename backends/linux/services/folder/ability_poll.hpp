@@ -1,8 +1,8 @@
-// AbilityPoll is how the scheduler of a state folder learns what the agents can do, and which
-// quotas there are. It asks the master of its subscription every second.
+// AbilityPoll fetches the abilities of the agents, and the quotas, for the scheduler of a state
+// folder. Once a second it reads /abilities from the master to which the scheduler is subscribed.
 //
-// Mesos and masters before 0.4.0 have no such page. The scheduler then knows nothing, and learns
-// from its launches.
+// Mesos masters, and Meseta masters before 0.4.0, do not have this page. The scheduler then has no
+// information in advance, and learns from the outcome of its launches.
 #pragma once
 
 #include <functional>
@@ -22,16 +22,17 @@ namespace meseta {
 
 class AbilityPoll {
  public:
-  // `changed` is told whether only the quotas have changed.
+  // `changed` is called after each change. Its argument is true if only the quotas have changed.
   AbilityPoll(Reactor& reactor, Caller caller, std::function<void(bool)> changed)
       : reactor_(reactor), caller_(std::move(caller)), changed_(std::move(changed)) {}
 
-  // Sets the master that has accepted a subscription, and asks it. Any thread may call it.
+  // Sets the master that has accepted the subscription, and polls that master at once. Any thread
+  // may call this.
   void follow(const std::string& leader);
-  // Asks the master if that is due.
+  // Sends the next request to the master, if one is due.
   void poll();
 
-  // Both return null if the master does not tell.
+  // abilities() and quota_limits() return null if the master does not provide the information.
   [[nodiscard]] const services::ClusterAbilities* abilities() const {
     return abilities_ ? &*abilities_ : nullptr;
   }
@@ -47,7 +48,7 @@ class AbilityPoll {
   std::function<void(bool)> changed_;
   std::mutex mutex_;
   std::string leader_;  // Guarded by mutex_.
-  std::string asked_;   // The master that was asked last.
+  std::string asked_;   // The address of the master that was polled last.
   bool is_asking_ = false;
   Time next_;
   std::string revision_;

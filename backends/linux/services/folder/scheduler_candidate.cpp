@@ -30,7 +30,8 @@ SchedulerCandidate::SchedulerCandidate(Election& election, std::string address,
       masters_(std::move(masters)),
       lease_(lease) {}
 
-// In a thread that nobody joins, so that a silent master does not delay the end of the process.
+// Collects the result of the previous probe, and starts the next probe if it is due. A probe runs
+// in a detached thread, so that an unresponsive master does not delay the exit of the process.
 void SchedulerCandidate::probe(Time now) {
   if (probe_.valid()) {
     if (probe_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return;

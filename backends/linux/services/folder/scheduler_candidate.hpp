@@ -1,8 +1,10 @@
-// SchedulerCandidate is a scheduler of services among the others on its folder. One that reaches no
-// leading master lets one lead that does.
+// SchedulerCandidate represents a scheduler of services in the election among the schedulers of one
+// state folder. A scheduler that cannot reach the leading master hands over to a scheduler that
+// can.
 //
-// All use the same probe, and only while there are others. A subscription would be no fair measure:
-// the masters can refuse it, and would refuse the next scheduler too.
+// All schedulers test this with the same probe, and only while other schedulers exist. A
+// subscription would not be a fair test: the masters can refuse it, and would then refuse the next
+// scheduler too.
 #pragma once
 
 #include <future>
@@ -20,9 +22,13 @@ class SchedulerCandidate {
   SchedulerCandidate(Election& election, std::string address, std::shared_ptr<MasterFinder> masters,
                      Duration lease);
 
-  void review(bool leads);  // Several times a second.
+  // Probes the leading master if that is due, and publishes this scheduler's report. Call it
+  // several times a second.
+  void review(bool leads);
   [[nodiscard]] bool defers() const { return outdone_since_.has_value(); }
-  // It waits for the time of a lease, as a master that returns answers one of them first.
+  // Returns true if, for a whole lease period, another scheduler has reached the leading master and
+  // this scheduler has not. The wait is needed because a master that recovers answers one scheduler
+  // before the others.
   [[nodiscard]] bool must_hand_over() const;
 
  private:

@@ -18,10 +18,13 @@ namespace meseta {
 namespace {
 
 constexpr Duration kRequestPoll = milliseconds(100);
-constexpr std::uint64_t kPollsPerClockCheck = 100;  // The wall clock can jump at any time.
+// The policy is woken once in this many polls, because the wall clock can jump at any time.
+constexpr std::uint64_t kPollsPerClockCheck = 100;
 constexpr Duration kRefusalPause = seconds(5);
-constexpr std::size_t kAnswersMax = 32;     // Half of them can be new in one poll.
-constexpr std::size_t kLoggedRunsMax = 10;  // Of more jobs, only the ends are logged.
+// The number of answers to requests that are kept. One poll adds at most half this many.
+constexpr std::size_t kAnswersMax = 32;
+// If there are more jobs than this, only the ends of their runs are logged.
+constexpr std::size_t kLoggedRunsMax = 10;
 
 RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& masters,
                                       AbilityPoll& abilities) {
@@ -94,7 +97,8 @@ Result<Election::Tenure> ServicesScheduler::lead() {
     framework_.wake();
     reactor_.turn();
   });
-  // A user who starts a scheduler after an operator's teardown wants the services to run.
+  // Ignore an earlier removal of the framework: a user who starts a scheduler after an operator's
+  // teardown wants the services to run.
   tenure_->subscription = services::FrameworkSubscription(
       {.info = services::FrameworkSubscription::real_info(
            options_.name, options_.user, options_.principal, services::kFailoverTimeout),
@@ -144,7 +148,8 @@ void ServicesScheduler::poll() {
   follow_services();
 }
 
-// A request is removed after its answer is stored, so it has its effect once.
+// Applies the pending requests. A request is removed only after its answer has been stored, so each
+// request takes effect exactly once.
 void ServicesScheduler::answer_requests() {
   std::vector<std::string> ids = folder_.requests();
   ids.resize(std::min(ids.size(), kAnswersMax / 2));
@@ -168,7 +173,8 @@ void ServicesScheduler::answer_requests() {
   reactor_.turn();
 }
 
-// Subscribes as the services need it, and removes the framework after the last one.
+// Subscribes or resubscribes when the services require it, and removes the framework when no
+// service is left.
 void ServicesScheduler::follow_services() {
   if (framework_.torn_down()) forget_framework();
   if (framework_.refused()) follow_refusal();
@@ -182,15 +188,16 @@ void ServicesScheduler::follow_services() {
   if (!has_services) framework_.tear_down();
 }
 
-// There is neither a service nor a framework.
+// Called while there are no services and no framework. Clears the listings, and then ends the
+// process unless it is a standby or a new request has arrived.
 void ServicesScheduler::idle() {
   if (tenure_->subscription.info()) forget_framework();
   after_turn();
   if (!tenure_ || tenure_->listings->publication() == services::Publication::Pending) return;
   if (!tenure_->policy->state().listings.empty()) return adopt({});
   if (options_.standby) return;
-  // `meseta up` writes its request and then looks for a scheduler, so one of the two sees the
-  // other.
+  // Leave the folder first, and then check for requests. `meseta up` first writes its request and
+  // then looks for a scheduler, so at least one of the two processes notices the other.
   membership_ = Descriptor();
   if (folder_.requests().empty()) return end({});
   membership_ = folder_.join().value_or(Descriptor());

@@ -1,9 +1,10 @@
-// ServicesScheduler is the process of `meseta up`: the policy of services on a real cluster.
+// ServicesScheduler is the scheduler process that `meseta up` starts for a state folder. It runs
+// the services policy against a real cluster.
 //
 //     requests, events, timers --> a turn of the policy --> store --> calls, listings, report
 //
-// Of the schedulers on one state folder, one leads. It is subscribed while there are services or
-// their data, and removes its framework after the last one.
+// If several schedulers share a state folder, one of them leads. The leader stays subscribed while
+// any services or their data exist, and removes its framework when none are left.
 #pragma once
 
 #include <map>
@@ -32,18 +33,21 @@ class ServicesScheduler {
     std::string user;
     std::string principal;
     std::shared_ptr<MasterFinder> masters;
-    bool standby = false;  // It goes on when there are no services.
+    bool standby = false;  // If true, the scheduler keeps running when there are no services.
     Duration lease;
-    std::string own_request;  // If it is refused, the scheduler ends.
+    // The id of the request with which this scheduler was started. If that request is refused, the
+    // scheduler exits.
+    std::string own_request;
   };
 
   ServicesScheduler(StateFolder folder, Options options);
 
-  // Until SIGINT or SIGTERM, until the last service is removed, or until it cannot go on.
+  // Runs the scheduler until it receives SIGINT or SIGTERM, the last service is removed, or a fatal
+  // error occurs.
   [[nodiscard]] Result<void> run();
 
  private:
-  // What exists while this scheduler leads.
+  // The state that exists only while this scheduler is the leader.
   struct Tenure {
     std::unique_ptr<ListingWriter> listings;
     std::unique_ptr<services::ServicesPolicy> policy;
@@ -80,8 +84,9 @@ class ServicesScheduler {
   std::unique_ptr<Election> election_;
   std::unique_ptr<SchedulerCandidate> candidate_;
   std::unique_ptr<Tenure> tenure_;
-  std::map<std::string, std::string> logged_;  // The latest line about each service.
-  std::map<std::string, std::vector<services::ConditionStatus>> conditions_;  // As last reported.
+  std::map<std::string, std::string> logged_;  // The line that was last logged for each service.
+  // The conditions of each service, as they were last reported.
+  std::map<std::string, std::vector<services::ConditionStatus>> conditions_;
   std::vector<std::string> logged_problems_;
   std::uint64_t polls_ = 0;
   Result<void> result_;

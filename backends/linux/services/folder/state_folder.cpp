@@ -26,7 +26,8 @@ namespace meseta {
 
 namespace {
 
-// Each file is the line of a format, the checksum of the rest on a line, and the encoded values.
+// A format of the files in a state folder. Each file consists of the format's `line`, a line with
+// the checksum of the rest, and the encoded values.
 struct ServicesFormat {
   std::string_view line;
   std::uint32_t encoding;
@@ -38,7 +39,7 @@ constexpr ServicesFormat kServicesFormat4{"meseta services 4\n", services::kAvai
 
 constexpr ServicesFormat kJournalFormat{"meseta journal 1\n", services::kCopiesEncoding};
 
-// The latest one if the text begins with no other.
+// Returns the format whose line begins `text`, or the newest format if no line matches.
 ServicesFormat services_format_in(std::string_view text) {
   for (const ServicesFormat& one :
        {kServicesFormat1, kServicesFormat2, kServicesFormat3, kJournalFormat}) {
@@ -47,7 +48,7 @@ ServicesFormat services_format_in(std::string_view text) {
   return kServicesFormat4;
 }
 
-// That of the scheduler that has led last.
+// Returns the format of the file `state`, which is the format of the scheduler that has led last.
 ServicesFormat format_of_state(const std::string& folder) {
   std::string line(kServicesFormat3.line.size(), '\0');
   std::ifstream(folder + "/state", std::ios::binary).read(line.data(), std::ssize(line));
@@ -62,7 +63,8 @@ std::string sealed(const ServicesFormat& format, const Values&... values) {
   return std::string(format.line) + std::to_string(crc32c(bytes)) + "\n" + bytes;
 }
 
-// The values stay as they are if the file does not exist.
+// Reads the file at `path` and decodes it into `values`. If the file does not exist, returns
+// success and leaves the values unchanged.
 template <class... Values>
 Result<void> unseal(const std::string& path, Values&... values) {
   const std::optional<std::string> text = read_file(path);
@@ -94,8 +96,9 @@ struct NamedJournal {
   }
 };
 
-// Released commands read the report, so what is new in it has a file of its own. The detail and the
-// id of the request show whether an entry belongs to the report that was read.
+// The contents of the file `conditions`. These newer parts of the report have their own file, so
+// that commands of earlier releases can still read the report. A reader matches an entry to the
+// report by the service's `detail`, or by the id of the request.
 struct ConditionsFile {
   struct OfService {
     std::string name;
@@ -154,7 +157,8 @@ void add_conditions(const std::string& folder, ServicesReport& report) {
   }
 }
 
-// `all`: services or their statuses, ordered by name. They do without a journal that is damaged.
+// Adds the stored journals to `all`, which holds services or their statuses, sorted by name. If the
+// journal file is damaged, nothing is added.
 template <class Service>
 void add_journals(const std::string& folder, std::vector<Service>& all) {
   std::vector<NamedJournal> journals;
@@ -170,7 +174,8 @@ Result<void> write_named(const std::string& path, const std::string& bytes) {
   return written ? written : refuse(path + ": " + written.error().message);
 }
 
-// Not synced: the next scheduler writes it again.
+// Replaces the file atomically. The file is not synced, because the next scheduler rewrites it
+// after a crash.
 Result<void> replace_report(const std::string& path, const std::string& bytes) {
   const std::string fresh = path + ".new";
   const bool written = (std::ofstream(fresh, std::ios::binary) << bytes).flush().good();
@@ -220,7 +225,8 @@ Result<Descriptor> StateFolder::join() const {
   return file;
 }
 
-// It only asks: a command that took the lock would look like a scheduler to another one.
+// Only tests the lock, without taking it. A command that took the lock would look like a scheduler
+// to other commands.
 bool StateFolder::has_scheduler() const {
   const Descriptor file(::open((path_ + "/schedulers").c_str(), O_RDONLY | O_CLOEXEC));
   struct flock lock {
@@ -282,7 +288,8 @@ Result<void> StateFolder::publish(const ServicesReport& report) {
     TRY(replace_report(path_ + "/conditions", text));
     conditions_ = std::move(text);
   }
-  // The commands of 0.2.0 can read it, unless a service has a later key.
+  // Use format 3, which the commands of 0.2.0 can read, unless a service uses a key of a later
+  // release.
   const bool is_later = services::oldest_encoding_of(report) > kServicesFormat3.encoding;
   std::string bytes = sealed(is_later ? kServicesFormat4 : kServicesFormat3, report);
   if (bytes == published_) return {};
@@ -318,14 +325,15 @@ std::vector<std::string> StateFolder::requests() const {
   for (std::filesystem::directory_iterator entry(path_ + "/requests", error), end;
        !error && entry != end; entry.increment(error)) {
     if (!entry->path().has_extension())
-      ids.push_back(entry->path().filename());  // Else unfinished.
+      ids.push_back(entry->path().filename());  // A file with an extension is still being written.
   }
   std::sort(ids.begin(), ids.end());
   return ids;
 }
 
 Result<ChangeRequest> StateFolder::request(const std::string& id) const {
-  ChangeRequest request;  // One that was withdrawn changes nothing.
+  // If the request was withdrawn, its file is missing and this empty request changes nothing.
+  ChangeRequest request;
   TRY(unseal(path_ + "/requests/" + id, request));
   return request;
 }

@@ -1,15 +1,18 @@
-// A StateFolder is where the scheduler of services keeps its state, and where commands reach it.
+// A StateFolder is the folder in which a scheduler of services keeps its state, and through which
+// commands communicate with that scheduler.
 //
-//     state          StoredServices, replaced as a whole, and durable before the master is called
+//     state          StoredServices; replaced as a whole, and synced before any call to the master
 //     status         ServicesReport, for `meseta ps` and for commands that wait
-//     report         the same in format 1, which is all that older programs write and read
-//     journal        the Journal of each service. Older programs ignore it
-//     requests/ID    a change that a command asks for, until its answer is in the state
+//     report         ServicesReport in format 1, the only format that older programs use
+//     journal        the Journal of each service; older programs ignore this file
+//     conditions     the conditions of each service, and the effects of the latest changes
+//     requests/ID    a change that a command requests; kept until its answer is in `state`
 //     schedulers     locked for reading by each scheduler, whether it leads or waits
 //     daemon*.lock   the lease of the scheduler that leads (election/folder_election.hpp)
 //
-// Files instead of a socket, so that a shared folder is all that schedulers and commands on several
-// computers need. Whatever can write to the folder can run programs, so only its owner may.
+// Files are used instead of a socket, so that schedulers and commands on several computers need
+// only a shared folder. Anyone who can write to the folder can run programs, so only its owner may
+// have write access.
 #pragma once
 
 #include <optional>
@@ -28,7 +31,8 @@ struct ChangeAnswer {
   std::string request;
   bool refused = false;
   std::string text;
-  std::vector<services::ChangeEffect> effects = {};  // Only the file `conditions` has them.
+  // The effects of the change on each service. They are stored only in the file `conditions`.
+  std::vector<services::ChangeEffect> effects = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -36,12 +40,12 @@ struct ChangeAnswer {
   }
 };
 
-// Which framework of which cluster runs the services.
+// Identifies the framework that runs the services, and its cluster.
 struct FrameworkRegistration {
   std::string name;
-  std::string masters;      // As they were given.
-  std::string id;           // Empty: the masters know none.
-  std::vector<Text> roles;  // Those of the latest subscription that was accepted.
+  std::string masters;  // The addresses of the masters, as the user has given them.
+  std::string id;  // The framework id. Empty if the framework is not registered with the masters.
+  std::vector<Text> roles;  // The roles of the latest subscription that the master has accepted.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -51,10 +55,10 @@ struct FrameworkRegistration {
 
 struct ServicesReport {
   FrameworkRegistration framework;
-  bool listed = true;  // The listings are current.
-  bool ends = false;   // The scheduler has nothing left to run, and is about to end.
+  bool listed = true;  // True if all listings are up to date.
+  bool ends = false;   // True if the scheduler has nothing left to run, and is about to exit.
   std::vector<std::string> problems;
-  std::vector<ChangeAnswer> answers;  // The latest ones.
+  std::vector<ChangeAnswer> answers;  // The answers to the most recent requests.
   std::vector<services::ServiceStatus> services;
 
   template <class Self, class V>
@@ -83,33 +87,39 @@ struct ChangeRequest {
 
 class StateFolder {
  public:
-  // Refuses a folder that is missing, belongs to another user, or that others can write to.
+  // Opens an existing state folder. Returns an error if the folder is missing, belongs to another
+  // user, or is writable by other users.
   [[nodiscard]] static Result<StateFolder> open(const std::string& path);
   [[nodiscard]] static Result<StateFolder> create(const std::string& path);
 
   [[nodiscard]] const std::string& path() const { return path_; }
-  // The calling process counts as a scheduler as long as the result exists.
+  // Registers the calling process as a scheduler of this folder, for as long as the returned
+  // descriptor is open.
   [[nodiscard]] Result<Descriptor> join() const;
   [[nodiscard]] bool has_scheduler() const;
-  // It writes format 1, and so gets requests without their facts.
+  // Returns true if the running scheduler writes format 1. Such a scheduler receives requests
+  // without their ChangeFacts.
   [[nodiscard]] bool has_older_scheduler() const;
 
-  // Both are empty if there is no such file yet. A damaged one is an error.
+  // load() reads the stored state, and report() reads the latest report. Each returns an empty
+  // value if its file does not exist yet, and an error if the file is damaged.
   [[nodiscard]] Result<StoredServices> load() const;
   [[nodiscard]] Result<ServicesReport> report() const;
-  // Both write nothing if it is the same as the last time, since forget().
+  // store() writes the state, and publish() writes the report. Each skips the write if the contents
+  // have not changed since its last write, unless forget() was called in between.
   [[nodiscard]] Result<void> store(const FrameworkRegistration& framework,
                                    const std::vector<ChangeAnswer>& answers,
                                    const services::State& state);
   [[nodiscard]] Result<void> publish(const ServicesReport& report);
   void forget();
 
-  // Returns the id of the request. Refuses what the scheduler that runs is too old for.
+  // Writes a request for the scheduler, and returns the id of the request. Returns an error if the
+  // running scheduler is too old for a feature that the request uses.
   [[nodiscard]] Result<std::string> submit(const ChangeRequest& request) const;
-  // The ids, the oldest first.
+  // Returns the ids of the pending requests, oldest first.
   [[nodiscard]] std::vector<std::string> requests() const;
   [[nodiscard]] Result<ChangeRequest> request(const std::string& id) const;
-  // False if there is no such request.
+  // Removes a request. Returns false if there is no such request.
   bool remove_request(const std::string& id) const;
 
  private:
