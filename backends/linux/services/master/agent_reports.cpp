@@ -16,10 +16,13 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kNamedAgentsMax = 10;         // For one condition.
-constexpr std::size_t kAgentConditionsMax = 1'000;  // Different ones, on the page.
+// The maximum number of agents that the page names for one condition.
+constexpr std::size_t kNamedAgentsMax = 10;
+// The maximum number of different conditions of agents on the page.
+constexpr std::size_t kAgentConditionsMax = 1'000;
 
-// The agents that have one condition, of which `condition` has the earliest beginning.
+// A condition and the agents that have it. `condition.since` is the earliest start time among these
+// agents.
 struct SharedCondition {
   services::ConditionStatus condition;
   std::vector<std::string> hostnames;
@@ -35,7 +38,8 @@ void write_daemon_condition(const char* daemon, const SharedCondition& shared, J
   json.close();
 }
 
-// An agent of an earlier release has an empty report.
+// Parses the abilities that an agent has reported. An agent of an earlier release reports nothing,
+// and is marked as lacking the abilities that such releases do not have.
 services::Abilities abilities_in_report(const std::string& report) {
   simdjson::dom::parser parser;
   Json object;
@@ -61,7 +65,8 @@ std::shared_ptr<const services::ClusterAbilities> AgentReports::abilities() {
       static_cast<std::uint64_t>(std::ranges::count_if(master_.agents().ordered(), is_connected))};
   if (std::exchange(counters_, counters) == counters && abilities_) return abilities_;
   auto cluster = std::make_shared<services::ClusterAbilities>();
-  std::map<std::string_view, std::size_t> groups;  // By the text of the report.
+  // Agents with identical reports form a group. This maps the text of a report to its group.
+  std::map<std::string_view, std::size_t> groups;
   ids_.clear();
   for (const Slot slot : master_.agents().ordered()) {
     if (!is_connected(slot)) continue;
@@ -138,7 +143,8 @@ HttpResponse AgentReports::abilities_page(const HttpRequest& request, const Subj
   std::vector<services::QuotaLimit> limits = quota_limits();
   std::erase_if(limits, [&](const services::QuotaLimit& one) {
     if (one.team.has_framework(reader.principal.value_or(Text()).view(), "")) return false;
-    Object role;  // The limit of another team is for those who may see all roles.
+    // The limit of another team has no role. It is shown only to readers who may view all roles.
+    Object role;
     if (!one.role.empty()) role.value = Text(one.role);
     return !master_.authorizer().permits(reader, Action::ViewRoles, role);
   });
@@ -166,7 +172,7 @@ HttpResponse AgentReports::conditions_page(const std::string& address) const {
     const AgentRecord& agent = master_.agents()[slot];
     const std::string& report = router_.report(agent.node).conditions;
     Json list;
-    // An agent in this process has the conditions of the master.
+    // Skip agents in this process, because their conditions are already listed as the master's.
     if (agent.state != AgentState::Registered || report.empty() || !router_.is_remote(agent.node) ||
         parser.parse(report).get(list) != simdjson::SUCCESS)
       continue;

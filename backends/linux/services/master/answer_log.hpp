@@ -1,5 +1,6 @@
-// AnswerLog is the memory of the latest changes of all namespaces, by their request ids. An answer
-// is stored together with its change, and outlasts a namespace that the change has ended.
+// AnswerLog remembers the answers to the latest changes of all namespaces by request id, so that a
+// repeated request gets its first answer again. An answer is stored in the registry together with
+// its change, and is kept even if the change has removed the namespace.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +17,8 @@ namespace meseta {
 class AnswerLog {
  public:
   static constexpr std::size_t kAnswersMax = 4096;
-  static constexpr std::size_t kTextBytesMax = 2048;  // Later lines are not repeated.
+  // The maximum size of a stored answer. Lines beyond it are missing when the answer is repeated.
+  static constexpr std::size_t kTextBytesMax = 2048;
 
   explicit AnswerLog(const RegistryEntries& entries);
 
@@ -35,8 +37,10 @@ class AnswerLog {
     }
   };
 
-  std::map<std::string, Answer> answers_;       // By the entry's name.
-  std::map<std::uint64_t, std::string> order_;  // Those names, the oldest first.
+  // The answers, keyed by the name of their registry entry.
+  std::map<std::string, Answer> answers_;
+  // The keys of `answers_`, ordered from the oldest answer to the newest.
+  std::map<std::uint64_t, std::string> order_;
 };
 
 }  // namespace meseta

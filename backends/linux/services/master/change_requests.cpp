@@ -21,7 +21,7 @@ struct ChangeRequests::Work : Asked {
   Result<ServicesRequest> request;
   NamespaceCopy copy;
   HttpResponse answer;
-  std::string notes;  // Lines for the answer.
+  std::string notes;  // Notes and warnings that are appended to the answer, one per line.
 };
 
 namespace {
@@ -29,7 +29,8 @@ namespace {
 constexpr std::size_t kWaitingChangesMax = 64;
 constexpr std::size_t kWaitingChangeBytesMax = 64U << 20U;
 
-// `write` can add keys, and returns the lines.
+// Returns a JSON response whose key `lines` has the lines of the text that `write` returns. `write`
+// can also add other keys. If `write` returns an error, the response has the status 400.
 HttpResponse answer_with_lines(const std::function<Result<std::string>(JsonWriter&)>& write) {
   std::string body;
   JsonWriter json(body);
@@ -87,8 +88,8 @@ std::string note_on_unknown_instances(const services::Change& change,
   return "";
 }
 
-// Sets the names that need the consent of another namespace, and returns a line for each service
-// that has new ones.
+// Sets Terms::unagreed, the names that need another namespace's consent, for each service in
+// `stack`. Returns a line of text for each service that has new names of this kind.
 std::string note_unagreed_names(const NamespaceAccess& access, const services::State& state,
                                 services::Stack& stack) {
   std::string lines;
@@ -114,8 +115,10 @@ bool may_have_data(const services::Stack& stack) {
   });
 }
 
-// Rights and images depend only on the services that it names, and on jobs. A dry run needs all,
-// and so does a file with data, which any service can have.
+// Returns the names of the services whose state must be copied to check the request. An empty set
+// means all services. Rights and images depend only on the services that the request names, and on
+// jobs. A dry run needs all services. So does a file with data, because any existing service may
+// hold that data.
 std::set<std::string> services_to_copy(const ServicesRequest& request) {
   std::set<std::string> names;
   if (request.dry_run || may_have_data(request.change.stack)) return names;
@@ -124,8 +127,9 @@ std::set<std::string> services_to_copy(const ServicesRequest& request) {
   return names;
 }
 
-// Checks what the change does once its data are found: it can stop services that the file does not
-// name, and give other roles and volumes to the services in the file.
+// Works out which existing data the file refers to, checks the resulting change, and returns the
+// refusal, if any. This needs its own check, because the change can then stop services that the
+// file does not name, and give other roles and volumes to the services in the file.
 std::optional<HttpResponse> refusal_of_plan(const services::Change& change, services::State state,
                                             const NamespaceAccess& access, const Master& master) {
   auto plan = services::plan_data(change.stack, state);
@@ -231,7 +235,7 @@ void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
       view == cluster_.views().end() ? std::vector<UnknownVolume>() : view->second->unknown_volumes;
   const auto write = [job, lines, unknown,
                       effects = outcome.effects](JsonWriter& json) -> Result<std::string> {
-    // Even to free these takes a while.
+    // Move these objects into this background step, because even freeing them takes a while.
     const ServicesRequest request = *std::move(job->request);
     services::State before = std::move(job->copy.state);
     if (!effects.empty()) write_effects(effects, json.key("effects"));
@@ -244,13 +248,15 @@ void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
                 [this, job] { finish(job, std::move(job->answer)); });
 }
 
-// 400 and 409 tell the client that no namespace has the framework.
+// Turns the framework of a state folder into a namespace. The client takes the status 400 or 409 as
+// proof that no namespace has adopted the framework.
 void ChangeRequests::hand_over(const Job& job) {
   Adoption& handed = *job->request->handed;
   const ServicesCaller& caller = job->caller;
   for (const auto& [name, view] : cluster_.views()) {
     if (view->framework_id != handed.framework_id) continue;
-    // The client would remove what may be the only copy of the state.
+    // Do not report success, because the client would then delete what may be the only copy of the
+    // state.
     if (!view->whole)
       return finish(job, namespaces_unavailable(
                              "the namespace of this framework lacks its state; see `meseta ps`"));

@@ -1,9 +1,9 @@
-// ChangeRequests are the POSTs below /services that change a namespace, on their way to it.
+// ChangeRequests processes the POST requests under /services that change a namespace.
 //
 //     read the body --> copy the state --> check the rights --> change, unless the copy is stale
 //
-// Those of one namespace go one after the other. What takes as long as a file or a state is large
-// runs in the background, one step at a time.
+// The requests for one namespace are processed one after another. Steps whose cost grows with the
+// size of a file or a state run in the background, one step at a time.
 #pragma once
 
 #include <deque>
@@ -59,7 +59,7 @@ class ChangeRequests {
   ClusterServices& cluster_;
   const Master& master_;
   FindKeyAgreement key_agreement_;
-  // By namespace. The first one is being served.
+  // The queue of requests for each namespace. The first request of a queue is being processed.
   std::map<std::string, std::deque<std::pair<Job, std::shared_ptr<HttpExchange>>>> queues_;
   std::deque<std::pair<Step, Step>> steps_;
   std::size_t count_ = 0;

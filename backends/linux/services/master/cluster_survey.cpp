@@ -15,7 +15,8 @@ namespace meseta {
 
 namespace {
 
-// Null unless it is stored, and stays.
+// Returns the framework in `slot`, or null if there is none, if it is not stored yet, or if it is
+// being removed.
 const FrameworkRecord* lasting_framework(const Master& master, Slot slot) {
   if (slot == kNoSlot) return nullptr;
   const FrameworkRecord& record = master.frameworks()[slot];
@@ -32,7 +33,7 @@ SeenFramework seen_framework(const FrameworkRecord& record) {
   return seen;
 }
 
-// `shop` for `shop.db.0`.
+// Returns the name of the framework that created a volume, such as `shop` for the id `shop.db.0`.
 std::string maker_of_volume(std::string_view id) {
   id = id.substr(0, id.rfind('.'));
   return std::string(id.substr(0, id.rfind('.')));
@@ -82,7 +83,8 @@ bool ClusterSurvey::finds_remains() {
   const std::uint64_t joins =
       master_.stats().agents_registered + master_.stats().agents_reregistered;
   if (std::exchange(joins_, joins) == joins) return false;
-  // The volumes of a held framework are left when it is torn down.
+  // A held framework (held_framework.hpp) also counts, because its volumes remain when it is torn
+  // down.
   for (const auto& [id, info] : master_.registry().frameworks()) {
     if (is_namespace(info) || info->failover_timeout == kHeldFailoverTimeout) return true;
   }
@@ -135,7 +137,8 @@ ClusterNews ClusterSurvey::news(std::uint64_t writes) {
   const decltype(counters_) counters{writes, stats.agents_reregistered, master_.agents_reached(),
                                      stats.operations, master_.operations()};
   const bool moves = std::exchange(counters_, counters) != counters;
-  // A write is counted before the turn in which it has its effect, so it looks twice.
+  // Read the tables on this call and the next one, because a write is counted before the turn in
+  // which it takes effect.
   if (std::exchange(moved_, moves) || moves) {
     add_agents(news);
     add_absent_agents(news);

@@ -1,7 +1,8 @@
-// ClusterSurvey is how namespaces learn what no framework is told: which agents there are, and
-// which frameworks and volumes look like theirs.
+// ClusterSurvey collects from the master's tables what namespaces need and the scheduler API does
+// not provide: the list of agents, and the frameworks and volumes that appear to belong to
+// namespaces.
 //
-// It reads the master's tables only after its counters have moved, and reports only differences.
+// It reads the tables only after the master's counters have changed, and reports only differences.
 #pragma once
 
 #include <array>
@@ -16,14 +17,17 @@ namespace meseta {
 
 class ClusterSurvey {
  public:
-  // It must lead whenever a function is called.
+  // `master` must be the leader whenever a member function is called.
   explicit ClusterSurvey(const Master& master) : master_(master) {}
 
-  // Whether agents that have joined since the last call may have brought what a namespace has left.
+  // Returns true if agents have registered since the last call, and the cluster may now have
+  // frameworks or volumes that a namespace has left behind.
   [[nodiscard]] bool finds_remains();
-  // `writes` counts those of the master's records.
+  // Returns what has changed since the last call. `writes` is the number of times that the master
+  // has written records to the registry.
   [[nodiscard]] ClusterNews news(std::uint64_t writes);
-  // `framework_id`: that of the namespace, or empty.
+  // Adds what the master knows about the namespace to `order`. `framework_id` is the id of the
+  // namespace's framework, or empty if it has none.
   void complete(NamespaceOrder& order, const std::string& framework_id) const;
 
  private:
@@ -42,11 +46,12 @@ class ClusterSurvey {
   const Master& master_;
   std::uint64_t joins_ = 0;
   std::array<std::uint64_t, 5> counters_{};
-  bool moved_ = true;          // At the last call.
-  std::vector<Agent> agents_;  // The connected ones, ordered by id.
+  bool moved_ = true;          // True if the counters had changed at the previous call of news().
+  std::vector<Agent> agents_;  // The connected agents, ordered by id.
   std::vector<AgentId> absent_;
   std::vector<FrameworkId> marked_;
-  std::vector<std::pair<FrameworkId, bool>> busy_;  // Whether each of those has tasks.
+  // The frameworks of namespaces, each with a flag that is true if the framework has tasks.
+  std::vector<std::pair<FrameworkId, bool>> busy_;
   std::vector<SeenVolume> volumes_;
 };
 

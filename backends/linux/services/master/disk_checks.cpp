@@ -10,7 +10,8 @@
 namespace meseta {
 namespace {
 
-using FreeDisks = std::map<std::string, std::int64_t>;  // Megabytes, by hostname.
+// The free disk space in megabytes, keyed by the agent's hostname.
+using FreeDisks = std::map<std::string, std::int64_t>;
 
 std::int64_t plain_disk_in(const Resources& resources) {
   return resources.unreserved()
@@ -20,7 +21,8 @@ std::int64_t plain_disk_in(const Resources& resources) {
          1'000;
 }
 
-// Of the agents that are offered. Of several with one hostname, the one with the most counts.
+// Returns the free disk space of the agents that are connected and active. If several agents have
+// the same hostname, the largest value is used.
 FreeDisks free_disks(const Master& master) {
   FreeDisks all;
   for (const Slot slot : master.agents().ordered()) {
@@ -53,7 +55,8 @@ std::string advice_on_room(const FreeDisks& disks, const std::string& service,
          roomiest->first + "`";
 }
 
-// Returns the megabytes by which the volumes of the service grow together.
+// Checks that each volume of the service can grow to its new size, and subtracts the growth from
+// `disks`. Returns the total growth in megabytes.
 Result<std::int64_t> check_growth(const services::ServiceSpec& spec,
                                   const services::Service& service, FreeDisks& disks) {
   std::int64_t sum = 0;
@@ -75,7 +78,9 @@ Result<std::int64_t> check_growth(const services::ServiceSpec& spec,
   return sum;
 }
 
-// Offers count for a quota too, but they come and go. The scheduler waits for them.
+// Returns the megabytes of disk that are reserved for `role` and the roles below it. Offers also
+// count against a quota, but they are left out here because they are temporary and the scheduler
+// waits for them to end.
 std::int64_t disk_reserved_below(const Master& master, std::string_view role) {
   std::int64_t milli = 0;
   for (const Slot slot : master.agents().ordered()) {
@@ -90,7 +95,8 @@ std::int64_t disk_reserved_below(const Master& master, std::string_view role) {
   return milli / 1'000;
 }
 
-// `needs` is the beginning of the error.
+// Checks that the quotas of `own_role` and its ancestors allow `wanted` more megabytes of disk.
+// `needs` is the beginning of the error message.
 Result<void> check_role_disk(const Master& master, const std::string& own_role, std::int64_t wanted,
                              const std::string& needs) {
   Result<void> fits;
@@ -107,7 +113,8 @@ Result<void> check_role_disk(const Master& master, const std::string& own_role, 
   return fits;
 }
 
-// `needs` is the beginning of the error.
+// Checks that the limits of the namespace's teams allow `wanted` more megabytes of disk. `needs` is
+// the beginning of the error message.
 Result<void> check_team_disk(const Master& master, const std::string& space, std::int64_t wanted,
                              const std::string& needs) {
   for (const TeamUse& team : master.team_use()) {
@@ -122,7 +129,8 @@ Result<void> check_team_disk(const Master& master, const std::string& space, std
   return {};
 }
 
-// An import fills a second volume, and the first one stays as an old copy.
+// Checks that there is space for an import. An import needs space for a whole new volume, because
+// the existing volume is kept as an old copy.
 Result<void> check_import(const services::Change::Subject& subject,
                           const services::Service& service, const FreeDisks& disks,
                           const Master& master, const std::string& space) {
@@ -165,7 +173,8 @@ Result<void> check_disks(const services::Change& change, const services::State& 
   if (master.allocator() == nullptr) return {};
   std::int64_t all_growth = 0;
   std::map<std::string, std::int64_t> growth_of_roles;
-  std::optional<FreeDisks> disks;  // Most changes do without this walk.
+  // Computed only when needed, because it visits all agents and most changes do not need it.
+  std::optional<FreeDisks> disks;
   for (const services::ServiceSpec& spec : change.stack.services) {
     const services::Service* const service = state.find(spec.name);
     if (service == nullptr || spec.task.data.megabytes <= service->target.task.data.megabytes)

@@ -1,5 +1,6 @@
-// The checks of disks refuse a change of data at once if the master's tables show that it cannot
-// succeed. The scheduler would find that out only later, and after it has stopped an instance.
+// The disk checks refuse a change of a service's data at once if the master's tables show that the
+// change cannot succeed. The scheduler would find that out only later, after it has stopped an
+// instance.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -10,8 +11,8 @@ namespace meseta {
 
 class Master;
 
-// Checks the volumes that a file or an import makes larger, and the agents that moves name. `state`
-// is the state before the change.
+// Checks that there is disk space and quota for the volumes that `change` enlarges or imports, and
+// that the target agent of each move exists. `state` is the state before the change.
 [[nodiscard]] Result<void> check_disks(const services::Change& change, const services::State& state,
                                        const Master& master, const std::string& space);
 

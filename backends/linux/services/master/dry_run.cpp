@@ -14,7 +14,8 @@ namespace meseta {
 
 namespace {
 
-// It follows all that is encoded, so a new field with texts cannot be forgotten.
+// A visitor that erases the values of variables, the texts of files and other secrets. It visits
+// every encoded field, so a new field with such texts cannot be overlooked.
 struct TextEraser {
   void operator()(const char* /*name*/, services::NamedText& named) const { named.text.clear(); }
   void operator()(const char* /*name*/, services::SensitiveParts& parts) const {
@@ -41,7 +42,8 @@ struct TextEraser {
   }
 };
 
-// No preview depends on these, and with them an earlier program could read none.
+// Clears the fields that no preview depends on. If they were set, the state would need a newer
+// encoding, which clients of earlier releases cannot read.
 void forget_earlier_counts(services::State& state) {
   for (services::Service& service : state.services) {
     service.scaled = false;
@@ -54,7 +56,9 @@ void forget_earlier_counts(services::State& state) {
   }
 }
 
-// A service without volumes takes an unknown one only if the id has its name.
+// If a service will get an empty volume, adds a warning to `left_behind` for each unknown volume
+// that no service takes over. A service takes over an unknown volume only if the volume's id
+// contains the name of the service.
 void add_unknown_volumes(const std::vector<UnknownVolume>& unknown, const services::State& state,
                          std::vector<std::string>& left_behind) {
   const auto takes = [](const services::Service& service, const UnknownVolume& volume) {
@@ -109,7 +113,7 @@ Result<void> write_dry_run(const services::Change& change, const services::Chang
   json.close();
   forget_earlier_counts(before);
   forget_earlier_counts(after);
-  // A program that sends no logins may be too old to read a state that has some.
+  // A client that sends no registry logins may be too old to decode a state that contains logins.
   if (std::ranges::all_of(change.stack.services, [](auto& one) { return one.logins.empty(); })) {
     for (services::State* const state : {&before, &after}) {
       for (services::Service& service : state->services) service.logins.clear();

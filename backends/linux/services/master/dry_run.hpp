@@ -1,4 +1,5 @@
-// A dry run is a change that is made to a copy of a state, so that a client can simulate it.
+// A dry run applies a change to a copy of a namespace's state, so that a client can simulate the
+// effect of the change.
 #pragma once
 
 #include <string>
@@ -10,8 +11,9 @@
 
 namespace meseta {
 
-// Writes the keys `changes`, `encoding`, `before` and `after`.
-// The states have neither values of variables nor texts of files.
+// Applies `change` to a copy of `before`, and writes the result as JSON, including the keys
+// `changes`, `encoding`, `before` and `after`. The values of environment variables and the texts of
+// files are removed from both states.
 [[nodiscard]] Result<void> write_dry_run(const services::Change& change,
                                          const services::ChangeFacts& facts, services::State before,
                                          const std::vector<UnknownVolume>& unknown,

@@ -1,16 +1,17 @@
-// The format of entries is how namespaces are written into the registry.
+// This file defines how namespaces are stored as entries of the registry.
 //
-//     services/NAMESPACE               owner, framework, count of launches
-//     services/NAMESPACE/SERVICE       the service, with numbers in place of tasks and instances
-//     services/NAMESPACE/SERVICE/tN    the task of some versions; sealed if it has secrets
-//     services/NAMESPACE/SERVICE/iN    the instances of 64 launches in a row
-//     services/NAMESPACE/SERVICE/logins   its logins for image registries, always sealed
-//     services/NAMESPACE/.restored     it is from a backup: held, unless the body is `resume`
-//     services.answer/NAMESPACE/ID     the answer to a request
-//     services.journal/NAMESPACE/SERVICE   its Journal, which earlier releases ignore
+//     services/NAMESPACE                   the owner, the framework and the number of launches
+//     services/NAMESPACE/SERVICE           the service; its tasks and instances are only numbers
+//     services/NAMESPACE/SERVICE/tN        a task that versions share; encrypted if it has secrets
+//     services/NAMESPACE/SERVICE/iN        the instances of 64 consecutive launches
+//     services/NAMESPACE/SERVICE/logins    the logins for image registries, always encrypted
+//     services/NAMESPACE/.restored         marks a namespace that was restored from a backup; the
+//                                          namespace is on hold unless the body is `resume`
+//     services.answer/NAMESPACE/ID         the answer to a request
+//     services.journal/NAMESPACE/SERVICE   the service's Journal, which earlier releases ignore
 //
-// A value is the line `meseta-services FORMAT ENCODING plain|sealed CRC32`, and the Encoder's
-// bytes.
+// Each value is the line `meseta-services FORMAT ENCODING plain|sealed CRC32`, followed by the
+// bytes from the Encoder. `sealed` means encrypted.
 #pragma once
 
 #include <cstdint>
@@ -39,12 +40,15 @@ struct EntryBody {
 };
 
 [[nodiscard]] std::string entry_value(const EntryBody& body);
-// An error completes "the entry ...".
+// Parses the value of an entry. An error message is worded to follow "the entry NAME", for example
+// "is damaged".
 [[nodiscard]] Result<EntryBody> entry_body(std::string_view value);
 
-// Empty if it is no entry of a namespace.
+// Returns the namespace to which the entry `name` belongs, or an empty string if it belongs to
+// none.
 [[nodiscard]] std::string namespace_of_entry(std::string_view name);
-// Returns their names. `resumes`: they are not held.
+// Marks every namespace in `entries` as restored from a backup, and returns their names. If
+// `resumes` is true, the namespaces resume at once instead of being put on hold.
 std::set<std::string> mark_namespaces_restored(RegistryEntries& entries, bool resumes);
 
 template <class T>
@@ -67,7 +71,8 @@ template <class T>
   return decoder.done();
 }
 
-// What is stored of the value, for another thread: the counts of Ref and Text are not atomic.
+// Returns a deep copy of the encoded fields of `value`, which is safe to pass to another thread. An
+// ordinary copy is not, because the reference counts of Ref and Text are not atomic.
 template <class T>
 [[nodiscard]] T unshared_copy(const T& value) {
   T copy;

@@ -17,12 +17,15 @@ namespace meseta {
 namespace {
 
 constexpr std::size_t kHandedMemoryMax = 128U << 20U;
-constexpr std::size_t kHandedItemsMax = 100'000;  // Of one list, and the highest of most counts.
-constexpr std::size_t kHandedPartsMax = 100;      // Ports, templates, sidecars or versions.
-constexpr std::size_t kHandedTemplateBytesMax = 32'768;  // To parse it takes quadratic memory.
+// The maximum length of a list, and the maximum value of most counts.
+constexpr std::size_t kHandedItemsMax = 100'000;
+// The maximum number of a task's ports, templates or sidecars, and of a service's versions.
+constexpr std::size_t kHandedPartsMax = 100;
+// Templates are limited because the memory for parsing one grows quadratically with its size.
+constexpr std::size_t kHandedTemplateBytesMax = 32'768;
 constexpr std::size_t kHandedResourcesBytesMax = 4096;
 constexpr Duration kHandedDurationMax = days(3650);
-constexpr Duration kHandedAgeMax = days(80'000);  // Since 1970.
+constexpr Duration kHandedAgeMax = days(80'000);  // The latest valid time, measured from 1970.
 
 bool are_plain_amounts(const std::string& text) {
   if (text.size() > kHandedResourcesBytesMax) return false;
@@ -32,7 +35,8 @@ bool are_plain_amounts(const std::string& text) {
   return plain;
 }
 
-// Each of these says what is wrong with a value whose parts are valid. Null: nothing.
+// Each overload of flaw_of() checks one value whose parts have already been checked. It returns the
+// name of what is invalid, or null if the value is valid.
 const char* flaw_of(const auto& /*value*/) { return nullptr; }
 
 const char* flaw_of(const Duration& span) {
@@ -133,7 +137,8 @@ const char* flaw_of(const services::State& state) {
   return nullptr;
 }
 
-// A Decoder makes room for a whole list at once, which takes kilobytes for each byte of the input.
+// A decoder for untrusted input, which checks each value and limits the total memory. A plain
+// Decoder allocates a whole list at once, which can take kilobytes for each byte of input.
 class WaryDecoder {
  public:
   WaryDecoder(std::string_view bytes, std::uint32_t encoding)
@@ -215,7 +220,8 @@ Result<services::State> read_handed_state(std::string_view bytes, std::uint32_t 
   WaryDecoder decoder(bytes, encoding);
   decoder("", state);
   TRY(decoder.finish());
-  // A change of nothing still checks the sums and the dependencies.
+  // Apply an empty change, because make_change() then still checks the totals and the dependencies
+  // between services.
   TRY(services::make_change({.kind = services::Change::Kind::Scale}, state));
   return state;
 }

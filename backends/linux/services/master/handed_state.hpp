@@ -1,8 +1,9 @@
-// A handed state is the state of a folder's scheduler, as `meseta handover` sends it to a master.
+// A handed state is the state of a state folder's scheduler, in the form in which `meseta handover`
+// sends it to a master.
 //
-// The policy trusts its state, but any client can send these bytes. So they are read within a bound
-// of memory, and must have all that the policy relies on. The tasks that it makes of them are
-// checked and authorized as those of any framework.
+// The services policy trusts its state, but any client can send these bytes. So they are decoded
+// within a memory limit, and checked for every invariant that the policy relies on. The tasks that
+// the policy builds from the state are validated and authorized like the tasks of any framework.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,8 @@
 
 namespace meseta {
 
-// In services::oldest_encoding_of() the state, and without the listings.
+// Encodes `state` for a handover, without its listings. It uses the oldest encoding that can
+// represent the state (services::oldest_encoding_of()).
 [[nodiscard]] std::string handed_state_bytes(services::State state);
 [[nodiscard]] Result<services::State> read_handed_state(std::string_view bytes,
                                                         std::uint32_t encoding);

@@ -18,8 +18,11 @@ namespace meseta {
 namespace {
 
 constexpr Duration kNamespaceRetryPause = seconds(2);
-constexpr std::uint64_t kTicksPerClockCheck = 10;  // The wall clock can jump at any time.
-constexpr std::size_t kOrdersMax = 10'000;  // They pile up while the registry cannot be written.
+// The policy is woken once in this many ticks, because the wall clock can jump at any time.
+constexpr std::uint64_t kTicksPerClockCheck = 10;
+// The maximum number of queued orders for agents. Orders pile up while the registry cannot be
+// written.
+constexpr std::size_t kOrdersMax = 10'000;
 constexpr const char* kUnknownOwner = "(unknown)";
 
 }  // namespace
@@ -52,7 +55,9 @@ void HostedNamespace::load(const RegistryEntries& entries) {
   create(head_, *std::move(state));
 }
 
-// A leader can end before it has stored the id of a new framework, or before it has removed one.
+// Starts the namespace. If `head` has no framework id, reuses an existing framework with the same
+// name, principal and user. Such a framework remains if a leader fails before it has stored the id
+// of a new framework, or before it has removed an old framework.
 void HostedNamespace::create(NamespaceHead head, services::State state) {
   head_ = std::move(head);
   for (const SeenFramework* const left : shared_.cluster.frameworks(name_)) {
@@ -62,7 +67,8 @@ void HostedNamespace::create(NamespaceHead head, services::State state) {
     head_.framework_id = left->id;
     state.note_restored(shared_.reactor.clock().now());
   }
-  // A new leader is no user's wish to undo an operator's teardown.
+  // Respect an earlier removal of the framework: the election of a new leader must not undo an
+  // operator's teardown.
   subscription_ = services::FrameworkSubscription(
       {.info = services::FrameworkSubscription::real_info(name_, head_.user, head_.principal,
                                                           kNamespaceFailoverTimeout),
@@ -89,7 +95,9 @@ void HostedNamespace::run(services::State state) {
       .network_obstacle = [this](AgentId agent) { return shared_.cluster.network_obstacle(agent); },
       .is_routed =
           [this](services::NetworkEntry entry) {
-            entry.space = name_;  // The policy has the name of its volumes.
+            // The policy knows only the name that the namespace's volumes use, so set the real
+            // name.
+            entry.space = name_;
             entry.joins.owner = owner_;
             const bool is_routed = views_.is_routed(entry);
             awaits_routes_ = awaits_routes_ || !is_routed;
@@ -143,7 +151,8 @@ std::string HostedNamespace::host_of_copy(const std::string& id, const std::stri
   return "";
 }
 
-// A state that was handed over can name any volume.
+// Queues an order for an agent. An order for a volume of another namespace is dropped, because a
+// state from `meseta handover` is not trusted and can name any volume.
 void HostedNamespace::send_order(AgentId agent, const services::DataOrder& order) {
   std::string id = shared_.cluster.id_text(agent);
   if (id.empty() || !order.mark.starts_with(head_.volume_name + ".") ||
@@ -180,8 +189,8 @@ void HostedNamespace::hear(AgentId agent, const services::PathAnswer& answer) {
   framework_.wake();
 }
 
-// Only services with slots, paths of agents or `all_gpus` ask for more than the addresses of
-// agents.
+// Passes changes of the agents to the policy. The policy always gets their IP addresses. It gets
+// the full list of agents only if a service has slots, mounts host paths or uses `all_gpus`.
 void HostedNamespace::tell_agents() {
   const std::uint64_t revision = shared_.cluster.agents_revision();
   if (std::exchange(ips_revision_, revision) != revision && policy_->set_ips(shared_.cluster.ips()))
@@ -229,7 +238,8 @@ void HostedNamespace::set_listings(ListingProgress progress) {
   framework_.wake();
 }
 
-// A master does not tell of the tasks that an agent brings along.
+// Applies news from the master. It also reconciles the tasks of agents that have just registered,
+// because the master sends no status updates for the tasks that such an agent reports.
 void HostedNamespace::hear(const ClusterNews& news) {
   touched_ = touched_ || news.frameworks || news.volumes || news.network.problems ||
              (!news.network.used_ports.empty() && views_.has_network());
@@ -271,7 +281,8 @@ void HostedNamespace::update_head() {
   for (const Text& role : subscription_.accepted_roles()) head_.roles.push_back(role.str());
 }
 
-// Again if the services need other offers. A change can come before collect() has seen the id.
+// Subscribes the framework, or subscribes it again if the services need different offers. It first
+// records the framework id, because a change can arrive before collect() has done so.
 void HostedNamespace::subscribe() {
   if (subscription_.info() && !framework_.id().empty()) {
     subscription_.note_id(framework_.id());
@@ -281,7 +292,9 @@ void HostedNamespace::subscribe() {
   framework_.start(*policy_, subscription_.info(), subscription_.id());
 }
 
-// No client can subscribe as a namespace, so only a late call of its own can have replaced it.
+// Handles the master's refusal of the framework. A report that the framework was replaced needs no
+// action: no client can subscribe as a namespace, so only a delayed call of the namespace itself
+// can have replaced it.
 void HostedNamespace::follow_refusal() {
   const auto refused = subscription_.note_refusal(framework_.refusal(), now());
   framework_.stop();
@@ -339,7 +352,8 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
   return true;
 }
 
-// After a restore, an agent that is away can have unknown instances, which a teardown would kill.
+// Removes the namespace, and tears down its framework unless the state was restored. After a
+// restore, a disconnected agent can have unknown instances, which a teardown would kill.
 void HostedNamespace::end(NamespaceBatch& batch) {
   framework_.stop();
   entries_.remove(batch.entries);

@@ -1,9 +1,11 @@
-// HostedNamespace is one namespace in its master: the policy of services and its framework.
+// HostedNamespace runs one namespace inside the leading master. It owns the namespace's services
+// policy and its framework.
 //
 //     changes, events, timers --> turns of the policy --> collect(): entries, calls, view
 //
-// One whose entries cannot be read is locked. It does not subscribe and writes nothing, so its
-// instances run on, and a master that can read them finds them as they were.
+// A namespace whose registry entries cannot be read is locked. A locked namespace does not
+// subscribe and writes nothing. So its instances keep running, and a master that can read the
+// entries later finds them unchanged.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +24,7 @@ namespace meseta {
 
 class HostedNamespace {
  public:
-  // What all namespaces share. It must outlive them.
+  // The objects that all namespaces share. This struct must outlive the namespaces.
   struct Shared {
     Reactor& reactor;
     RemoteFramework::Ports ports{reactor};
@@ -36,27 +38,30 @@ class HostedNamespace {
 
   HostedNamespace(Shared& shared, std::string name);
 
-  // One of these two comes first.
+  // Call either load() or create() before any other function.
   void load(const RegistryEntries& entries);
   void create(NamespaceHead head, services::State state);
 
   [[nodiscard]] const NamespaceHead& head() const { return head_; }
   [[nodiscard]] const services::State& state() const { return policy_->state(); }
-  [[nodiscard]] const std::string& lock() const { return lock_; }  // Empty: it is not locked.
+  // Returns the reason why the namespace is locked, or an empty string if it is not locked.
+  [[nodiscard]] const std::string& lock() const { return lock_; }
 
   [[nodiscard]] Result<std::string> change(const services::Change& change,
                                            services::ChangeFacts facts);
   void set_listings(ListingProgress progress);
   void hear(const ClusterNews& news);
-  // It counts only if that agent has the volume.
+  // Handles an agent's answer to an order about a volume. The answer is ignored unless the volume
+  // belongs to this namespace and is on that agent.
   void hear(AgentId agent, const services::DataAnswer& answer);
   void hear(AgentId agent, const services::PathAnswer& answer);
-  // An operator has removed its framework. That is `down` for all its services.
+  // Called when an operator has removed the namespace's framework. The effect is that of `meseta
+  // down` for all of its services.
   void note_teardown();
-  void tick();  // Each second.
+  void tick();  // Must be called once a second.
 
-  // Adds what has happened since the last call. False: nothing is left of it, and end() must
-  // follow.
+  // Adds the entries, calls and view that have changed since the last call to `batch`. Returns
+  // false if nothing is left of the namespace, and the caller must then call end().
   [[nodiscard]] bool collect(NamespaceBatch& batch);
   void end(NamespaceBatch& batch);
 
@@ -90,18 +95,30 @@ class HostedNamespace {
   std::string lock_;
   std::unique_ptr<services::ServicesPolicy> policy_;
   RemoteFramework framework_;
-  services::FrameworkSubscription subscription_;  // It has the id and the roles for head_.
+  // The subscription holds the framework id and the roles, which update_head() copies to `head_`.
+  services::FrameworkSubscription subscription_;
   ListingProgress listings_;
-  std::vector<DataMessage> orders_;  // Since collect().
-  Time clients_awaited_until_;       // 0: none are.
-  bool holds_back_ = false;          // The policy was told that the listings are not current.
-  bool awaits_routes_ = false;       // The same for the tables of the agents.
+  // The orders for agents that were issued since the last collect().
+  std::vector<DataMessage> orders_;
+  // After an election, the time until which the namespace waits for the clients of its listings to
+  // reconnect. Zero if it is not waiting.
+  Time clients_awaited_until_;
+  // True if the policy was told that the listings are not current, and so must be woken when they
+  // are.
+  bool holds_back_ = false;
+  // True if the policy was told that the agents do not route to an instance yet, and so must be
+  // woken when they do.
+  bool awaits_routes_ = false;
   std::uint64_t agents_revision_ = 0;
   std::uint64_t ips_revision_ = 0;
   std::uint64_t ticks_ = 0;
-  bool touched_ = true;            // Since collect().
-  bool has_network_news_ = false;  // Its owner or the abilities of agents have changed.
-  bool renewed_ = true;            // The revisions of its services are those of another policy.
+  bool touched_ = true;  // True if something may have changed since the last collect().
+  // True if the namespace's owner, its networks or the abilities of agents have changed, so that
+  // the views of all services must be rebuilt.
+  bool has_network_news_ = false;
+  // True if the policy was replaced since the last collect(), so that the revisions of its services
+  // cannot be compared with earlier ones.
+  bool renewed_ = true;
 };
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// KnownCluster is the cluster as the namespaces' thread knows it: the sum of all ClusterNews.
+// KnownCluster is the view of the cluster that the namespaces' thread has. It is built by applying
+// all ClusterNews from the master in order.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +15,16 @@ namespace meseta {
 class KnownCluster {
  public:
   void apply(const ClusterNews& news, Time now);
-  // The id of a framework or the mark of a volume that is being removed. Late news still have it.
+  // Records that the framework with this id, or the volume with this mark, is being removed. It is
+  // then hidden, although delayed news from the master may still list it.
   void note_leaving(const std::string& id, Time now) { leaving_[id] = now; }
 
   [[nodiscard]] std::vector<services::KnownAgent> agents() const;
-  // The agents of the registry that are not connected.
+  // Returns the agents that are in the registry but not connected.
   [[nodiscard]] const std::vector<Ref<AgentInfo>>& absent_agents() const { return absent_agents_; }
-  [[nodiscard]] std::string id_text(AgentId agent) const;  // Empty: it is not connected.
+  // Returns the agent's id as the master writes it, or an empty string if the agent is not
+  // connected.
+  [[nodiscard]] std::string id_text(AgentId agent) const;
   [[nodiscard]] const std::map<AgentId, Text>& ips() const { return ips_; }
   [[nodiscard]] std::uint64_t agents_revision() const { return agents_revision_; }
   [[nodiscard]] const services::ClusterAbilities* abilities() const { return abilities_.get(); }
@@ -28,25 +32,29 @@ class KnownCluster {
     return quota_limits_;
   }
   [[nodiscard]] const NamespaceOwners& owners() const { return owners_; }
-  // Of frameworks and of volumes.
+  // Returns the namespace names that occur among the known frameworks and volumes.
   [[nodiscard]] std::vector<std::string> names() const;
-  // Both without those that leave.
+  // frameworks() and volumes() return the frameworks and volumes for the namespace `name`, except
+  // for those that are being removed.
   [[nodiscard]] std::vector<const SeenFramework*> frameworks(const std::string& name) const;
   [[nodiscard]] std::vector<const SeenVolume*> volumes(const std::string& name) const;
 
-  // About the private network. See services::Host.
+  // Returns the reason why the agent cannot use the private network, or an empty string if it can.
+  // See services::Host.
   [[nodiscard]] std::string network_obstacle(AgentId agent) const;
   [[nodiscard]] const std::vector<std::string>& network_problems() const { return problems_; }
-  // A machine where a program uses the port. Empty: there is none.
+  // Returns the hostname of a machine on which another program uses the port, or an empty string if
+  // there is none.
   [[nodiscard]] std::string user_of(const services::PublishedPort& port) const;
-  // The same for an agent that has the network, and the port among its resources.
+  // Returns the hostname of an agent that has the private network and offers the port as a
+  // resource, or an empty string if there is none.
   [[nodiscard]] std::string offerer_of(const services::PublishedPort& port) const;
 
  private:
   std::map<std::string, services::KnownAgent> agents_;
   std::map<AgentId, std::string> id_texts_;
   std::vector<Ref<AgentInfo>> absent_agents_;
-  std::map<AgentId, Text> ips_;  // Of those that name one.
+  std::map<AgentId, Text> ips_;  // The IP address of each agent that has announced one.
   std::uint64_t agents_revision_ = 1;
   std::multimap<std::string, SeenFramework> frameworks_;
   std::multimap<std::string, SeenVolume> volumes_;

@@ -1,5 +1,6 @@
-// ListingClients are the processes that write the listings of namespaces. Each request renews the
-// lease of one, says which addresses its proxy uses, and waits shortly for newer ones.
+// ListingClients tracks the client processes that write the listings of namespaces. Each request
+// from such a client renews its lease, reports which revision of the addresses its proxy uses, and
+// waits briefly for a newer revision.
 #pragma once
 
 #include <map>
@@ -21,7 +22,8 @@ class ListingClients {
 
   void renew(const ServicesCaller& caller, const std::string& space, const std::string& body,
              const std::shared_ptr<HttpExchange>& exchange);
-  // Call it when the views have changed.
+  // Answers the waiting clients that have news, and drops clients whose lease has expired. Call it
+  // whenever the views of the namespaces have changed.
   void review();
 
  private:
@@ -36,12 +38,12 @@ class ListingClients {
     ListingProgress told;
   };
 
-  // False if no client is left.
+  // Reviews the clients of one namespace. Returns false if no client is left.
   [[nodiscard]] bool review(const std::string& space, Group& group);
 
   Reactor& reactor_;
   ClusterServices& cluster_;
-  std::map<std::string, Group> groups_;  // By namespace.
+  std::map<std::string, Group> groups_;  // The clients of each namespace.
   bool reviewing_ = false;
 };
 

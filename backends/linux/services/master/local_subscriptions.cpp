@@ -5,7 +5,8 @@
 
 namespace meseta {
 
-// The exchange of each call of one subscription, and its stream.
+// One subscription. It acts both as the HTTP exchange for each of the subscription's calls, and as
+// its event stream.
 class LocalSubscriptions::Client final : public HttpExchange,
                                          public HttpStream,
                                          public std::enable_shared_from_this<Client> {
@@ -65,13 +66,14 @@ class LocalSubscriptions::Client final : public HttpExchange,
     all->clients_.erase(number_);
   }
 
-  LocalSubscriptions* all_;  // Null after its end.
+  LocalSubscriptions* all_;  // Null once the subscription has ended.
   Reactor& reactor_;
   std::uint64_t number_;
   HttpRequest request_{.method = "POST",
                        .headers = {{"Content-Type", "application/x-protobuf"},
                                    {"Accept", "application/x-protobuf"}}};
-  std::deque<SubscriptionCall> calls_;  // The namespace's CallPacer bounds them.
+  // The calls that wait to be served. The namespace's CallPacer limits their number.
+  std::deque<SubscriptionCall> calls_;
   bool busy_ = false;
   std::function<void()> closed_;
 };
@@ -97,7 +99,8 @@ void LocalSubscriptions::send(SubscriptionCall call) {
   }
 }
 
-// The events of a turn wake the other thread once.
+// Queues an event for the namespaces. All events of one turn are passed on together, so that the
+// namespaces' thread is woken only once.
 void LocalSubscriptions::tell(SubscriptionEvent event) {
   events_->push_back(std::move(event));
   if (events_->size() > 1) return;

@@ -1,7 +1,9 @@
-// LocalSubscriptions are the namespaces as clients of the scheduler API, without a connection.
+// LocalSubscriptions connects the namespaces to the master's scheduler API inside the process,
+// without a network connection.
 //
-// Their calls are served between the turns of the master, one at a time. So a namespace that
-// launches thousands of instances delays the call of another framework by one of its own at most.
+// The calls of a namespace are served between the turns of the master, one at a time. So a
+// namespace that launches thousands of instances delays another framework's call by at most one of
+// its own calls.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +23,7 @@ class LocalSubscriptions {
 
   LocalSubscriptions(Reactor& reactor, SchedulerEndpoint& endpoint, Duration drain_delay,
                      Hear hear);
-  ~LocalSubscriptions();  // Ends all of them.
+  ~LocalSubscriptions();  // Ends all subscriptions.
   LocalSubscriptions(const LocalSubscriptions&) = delete;
   LocalSubscriptions& operator=(const LocalSubscriptions&) = delete;
 
@@ -37,7 +39,8 @@ class LocalSubscriptions {
   Duration drain_delay_;
   Hear hear_;
   std::map<std::uint64_t, std::shared_ptr<Client>> clients_;
-  std::shared_ptr<std::vector<SubscriptionEvent>> events_;  // Not passed on yet.
+  // The events that have not been passed to `hear_` yet.
+  std::shared_ptr<std::vector<SubscriptionEvent>> events_;
 };
 
 }  // namespace meseta

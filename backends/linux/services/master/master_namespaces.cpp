@@ -19,14 +19,17 @@ namespace meseta {
 namespace {
 
 constexpr Duration kSurveyPause = milliseconds(100);
-constexpr Duration kIdleSurveyPause = seconds(1);  // Without namespaces.
-constexpr std::int64_t kPausePerSurvey = 200;      // In a large cluster: times its duration.
+// The pause between surveys of the cluster while there are no namespaces.
+constexpr Duration kIdleSurveyPause = seconds(1);
+// The pause after a survey is this many times the survey's duration, within fixed bounds. This
+// limits the cost of surveys in a large cluster.
+constexpr std::int64_t kPausePerSurvey = 200;
 constexpr Duration kEntriesRetryPause = seconds(1);
 constexpr const char* kLeadsNoNamespaces = "this master does not lead, or is starting";
 
 }  // namespace
 
-// What exists while the master leads.
+// The state that exists only while the master is the leader.
 class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
  public:
   Tenure(MasterNamespaces& owner, Epoch epoch, RegistryEntries entries, Put put, SecretsKey key)
@@ -53,7 +56,8 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     reactor_.after(pause, guarded([this] { watch_cluster(); }));
   }
 
-  // Why it takes no change now. Empty: it does.
+  // Returns the reason why no change can be accepted now, or an empty string if changes are
+  // accepted.
   [[nodiscard]] std::string obstacle() const {
     return changes_.size() >= kWaitingMax ? "too many changes of services wait" : trouble_;
   }
@@ -88,7 +92,8 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     });
   }
 
-  // Instances wait for it, and a survey of a large cluster is rare.
+  // Passes news of the private network to the namespaces at once. Instances wait for this news, and
+  // in a large cluster the next survey can be far off.
   void pass_network_news() {
     if (!thread_) return;
     thread_->post([news = ClusterNews{.network = options_.network.take_news()}](
@@ -110,7 +115,8 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   }
 
  private:
-  // It does nothing after the tenure. The tenure can also end within it.
+  // Wraps `work` so that it does nothing once the tenure has ended. The wrapper keeps the Tenure
+  // alive while `work` runs, because `work` can end the tenure.
   [[nodiscard]] std::function<void()> guarded(std::function<void()> work) {
     return [weak = weak_from_this(), work = std::move(work)] {
       if (const auto kept = weak.lock()) work();
@@ -197,7 +203,8 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     thread_->post([](NamespaceScheduler& all) { all.confirm(); });
     trouble_.clear();
     batch.views.merge(std::exchange(untroubled_, {}));
-    options_.network.follow(batch.views);  // Before the launches, which need their addresses.
+    // Update the network before sending the launches, because new instances need their addresses.
+    options_.network.follow(batch.views);
     for (const DataMessage& order : batch.orders) {
       const Slot slot = options_.master.agents().find(api::agent_id(order.agent));
       if (slot != kNoSlot)
@@ -218,11 +225,12 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   const Options& options_ = owner_.options_;
   Reactor& reactor_ = options_.reactor;
   Epoch epoch_;
-  RegistryEntries entries_;  // Until the thread starts.
+  // The stored entries of the namespaces. They are handed to the thread when it starts.
+  RegistryEntries entries_;
   Put put_;
   SecretsKey key_;
   ClusterSurvey survey_{options_.master};
-  // These two are as the thread of the namespaces was told.
+  // The abilities and the quota limits that were last sent to the namespaces' thread.
   std::shared_ptr<const services::ClusterAbilities> abilities_;
   std::vector<services::QuotaLimit> quota_limits_;
   std::uint64_t tickets_ = 0;
@@ -235,7 +243,8 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
       [this](std::vector<SubscriptionEvent> events) {
         thread_->post([events = std::move(events)](NamespaceScheduler& all) { all.hear(events); });
       }};
-  std::shared_ptr<const accounts::Accounts> accounts_;  // As the thread has heard of them.
+  // The accounts from which the owners last sent to the namespaces' thread were computed.
+  std::shared_ptr<const accounts::Accounts> accounts_;
   std::unique_ptr<SchedulerThread> thread_;
 };
 
@@ -254,7 +263,8 @@ MasterNamespaces::~MasterNamespaces() = default;
 
 void MasterNamespaces::begin(RegistryContent& content, Put put, SecretsKey key) {
   end();
-  // A registry of an earlier release lacks the delay, and a draining agent can come first.
+  // Set the drain delay in the stored frameworks of namespaces. A registry of an earlier release
+  // lacks the delay, and a draining agent can reregister before the namespace subscribes.
   for (Record& record : content.records) {
     auto* const admitted = std::get_if<FrameworkAdmitted>(&record);
     if (admitted == nullptr || !is_namespace(admitted->info)) continue;

@@ -1,5 +1,6 @@
-// MasterNamespaces are the ClusterServices of a real master: they exist while it leads, and have
-// their state in its registry. A master without namespaces starts no thread for them.
+// MasterNamespaces implements ClusterServices for a real master. The namespaces run only while the
+// master leads, and keep their state in its registry. They run in their own thread, which is not
+// started while there are no namespaces.
 #pragma once
 
 #include <cstdint>
@@ -26,24 +27,28 @@ class SideMessages;
 
 class MasterNamespaces final : public ClusterServices {
  public:
-  static constexpr std::size_t kWaitingMax = 256;  // Changes that are not answered yet.
+  // The maximum number of changes that wait for an answer.
+  static constexpr std::size_t kWaitingMax = 256;
 
-  // What it refers to must outlive it.
+  // The referenced objects must outlive the MasterNamespaces.
   struct Options {
     Reactor& reactor;
     EventLog& log;
     const Master& master;
     SchedulerEndpoint& endpoint;
     Duration drain_timeout;
-    std::function<std::uint64_t()> record_writes;  // How many the master has made.
-    // After each write. If it is false, the master has resigned.
+    // Returns the number of times that the master has written records to the registry.
+    std::function<std::uint64_t()> record_writes;
+    // Called after each write to the registry, with true if the write has succeeded. Returns false
+    // if the master has resigned.
     std::function<bool(bool written)> goes_on;
     MasterNetwork& network;
     SideMessages& side;
     AgentReports& reports;
     const accounts::AccountPolicy* accounts = nullptr;  // Null in a cluster without accounts.
   };
-  // It is called in another thread, also after end().
+  // A function that writes entries to the registry. It is called on another thread, possibly even
+  // after end().
   using Put = std::function<Result<void>(std::span<const EntryChange>)>;
 
   explicit MasterNamespaces(Options options);
@@ -51,7 +56,8 @@ class MasterNamespaces final : public ClusterServices {
   MasterNamespaces(const MasterNamespaces&) = delete;
   MasterNamespaces& operator=(const MasterNamespaces&) = delete;
 
-  // The master is elected, and gets these records next. It takes its own entries out.
+  // Starts the namespaces when the master is elected. Call it before the engine gets the records in
+  // `content`, because it updates them. It also moves the namespaces' entries out of `content`.
   void begin(RegistryContent& content, Put put, SecretsKey key);
   void end();
 

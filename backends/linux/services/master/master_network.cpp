@@ -16,13 +16,15 @@ namespace {
 constexpr Duration kNetworkTick = seconds(1);
 constexpr Duration kRegistrationPoll = milliseconds(50);
 
-// It waits for name servers.
+// Resolves HOST:PORT addresses to IP addresses and ports. It blocks on DNS, so call it in the
+// background.
 std::vector<services::Endpoint> endpoints_of(const std::vector<std::string>& addresses) {
   std::set<services::Endpoint> all;
   for (const std::string& address : addresses) {
     const std::size_t colon = address.rfind(':');
     const auto port = static_cast<std::uint16_t>(std::atoi(address.c_str() + colon + 1));
-    all.insert({0, port});  // Each agent closes the port on its own machine in any case.
+    // The address 0 makes each agent block the port on its own machine, even if the lookup fails.
+    all.insert({0, port});
     const addrinfo wanted{.ai_family = AF_INET, .ai_socktype = SOCK_STREAM};
     addrinfo* found = nullptr;
     if (getaddrinfo(address.substr(0, colon).c_str(), nullptr, &wanted, &found) != 0) continue;
@@ -132,7 +134,9 @@ void MasterNetwork::note_ports(Link link, Process& process, std::vector<std::uin
   }
 }
 
-// An agent reports before it has registered, and gets its id later.
+// Passes the latest report of a process to the tables. An agent sends its first report before it
+// has registered and has an id, so the report is retried until all agents of the process are
+// registered.
 void MasterNetwork::tell(Link link, Process& process) {
   const std::vector<const AgentRecord*> agents = agents_of(process);
   if (agents.size() < process.channel.nodes.size() && process.channel.is_open())
@@ -203,7 +207,8 @@ void MasterNetwork::review_agents() {
       tables_->remove_agent(word_in_tables(agent));
       return true;
     }
-    // An agent from before the private network registers, and never reports.
+    // Stop waiting for a registered agent that has sent no report. It runs a release without the
+    // private network, and will never report.
     const Slot slot = expects_agents ? table.find(agent) : kNoSlot;
     if (slot != kNoSlot && table[slot].state == AgentState::Registered &&
         !processes_.contains(table[slot].node.value))
@@ -215,7 +220,8 @@ void MasterNetwork::review_agents() {
 void MasterNetwork::look_up_daemons() {
   std::vector<std::string> addresses = options_.daemons();
   if (std::exchange(daemons_, addresses) == addresses && now() < next_lookup_) return;
-  next_lookup_ = now() + minutes(1);  // Names can fail, or get other addresses.
+  // Repeat the lookup each minute, because it can fail and because names can get new addresses.
+  next_lookup_ = now() + minutes(1);
   const auto found = std::make_shared<std::vector<services::Endpoint>>();
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::DiskUsage, [found, addresses] { *found = endpoints_of(addresses); },

@@ -1,6 +1,6 @@
-// MasterNetwork is the private network in a master. It passes the entries in the views of the
-// namespaces to the agents, and their reports to the namespaces. services/network_tables.hpp has
-// the rules.
+// MasterNetwork is the master's side of the private network. It sends the network entries from the
+// namespaces' views to the agents, and passes the agents' reports to the namespaces. The rules are
+// in services/network_tables.hpp.
 #pragma once
 
 #include <functional>
@@ -21,10 +21,11 @@ namespace meseta {
 
 class MasterNetwork {
  public:
-  // The way to a process with agents.
+  // The connection to a process that runs agents.
   struct Channel {
     std::vector<NodeId> nodes;
-    const void* session = nullptr;  // It differs from that of the channel before.
+    // Identifies the connection, so that a new connection from the same process can be recognized.
+    const void* session = nullptr;
     std::function<bool()> is_open;
     std::function<void(const std::string&)> send;
   };
@@ -32,21 +33,23 @@ class MasterNetwork {
     Reactor& reactor;
     const Master& master;
     services::NetworkTerms terms;
-    // HOST:PORT of all masters and of the servers of their store.
+    // Returns the HOST:PORT of all masters, and of the servers of their store.
     std::function<std::vector<std::string>()> daemons;
   };
 
-  // It must outlive the run of the reactor.
+  // The object must stay alive for as long as the reactor runs.
   explicit MasterNetwork(Options options);
 
   void hear(Channel channel, std::string_view report);
 
-  // For each tenure. The tables go out from the first follow() on, which has all views.
+  // Call begin() when the master is elected, and end() when it steps down. Routing tables are sent
+  // only after the first follow(), which must contain the views of all namespaces.
   void begin();
   void end();
   void follow(const NamespaceViews& changed);
   [[nodiscard]] NetworkNews take_news();
-  // Is called when take_news() has entries that are routed.
+  // Sets a callback that is called when agents have started to route new entries, which take_news()
+  // then returns.
   void on_routed(std::function<void()> hurry) { hurry_ = std::move(hurry); }
 
   [[nodiscard]] const services::NetworkTerms& terms() const { return options_.terms; }
@@ -57,7 +60,8 @@ class MasterNetwork {
     Channel channel;
     services::NetworkReport report;
     std::string hostname = {};
-    std::vector<std::uint32_t> used_ports = {};  // As the news have them.
+    // The published ports that other programs use on this machine, as last put into `news_`.
+    std::vector<std::uint32_t> used_ports = {};
   };
 
   void tick();
@@ -73,9 +77,10 @@ class MasterNetwork {
 
   Options options_;
   std::function<void()> hurry_;
-  std::map<Link, Process> processes_;  // By their first node.
+  // The processes that run agents, keyed by the node of their first agent.
+  std::map<Link, Process> processes_;
   std::set<Link> untold_;
-  std::set<AgentId> agents_;  // Routers may know these agents.
+  std::set<AgentId> agents_;  // The agents that may appear in the tables of the routers.
   std::optional<services::NetworkTables> tables_;
   bool follows_ = false;
   std::map<std::string, std::map<std::string, services::NetworkTables::Entry>> spaces_;
@@ -83,7 +88,8 @@ class MasterNetwork {
   std::map<std::uint32_t, std::set<Link>> port_users_;
   NetworkNews news_;
   std::vector<std::string> problems_;
-  std::vector<std::string> daemons_;  // As they were looked up.
+  // The addresses of the masters and the store for which the latest DNS lookup was started.
+  std::vector<std::string> daemons_;
   Time next_lookup_;
   bool flushing_ = false;
 };

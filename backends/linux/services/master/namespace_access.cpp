@@ -18,7 +18,8 @@ std::optional<Text> unless_empty(const std::string& name) {
   return name.empty() ? std::nullopt : std::optional(Text(name));
 }
 
-// The jobs that follow those which the change names, before it or after it.
+// Returns the jobs that `change` can start indirectly, because they run after a job that the change
+// names. It considers the dependencies both before and after the change.
 std::vector<const services::Service*> jobs_started_by(const services::Change& change,
                                                       const services::State& state) {
   const std::set<std::string> later = services::followers_with(state, change.stack);
@@ -144,14 +145,15 @@ Result<void> NamespaceAccess::check_subject(services::Change::Kind kind, std::ui
                                             const services::Service& service) const {
   using Asked = services::Change::Kind;
   const std::string& name = service.name;
-  // The owner can always get rid of what it may no longer run.
+  // Skip this check for the owner, who must always be able to remove or replace a service that it
+  // is no longer allowed to run.
   if (parties_.caller != parties_.owner) TRY(check_running(service));
   if (kind == Asked::Down || kind == Asked::Up || kind == Asked::ResumeRunning ||
       kind == Asked::ResumeStored)
     return {};
   if (kind == Asked::MoveData || kind == Asked::ImportData)
     TRY(check_task(name, service.target.task));
-  // A copy that has failed is destroyed.
+  // Moves and imports also need the right to destroy volumes, because a failed copy is destroyed.
   if (kind == Asked::DeleteData || kind == Asked::ForgetData || kind == Asked::MoveData ||
       kind == Asked::ImportData) {
     TRY(need_role(name, service.target.task.role));
@@ -183,7 +185,8 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   if (subjects.empty()) {
     for (const services::Service& one : state.services) subjects.push_back({.name = one.name});
   }
-  // Nothing tells which rights it would take to run what the state does not have.
+  // The state has no record of unknown instances, so the rights needed to run them cannot be
+  // checked. Without accounts, only the owner may therefore stop them.
   const auto is_instance = [](const auto& one) { return one.name.find('.') != std::string::npos; };
   if (change.kind == services::Change::Kind::Down && !parties_.owner.empty() &&
       parties_.caller != parties_.owner && !has_account() &&

@@ -1,8 +1,9 @@
-// NamespaceAccess is what one caller may do in one namespace.
+// NamespaceAccess decides what one caller may do in one namespace.
 //
-// The master authorizes each launch and each operation for the owner, as for any framework. That
-// says nothing about other callers, and comes too late for a clear answer. So a change is checked
-// before it is made, for both.
+// The master authorizes each launch and each operation for the namespace's owner, as it does for
+// any framework. But that check ignores other callers, and comes too late to give the caller a
+// clear answer. So each change is also checked before it is made, for both the caller and the
+// owner.
 #pragma once
 
 #include <optional>
@@ -21,10 +22,12 @@ class NamespaceAccess {
  public:
   struct Parties {
     std::string space;
-    std::string owner;   // A principal. Empty: the namespace is open to all.
-    std::string user;    // Of tasks that name none.
-    std::string caller;  // A principal, or empty.
-    std::optional<accounts::Rights> rights = {};  // Of the caller, by its account or by --teams.
+    // The principal that owns the namespace. If empty, the namespace is open to all callers.
+    std::string owner;
+    std::string user;    // The user that a task runs as if it names no user.
+    std::string caller;  // The caller's principal, or empty if the caller has none.
+    // The caller's rights, from its account or from --teams. Nullopt if neither applies.
+    std::optional<accounts::Rights> rights = {};
   };
 
   NamespaceAccess(const Authorizer& authorizer, Parties parties)
@@ -32,16 +35,20 @@ class NamespaceAccess {
 
   [[nodiscard]] bool may_see() const;
   [[nodiscard]] bool may_change() const;
-  // Removes from a Compose project what the caller may not set, and what it can run without.
+  // Removes the sysctls from a Compose project that the caller may not set and that the project can
+  // run without.
   void leave_out_ungranted(services::Stack& stack) const;
-  // Returns the value of Terms::unagreed after a change of this caller. See name_consent.hpp.
+  // Returns the value of Terms::unagreed after this caller changes the service's terms from
+  // `present` to `next`. See name_consent.hpp.
   [[nodiscard]] std::vector<std::string> unagreed_names(const std::string& service,
                                                         const services::Terms& next,
                                                         const services::Terms* present) const;
-  // `state` is that before the change.
+  // Returns an error if the caller or the owner lacks a right that `change` needs. `state` is the
+  // state before the change.
   [[nodiscard]] Result<void> check(const services::Change& change,
                                    const services::State& state) const;
-  // For all that this service can launch without a further change.
+  // Returns an error if the caller or the owner may not run a task that this service can launch
+  // without a further change.
   [[nodiscard]] Result<void> check_running(const services::Service& service) const;
 
  private:

@@ -11,18 +11,20 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kAnswerPartBytes = 8U << 10U;  // The engine waits while one is written.
+// The approximate size of one part of a response. It is small because the engine waits while a part
+// is written.
+constexpr std::size_t kAnswerPartBytes = 8U << 10U;
 
 struct AnswerPiece {
   explicit AnswerPiece(std::function<void(JsonWriter&)> writer, std::size_t times = 1)
       : write(std::move(writer)), left(times) {}
 
   std::function<void(JsonWriter&)> write;
-  std::size_t left;  // How often it is still called.
+  std::size_t left;  // The number of times that `write` must still be called.
 };
 using AnswerPieces = std::deque<AnswerPiece>;
 
-// An object, whose keys the pieces write.
+// A JSON object that is written in parts. Each piece writes some of its keys.
 class PiecedAnswer {
  public:
   explicit PiecedAnswer(AnswerPieces pieces) : pieces_(std::move(pieces)) {

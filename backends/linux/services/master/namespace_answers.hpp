@@ -1,5 +1,5 @@
-// The answers about namespaces are their views as JSON. A long one is written in parts, between the
-// turns of the master.
+// These functions build the HTTP responses that show the views of namespaces as JSON. A long
+// response is written in parts, between the turns of the master.
 #pragma once
 
 #include <memory>
@@ -15,15 +15,18 @@ struct ShownNamespace {
   std::shared_ptr<const NamespaceView> view;
   bool may_change = false;
   bool instances = true;
-  std::string service;                // Empty: all.
-  std::vector<std::string> stranded;  // Further problems. See stranded_data.hpp.
-  bool placement = false;             // True if the answer has the placement terms of the services.
+  std::string service;  // The only service to show. If empty, all services are shown.
+  // Messages about stranded data (stranded_data.hpp), which are shown with the view's problems.
+  std::vector<std::string> stranded;
+  // True if the response should include the placement terms of the services.
+  bool placement = false;
 };
 
 [[nodiscard]] HttpResponse namespace_answer(const ShownNamespace& shown);
 [[nodiscard]] HttpResponse namespaces_answer(const std::vector<ShownNamespace>& all,
                                              const std::string& revision);
-// Only the revision, if that is `seen`.
+// Returns the addresses of the namespace's services, with their revision. If that revision equals
+// `seen`, the response has only the revision.
 [[nodiscard]] HttpResponse addresses_answer(const NamespaceView& view, const std::string& seen);
 
 [[nodiscard]] HttpResponse unknown_namespace(const std::string& name);

@@ -24,7 +24,8 @@ struct HeadEntry {
   }
 };
 
-// The types between a Service and its tasks.
+// The types that lie between a Service and its TaskSpecs. The Reader and the Writer visit them
+// field by field, so that they can treat the tasks separately.
 template <class T>
 concept HoldsTask =
     std::is_same_v<T, services::Version> || std::is_same_v<T, services::PastVersion>;
@@ -39,7 +40,7 @@ std::string instances_entry(const std::string& service, std::uint64_t number) {
 
 std::string logins_entry(const std::string& service) { return service + "/logins"; }
 
-// `service`: the entry of the service.
+// Returns the name of a service's journal entry. `service` is the name of the service's own entry.
 std::string journal_entry(const std::string& service) {
   return std::string(kJournalEntries) + service.substr(kNamespaceEntries.size());
 }
@@ -83,7 +84,7 @@ std::vector<const services::TaskSpec*> tasks_in(const services::Service& service
   return tasks;
 }
 
-// Encodes one service, and puts its tasks and instances into entries of their own.
+// Encodes one service, and puts its tasks and instances into separate entries.
 class NamespaceEntries::Writer {
  public:
   Writer(std::string entry, const NamespaceHead& head, const SecretsKey& key, StoredService& stored,
@@ -146,7 +147,8 @@ class NamespaceEntries::Writer {
       for (const services::Instance* const one : group) part.encode(*one);
     }
   }
-  // Each sealing gives other bytes, so logins that have not changed keep theirs.
+  // Encryption gives different bytes each time, so unchanged logins reuse their stored bytes to
+  // avoid a write.
   void put(const std::vector<services::RegistryLogin>& logins) {
     encoder_.encode(!logins.empty());
     const bool is_stored = std::exchange(stored_.logins, logins) == logins;
@@ -157,7 +159,9 @@ class NamespaceEntries::Writer {
     if (!is_stored) body.bytes = key_.seal(name, body.bytes);
     body.sealed = true;
   }
-  // Equal tasks can differ in what they call a secret. The first one decides, which is the target.
+  // Stores a task once, even if several versions use it. Tasks that compare equal can differ in
+  // which values they mark as secret. The first task visited decides, and that is the target
+  // version's task.
   void put(const services::TaskSpec& task) {
     auto& tasks = stored_.tasks;
     const auto same = std::find_if(tasks.begin(), tasks.end(),
@@ -268,7 +272,8 @@ class NamespaceEntries::Reader {
     return {};
   }
 
-  // Returns true if the body was sealed with the present key.
+  // Decrypts `body` in place if it is encrypted. Returns true if it was encrypted with the current
+  // key.
   Result<bool> unseal(const std::string& name, EntryBody& body) {
     if (!body.sealed) return false;
     auto opened = key_.open(name, body.bytes);

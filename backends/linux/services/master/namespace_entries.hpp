@@ -1,7 +1,7 @@
-// NamespaceEntries are what the registry has of one namespace (entry_format.hpp).
+// NamespaceEntries reads and writes the registry entries of one namespace (entry_format.hpp).
 //
-// They remember what is stored, so that a write has only what has changed: a launch rewrites
-// neither the files of its service nor most other instances.
+// It remembers what is stored, so that a write contains only what has changed. For example, a
+// launch rewrites neither the files of its service nor most other instances.
 #pragma once
 
 #include <cstdint>
@@ -19,17 +19,24 @@ namespace meseta {
 struct NamespaceHead {
   std::string principal;
   std::string user;
-  std::string volume_name;  // Ids of volumes begin with it. A folder's name outlasts its handover.
+  // The prefix of the ids of the namespace's volumes. After a handover it can be the framework name
+  // of the former state folder, instead of the namespace's name.
+  std::string volume_name;
   std::string framework_id;
-  std::vector<std::string> roles;  // Of the latest subscription that was accepted.
-  bool adopted = false;            // Its state may not tell which variables are secrets.
-  bool lost = false;               // It was made for a framework whose state is lost.
+  // The roles of the latest subscription that the master has accepted.
+  std::vector<std::string> roles;
+  // True if the namespace was handed over from a state folder. Its state may then not mark which
+  // variables are secrets.
+  bool adopted = false;
+  // True if the namespace was recreated for a running framework whose state is lost.
+  bool lost = false;
   bool has_listing_clients = false;
-  // See NamespaceOwners. It is empty unless a service has `networks`, so that earlier releases can
+  // The last non-empty result of NamespaceOwners::teams_of() for this namespace. It is empty unless
+  // a service has `networks` or belongs to a Compose project, so that earlier releases can still
   // read the heads of other namespaces.
   std::string last_teams = {};
 
-  // Whether the task is stored encrypted.
+  // Returns true if the task must be stored encrypted.
   [[nodiscard]] bool seals(const services::TaskSpec& task) const;
 
   template <class Self, class V>
@@ -40,7 +47,7 @@ struct NamespaceHead {
   }
 };
 
-// The different tasks of all its versions.
+// Returns the distinct task specifications among all versions of the service.
 [[nodiscard]] std::vector<const services::TaskSpec*> tasks_in(const services::Service& service);
 
 class NamespaceEntries {
@@ -48,12 +55,13 @@ class NamespaceEntries {
   NamespaceEntries(const std::string& name, SecretsKey& key)
       : root_(std::string(kNamespaceEntries) + name), key_(key) {}
 
-  // `entries` are those of this namespace. After an error only remove() may follow, and `head` is
-  // set if its own entry can be read.
+  // Decodes the state and `head` from `entries`, which must be this namespace's entries. After an
+  // error, only remove() may be called, and `head` is set if the head's own entry was readable.
   [[nodiscard]] Result<services::State> load(const RegistryEntries& entries, NamespaceHead& head);
   [[nodiscard]] bool restored() const { return others_.contains(root_ + kRestoredEntry); }
 
-  // It passes over services whose revision is the same, unless `all` is set.
+  // Appends to `changes` the entries that differ from what is stored. Services whose revision has
+  // not changed are skipped, unless `all` is true.
   void store(const NamespaceHead& head, const services::State& state, bool all,
              std::vector<EntryChange>& changes);
   void remove(std::vector<EntryChange>& changes) const;
@@ -64,13 +72,16 @@ class NamespaceEntries {
 
   struct StoredTask {
     services::TaskSpec task;
-    bool sealed = false;  // With the present key.
+    bool sealed = false;  // True if the stored task is encrypted with the current key.
   };
   struct StoredService {
     std::uint64_t revision = 0;
-    std::map<std::string, EntryBody> parts;  // By the entry's name. Without the tasks.
+    // The stored entries of the service, keyed by entry name. The entries of tasks are not
+    // included.
+    std::map<std::string, EntryBody> parts;
     std::map<std::uint64_t, StoredTask> tasks;
-    // The logins that `parts` has. Empty if they are not sealed with the present key.
+    // The decrypted logins whose entry is in `parts`. Empty if that entry is not encrypted with the
+    // current key.
     std::vector<services::RegistryLogin> logins;
   };
 
@@ -80,8 +91,9 @@ class NamespaceEntries {
   SecretsKey& key_;
   EntryBody head_;
   std::map<std::string, StoredService> services_;
-  std::set<std::string>
-      others_;  // Entries that the next write of a state that is not held removes.
+  // The names of leftover entries, such as the mark of a restore. The next store() removes them,
+  // unless the namespace is on hold.
+  std::set<std::string> others_;
 };
 
 }  // namespace meseta

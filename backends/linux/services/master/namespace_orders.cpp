@@ -1,4 +1,4 @@
-// How the scheduler of namespaces checks and makes the changes that callers ask for.
+// The functions of NamespaceScheduler that check and apply the changes that callers request.
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -20,7 +20,8 @@ ChangeOutcome outcome_of_change(const Result<std::string>& lines) {
   return {ChangeOutcome::Kind::Refused, lines.error().message};
 }
 
-// A suitable agent can join later, so the change is not refused.
+// Returns a warning line for each service that needs an ability that no agent has. The change is
+// not refused, because a suitable agent can join later.
 std::string missing_abilities(const services::Change& change, const services::State& state,
                               const services::ClusterAbilities* cluster) {
   std::string lines;
@@ -40,8 +41,10 @@ std::string adoption_lines(const services::State& state) {
   return lines;
 }
 
-// Other tasks show at once that their user is missing, but a schedule may wait for weeks. Agents
-// mostly have the users of the master's machine, and an image has its own.
+// Returns a warning line for each scheduled job whose user does not exist on the master's machine,
+// which usually has the same users as the agents. Other tasks fail at once if their user is
+// missing, but a scheduled job may not run for weeks. Jobs with an image are skipped, because an
+// image has its own users.
 std::string unknown_users(const services::Change& change, const std::string& usual_user) {
   std::map<std::string, bool> unknown;
   std::string lines;
@@ -199,7 +202,9 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
   const auto publishes = [](const auto& one) { return !one.terms.published.empty(); };
   if (std::ranges::none_of(stack.services, publishes)) return {};
   std::map<std::uint32_t, std::string> owners;
-  std::string locked;  // Agents keep its ports, which no state tells.
+  // The name of a locked namespace, if any. Agents keep publishing its ports, but its unreadable
+  // state cannot tell which ports they are.
+  std::string locked;
   for (const auto& [space, member] : members_) {
     if (space != name && !member.space->lock().empty()) locked = space;
     for (const services::Service& service : member.space->state().services) {
@@ -264,7 +269,8 @@ Result<std::size_t> NamespaceScheduler::admit(const NamespaceHead& head,
         " MB with their files and earlier versions; put large files into images or `uris`");
   };
   if (needed > kTaskBytesMax) return too_large("the namespace", kTaskBytesMax);
-  // Services end without a change, so the sizes can be too high.
+  // The cached sizes can be too high, because a service can end without a change. So if the total
+  // is too large, recompute the sizes and check again.
   for (const bool anew : {false, true}) {
     std::size_t all = needed - bytes;
     for (auto& [name, member] : members_) {

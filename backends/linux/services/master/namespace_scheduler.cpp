@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-// A subscription whose calls leave with the next batch.
+// A subscription to the master in the same process. Its calls are sent with the next batch.
 class NamespaceScheduler::Link final : public MasterLink {
  public:
   Link(NamespaceScheduler& all, std::string subscribe, Listener listener, Duration pause)
@@ -59,7 +59,8 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
   for (auto& [name, value] : entries) sorted[namespace_of_entry(name)][name] = std::move(value);
   sorted.erase("");
   for (const auto& [name, own] : sorted) {
-    // An earlier release has left the journals of a namespace that it has ended.
+    // If only journals are left, a master of an earlier release has removed the namespace without
+    // them. Delete these journals.
     if (own.rbegin()->first.starts_with(kJournalEntries)) {
       for (const auto& left : own) batch_.entries.push_back({left.first});
       continue;
@@ -99,8 +100,8 @@ void NamespaceScheduler::hear(const std::vector<SubscriptionEvent>& events) {
   for (const SubscriptionEvent& event : events) {
     const auto found = listeners_.find(event.subscription);
     if (found == listeners_.end()) continue;
-    const auto tell =
-        event.ends ? found->second.ended : found->second.received;  // It can erase it.
+    // Copy the callback, because calling it can erase the listener.
+    const auto tell = event.ends ? found->second.ended : found->second.received;
     tell(event.text);
   }
 }
@@ -130,7 +131,7 @@ NamespaceCopy NamespaceScheduler::copy(const std::string& name,
   const HostedNamespace& space = *found->second.space;
   NamespaceCopy copy{true, space.head().principal, space.head().user, found->second.edition,
                      only.empty() ? unshared_copy(space.state()) : services::State()};
-  // A change of a job can start others.
+  // Copy all jobs if one job is requested, because a change of a job can start other jobs.
   const std::vector<services::Service>& all = space.state().services;
   const bool of_job = std::any_of(all.begin(), all.end(), [&](const services::Service& one) {
     return one.terms.job && only.contains(one.name);
@@ -144,7 +145,8 @@ NamespaceCopy NamespaceScheduler::copy(const std::string& name,
   return copy;
 }
 
-// It subscribes, so that users see its instances and can stop them.
+// Recreates the namespace for each framework of a namespace that has tasks but no stored state. The
+// namespace then subscribes, so that users can see and stop its instances.
 void NamespaceScheduler::find_lost_ones() {
   for (const std::string& name : shared_.cluster.names()) {
     for (const SeenFramework* const one : shared_.cluster.frameworks(name)) {

@@ -1,8 +1,10 @@
-// NamespaceScheduler is all namespaces of one leader, in a thread of their own.
+// NamespaceScheduler runs all namespaces of one leader, in a thread that is separate from the
+// master's.
 //
 //     turns ... --> batch --> the master stores it, then acts on it --> confirm() --> next batch
 //
-// The policies go on while a batch is stored, so a slow store makes batches larger, not more.
+// The policies keep running while a batch is being stored, so a slow store leads to larger batches,
+// not to more of them.
 #pragma once
 
 #include <cstdint>
@@ -22,14 +24,16 @@ namespace meseta {
 class NamespaceScheduler final : private services::AddressPool::Users {
  public:
   static constexpr std::size_t kNamespacesMax = 1'000;
-  // Of the tasks of all versions, with their files: in one namespace, and in all together.
+  // The maximum total size of the tasks of all versions, including their files. kTaskBytesMax
+  // applies to one namespace, and kAllTaskBytesMax to all namespaces together.
   static constexpr std::size_t kTaskBytesMax = 32U << 20U;
   static constexpr std::size_t kAllTaskBytesMax = 128U << 20U;
 
   struct Options {
     SecretsKey key;
     bool preemption = false;
-    std::function<void(NamespaceBatch)> pass;  // The first batch has all views.
+    // Passes a batch to the master. The first batch contains the views of all namespaces.
+    std::function<void(NamespaceBatch)> pass;
     services::AgentTimeouts agent_timeouts = {};
     services::IpRange private_range = {};
   };
@@ -63,15 +67,18 @@ class NamespaceScheduler final : private services::AddressPool::Users {
   void show_lone_volumes();
   [[nodiscard]] bool has_volumes_of(const std::string& name, const std::string& principal) const;
 
-  // These are in namespace_orders.cpp.
+  // The following functions are defined in namespace_orders.cpp.
   [[nodiscard]] ChangeOutcome carry_out(NamespaceOrder& order);
   [[nodiscard]] ChangeOutcome create(NamespaceOrder& order);
   [[nodiscard]] Result<NamespaceHead> adopted_head(const NamespaceOrder& order) const;
   [[nodiscard]] Result<std::string> change(Member& member, const NamespaceChange& asked);
-  // Whether the ports that `stack` newly publishes are free.
+  // Returns an error unless the ports that `stack` newly publishes in the namespace `name` are
+  // free.
   [[nodiscard]] Result<void> check_published(const std::string& name,
                                              const services::Stack& stack) const;
-  // Whether the state can be stored in place of one of `bytes`. Returns its own.
+  // Checks that `state` can be stored: its secrets can be encrypted, and its tasks fit within the
+  // size limits. `bytes` is the size of the tasks in the state that it replaces. Returns the size
+  // of the tasks in `state`.
   [[nodiscard]] Result<std::size_t> admit(const NamespaceHead& head, const services::State& state,
                                           std::size_t bytes);
   [[nodiscard]] static std::size_t task_bytes(const services::State& state);
@@ -81,15 +88,18 @@ class NamespaceScheduler final : private services::AddressPool::Users {
   NamespaceBatch batch_;
   bool passing_ = false;
   bool passed_ = false;
-  std::map<std::uint64_t, MasterLink::Listener> listeners_;  // By subscription.
+  // The listener of each subscription, keyed by the subscription's number.
+  std::map<std::uint64_t, MasterLink::Listener> listeners_;
   std::uint64_t subscriptions_ = 0;
   std::uint64_t editions_;
   AnswerLog answers_;
   services::AddressPool pool_;
   HostedNamespace::Shared shared_;
   std::map<std::string, Member> members_;
-  std::map<std::string, ViewMaker> lone_volumes_;  // Of names that have no namespace.
-  bool rearranged_ = true;                         // Since those were looked for.
+  // The views for names that still have volumes but no namespace, keyed by name.
+  std::map<std::string, ViewMaker> lone_volumes_;
+  // True if namespaces or volumes have changed since `lone_volumes_` was last updated.
+  bool rearranged_ = true;
 };
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// A NamespaceView is a namespace as readers see it. It has only what is stored already, and no
-// secrets. It never changes, so any thread may read it.
+// A NamespaceView is a snapshot of a namespace for readers. It contains only state that has already
+// been stored, and no secrets. It is immutable, so any thread may read it.
 #pragma once
 
 #include <cstdint>
@@ -17,26 +17,31 @@ namespace services {
 struct NetworkEntry;
 }
 
-// Where a volume or a writable host folder of a service is.
+// The location of a service's volume or writable host folder.
 struct DataPlace {
   std::uint32_t index = 0;
   std::string volume;  // The id of the volume. Empty for a host folder.
   std::string hostname;
-  AgentId agent;  // As the scheduler knows it, which is a hash of the master's id.
+  // The agent's id as the scheduler knows it, which is a hash of the id that the master uses.
+  AgentId agent;
 
   friend bool operator==(const DataPlace&, const DataPlace&) = default;
 };
 
-// Later views share it for as long as it is right.
+// A snapshot of one service. Successive NamespaceViews share it until the service changes.
 struct ServiceView {
   services::ServiceStatus status;
-  std::vector<services::Address> addresses;  // See listed_addresses().
-  std::string image;                         // Of its present version.
+  // The addresses of the instances that listings show. See listed_addresses().
+  std::vector<services::Address> addresses;
+  std::string image;  // The image of the service's current version.
   services::ImageChoice image_choice;
-  std::shared_ptr<const services::NetworkEntry> network;  // Null: it is not in the private network.
+  // The service's entry in the private network. Null if the service is not in that network.
+  std::shared_ptr<const services::NetworkEntry> network;
   std::vector<DataPlace> places;
-  bool needs_key = false;  // True if its present version or its logins are stored encrypted.
-  std::optional<services::PlacementTerms> placement = {};  // Absent if its version is unknown.
+  // True if the service's current version or its registry logins are stored encrypted.
+  bool needs_key = false;
+  // The placement requirements of the service. Nullopt if its version is unknown.
+  std::optional<services::PlacementTerms> placement = {};
 };
 
 struct UnknownInstance {
@@ -55,14 +60,19 @@ struct UnknownVolume {
 
 struct NamespaceView {
   std::string name;
-  std::string principal;     // Its owner, or empty.
-  std::string user;          // Of tasks that name none.
-  std::string framework_id;  // Empty until it has subscribed.
-  // Neither revision is ever used again, also by another leader.
+  std::string principal;     // The principal that owns the namespace, or empty if it has no owner.
+  std::string user;          // The user that a task runs as if it names no user.
+  std::string framework_id;  // Empty until the namespace's framework has subscribed.
+  // Identifies this version of the view. Values of `revision` and `addresses_revision` are never
+  // reused, not even by another leader.
   std::string revision;
-  std::string addresses_revision;  // Changes only with the names or addresses of `services`.
-  bool listed = true;              // No client of listings lags behind.
-  // False: its state is lost or cannot be read, as `problems` says. So `services` is not all.
+  // Changes only when the names or the addresses of `services` change.
+  std::string addresses_revision;
+  // True if all clients of listings have applied the current addresses, and all agents have the
+  // current routes.
+  bool listed = true;
+  // False if the namespace's state is lost, unreadable or on hold after a restore, as `problems`
+  // explains. `services` may then be incomplete.
   bool whole = true;
   std::vector<std::string> problems;
   std::vector<UnknownInstance> unknown_instances;

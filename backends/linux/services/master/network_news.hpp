@@ -1,4 +1,4 @@
-// NetworkNews is what has changed in the private network, for the thread of the namespaces.
+// NetworkNews carries the changes in the private network to the namespaces' thread.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,11 @@ struct NetworkEntry;
 }
 
 struct NetworkNews {
-  std::map<std::string, std::string> obstacles;  // By the id of the agent. Empty: it has none.
-  // By PublishedPort::key(): a machine where a program uses it. Empty: there is none any more.
+  // Maps an agent's id to the reason why the agent cannot use the private network. An empty reason
+  // means that it can.
+  std::map<std::string, std::string> obstacles;
+  // Maps PublishedPort::key() to the hostname of a machine on which another program uses that port.
+  // An empty hostname means that the port has become free on all machines.
   std::map<std::uint32_t, std::string> used_ports;
   std::optional<std::vector<std::string>> problems;
   std::vector<std::shared_ptr<const services::NetworkEntry>> routed;

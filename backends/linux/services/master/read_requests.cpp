@@ -57,7 +57,8 @@ std::optional<ShownNamespace> shown_to(const ReadRequests::Reader& reader,
 void ReadRequests::add(Reader reader, const HttpRequest& request) {
   const auto wait = wait_of_query(request);
   if (!wait) return reader.exchange->answer(refused(400, wait.error().message));
-  // Its rights go by names, so this tells it nothing about which namespaces exist.
+  // The rights of an account or team list namespaces by name, so this 403 response does not reveal
+  // whether the namespace exists.
   if (reader.caller.rights && !reader.space.empty() &&
       !reader.caller.access(reader.space, reader.caller.principal).may_see()) {
     return reader.exchange->answer(refused(
@@ -116,7 +117,8 @@ bool ReadRequests::serve(const Reader& reader) const {
   return true;
 }
 
-// Those of all namespaces cost more, and wait for the review.
+// Answers the waiting readers of single namespaces. Readers of all namespaces cost more to serve,
+// so they wait for the next periodic review.
 void ReadRequests::views_changed() {
   waiting_.remove_if([&](const Reader& reader) { return !reader.space.empty() && serve(reader); });
 }

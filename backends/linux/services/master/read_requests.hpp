@@ -1,4 +1,5 @@
-// ReadRequests are the GETs below /services. Some wait for the next revision.
+// ReadRequests serves the GET requests under /services. A request can wait until the revision that
+// it names has changed (long polling).
 #pragma once
 
 #include <list>
@@ -18,8 +19,8 @@ class ReadRequests {
  public:
   struct Reader {
     ServicesCaller caller;
-    std::string space;    // Empty: all.
-    std::string service;  // Empty: all.
+    std::string space;    // The namespace to show. If empty, all namespaces are shown.
+    std::string service;  // The service to show. If empty, all services are shown.
     std::shared_ptr<HttpExchange> exchange;
     bool instances = true;
     std::string revision;
@@ -31,12 +32,14 @@ class ReadRequests {
                bool has_accounts)
       : reactor_(reactor), cluster_(cluster), master_(master), has_accounts_(has_accounts) {}
 
-  // The query of the request sets the rest of the reader.
+  // Answers the request now, or later if it has to wait. The caller sets `caller`, `space`,
+  // `service` and `exchange` in `reader`. The other fields are taken from the request's query.
   void add(Reader reader, const HttpRequest& request);
   void views_changed();
 
  private:
-  // Nothing if it has to wait.
+  // Returns the response for the reader, or nullopt if the reader must keep waiting for a new
+  // revision.
   [[nodiscard]] std::optional<HttpResponse> answer_to(const Reader& reader) const;
   [[nodiscard]] bool serve(const Reader& reader) const;
   void review_later();

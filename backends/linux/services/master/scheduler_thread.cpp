@@ -12,14 +12,16 @@ SchedulerThread::SchedulerThread(NamespaceScheduler::Options options, RegistryEn
               std::move(news)) {}
 
 SchedulerThread::~SchedulerThread() {
-  reactor_.post([this] { reactor_.stop(); });  // One that has not begun to run would miss stop().
+  // Post the stop, because a reactor that has not started to run would miss a direct stop().
+  reactor_.post([this] { reactor_.stop(); });
   thread_.join();
 }
 
 void SchedulerThread::run(NamespaceScheduler::Options options, RegistryEntries entries,
                           const ClusterNews& news) {
   pthread_setname_np(pthread_self(), "namespaces");
-  // It keeps its share of the processor, but does not displace the engine's thread that wakes it.
+  // With SCHED_BATCH this thread keeps its share of the CPU, but does not preempt the engine's
+  // thread when that thread wakes it.
   const sched_param priority{};
   pthread_setschedparam(pthread_self(), SCHED_BATCH, &priority);
   NamespaceScheduler scheduler(reactor_, std::move(options), std::move(entries), news);

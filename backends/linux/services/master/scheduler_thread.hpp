@@ -1,4 +1,4 @@
-// SchedulerThread is the thread in which a NamespaceScheduler is made, runs and is destroyed.
+// SchedulerThread owns the thread in which a NamespaceScheduler is created, runs and is destroyed.
 #pragma once
 
 #include <functional>
@@ -11,11 +11,12 @@ namespace meseta {
 class SchedulerThread {
  public:
   SchedulerThread(NamespaceScheduler::Options options, RegistryEntries entries, ClusterNews news);
-  ~SchedulerThread();  // Waits for the present turn, which never waits for the store.
+  // Stops the thread and waits for its current turn to finish. A turn never waits for the store.
+  ~SchedulerThread();
   SchedulerThread(const SchedulerThread&) = delete;
   SchedulerThread& operator=(const SchedulerThread&) = delete;
 
-  // A turn follows the work.
+  // Runs `work` in the scheduler's thread, followed by a turn of that thread's reactor.
   void post(std::function<void(NamespaceScheduler&)> work);
 
  private:

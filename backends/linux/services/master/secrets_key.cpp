@@ -44,7 +44,8 @@ struct CipherRun {
   std::string_view input;
 };
 
-// Sealing sets the tag, and opening checks it.
+// Encrypts or decrypts the input. Encryption writes the authentication tag to `tag`, and decryption
+// verifies `tag`. Returns nullopt on failure.
 std::optional<std::string> run_cipher(const CipherRun& run, std::string& tag) {
   const std::unique_ptr<EVP_CIPHER_CTX, decltype(&EVP_CIPHER_CTX_free)> owned(EVP_CIPHER_CTX_new(),
                                                                               EVP_CIPHER_CTX_free);

@@ -1,7 +1,8 @@
-// SecretsKey is what keeps the secrets of services unreadable in the registry: AES-256-GCM.
+// SecretsKey encrypts (seals) and decrypts (opens) the secrets of services in the registry, with
+// AES-256-GCM.
 //
-// Each line of its file is a key. The first one seals and all of them open, so that a key can be
-// replaced. A file that is no text is one key.
+// Each line of the key file is a key. The first key encrypts, and any of the keys can decrypt, so
+// that a key can be rotated. A binary file is treated as a single key.
 #pragma once
 
 #include <cstdint>
@@ -18,25 +19,30 @@ namespace meseta {
 class SecretsKey {
  public:
   struct Options {
-    std::string file;      // Empty: there is no key.
-    bool creates = false;  // A file that is missing.
+    std::string file;      // The path of the key file. If empty, there is no key.
+    bool creates = false;  // If true, provide() creates the key file if it is missing.
   };
   struct Opened {
     std::string text;
-    bool outdated = false;  // It was not sealed with the first key.
+    // True if the text was encrypted with a key other than the first, and should be encrypted
+    // again.
+    bool outdated = false;
   };
 
   explicit SecretsKey(Options options) : options_(std::move(options)) {}
 
-  // Both read the file, unless that has succeeded before. Only provide() creates it.
+  // read() and provide() load the key file, unless it has been loaded already. provide() also
+  // creates a missing file if `Options::creates` is set.
   [[nodiscard]] Result<void> read();
   [[nodiscard]] Result<void> provide();
 
-  // From 1 to 65,536: enough to tell that two masters seal with different keys, and too little to
-  // test a guess. 0 before the file was read.
+  // Returns a short fingerprint of the first key, from 1 to 65,536, or 0 if the file has not been
+  // read. That is enough to notice that two masters use different keys, and too little to verify a
+  // guessed key.
   [[nodiscard]] std::uint32_t id() const;
 
-  // The file must have been read. It opens only with the same `name`.
+  // Encrypts `text`. The key file must have been read. The result can be decrypted only by passing
+  // the same `name` to open().
   [[nodiscard]] std::string seal(std::string_view name, std::string_view text) const;
   [[nodiscard]] Result<Opened> open(std::string_view name, std::string_view sealed);
 

@@ -1,5 +1,5 @@
-// The master stores the sensitive parts of a file as secrets only if all masters have the same key,
-// because a leader without that key would lock the namespace.
+// The master encrypts the sensitive parts of a services file only if all masters have the same key.
+// Otherwise a later leader without that key could not read the namespace, and would lock it.
 #pragma once
 
 #include <functional>
@@ -11,15 +11,17 @@
 namespace meseta {
 
 struct KeyAgreement {
-  std::string obstacle;  // Names a master that has another key. Empty if there is none.
+  // A message that names a master with a different key. Empty if all masters have the same key.
+  std::string obstacle;
   SecretsKey key;
 };
 using FindKeyAgreement = std::function<KeyAgreement()>;
 
-// Unmarks the sensitive parts if they cannot be encrypted, and then returns a line with a warning.
-// It can read or create the file of the key.
+// If the sensitive parts of `stack` cannot be encrypted, marks them as not sensitive and returns a
+// warning line. Otherwise returns an empty string. It may read or create the key file.
 [[nodiscard]] std::string unmark_without_key(KeyAgreement agreement, services::Stack& stack);
-// Returns a line if the stack has the first sensitive parts among the services of `before`.
+// Returns a line that says that backups will need the key, if `stack` has sensitive parts and no
+// service in `before` had any. Otherwise returns an empty string.
 [[nodiscard]] std::string note_on_backups(const services::Stack& stack,
                                           const services::State& before);
 

@@ -1,4 +1,5 @@
-// The source of services is how the metrics and the timeline of a master read its namespaces.
+// This file creates the ServiceSource through which a master's metrics and timeline read its
+// namespaces.
 #pragma once
 
 #include "backends/linux/daemon/metrics/service_metrics.hpp"
@@ -9,7 +10,8 @@ namespace meseta {
 
 class MasterUse;
 
-// Both must outlive its last use.
+// Returns a source that reads from `cluster`, `use` and `master`. All three must outlive every use
+// of the source.
 [[nodiscard]] ServiceSource service_source_of(const ClusterServices& cluster, const MasterUse& use,
                                               const Master& master);
 

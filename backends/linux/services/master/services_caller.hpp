@@ -1,4 +1,4 @@
-// A ServicesCaller is the client of one request below /services.
+// A ServicesCaller describes the client that has sent a request to a route under /services.
 #pragma once
 
 #include <memory>
@@ -14,11 +14,13 @@ namespace meseta {
 
 struct ServicesCaller {
   const Authorizer* authorizer = nullptr;
-  std::string principal;     // Empty: it has not authenticated.
-  bool must_log_in = false;  // For changes.
-  // The master can authenticate nobody, so any framework can claim any principal.
+  std::string principal;     // The caller's principal. Empty if the caller has not authenticated.
+  bool must_log_in = false;  // True if the master requires authentication for changes.
+  // True if the master has no way to authenticate anyone, so that any framework can claim any
+  // principal.
   bool unverified = false;
-  std::optional<accounts::Rights> rights = {};  // By its account or by --teams.
+  // The caller's rights, from its account or from --teams. Nullopt if neither applies.
+  std::optional<accounts::Rights> rights = {};
   // The accounts of the cluster, or the teams of --teams. Null if it has neither.
   std::shared_ptr<const accounts::Accounts> all_accounts = {};
 
@@ -34,7 +36,8 @@ struct ServicesCaller {
     return teams;
   }
 
-  // The owner and the user of a namespace that it creates. `own_user`: on its own machine.
+  // new_owner() and new_user() return the owner and the default user for a namespace that this
+  // caller creates. `own_user` is the caller's user name on its own machine.
   [[nodiscard]] std::string new_owner(const std::string& space) const {
     return rights && !rights->by_flag ? accounts::namespace_principal(space) : principal;
   }
@@ -48,7 +51,7 @@ struct ServicesCaller {
     return {*authorizer, {space, owner, user, unverified ? owner : principal, rights}};
   }
 
-  // Nothing if it may change this namespace.
+  // Returns nullopt if the caller may change the namespace, and a 403 response otherwise.
   [[nodiscard]] std::optional<HttpResponse> refusal(const std::string& space,
                                                     const std::string& owner) const {
     if (access(space, owner).may_change()) return std::nullopt;

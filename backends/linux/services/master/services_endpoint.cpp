@@ -26,7 +26,8 @@ constexpr std::size_t kServicesPathMax = 256;
 
 struct ServicesRoute {
   std::string space;
-  std::string last;  // A service, or a verb.
+  // The part of the path after the namespace: the name of a service, or a verb such as `up`.
+  std::string last;
 };
 
 ServicesRoute services_route(std::string_view path) {
@@ -69,8 +70,8 @@ std::optional<accounts::Rights> rights_of_caller(const Security& security,
   return security.accounts ? std::optional(accounts::Rights()) : std::nullopt;
 }
 
-// Each answer and refusal of a change passes through this exchange, which adds the namespace to the
-// commands that the text advises.
+// Wraps the exchange of a change request. It adds the namespace to the `meseta` commands that the
+// text of the response suggests.
 class ExchangeOfNamespace final : public HttpExchange {
  public:
   ExchangeOfNamespace(std::shared_ptr<HttpExchange> client, std::string space)

@@ -1,5 +1,5 @@
-// ServicesEndpoint is the HTTP API of namespaces, below /services. docs/reference/services_api.md
-// describes it.
+// ServicesEndpoint serves the HTTP API for namespaces, under /services.
+// docs/reference/services_api.md describes the API.
 #pragma once
 
 #include <memory>
@@ -18,14 +18,15 @@ class MasterUse;
 
 class ServicesEndpoint {
  public:
-  // All arguments must outlive it.
+  // The referenced objects must outlive the endpoint.
   ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, MasterUse& use, const Master& master,
                    const Security& security, FindKeyAgreement key_agreement);
   ~ServicesEndpoint();
   ServicesEndpoint(const ServicesEndpoint&) = delete;
   ServicesEndpoint& operator=(const ServicesEndpoint&) = delete;
 
-  // Refuses all that the head alone shows to be wrong. handle() relies on that.
+  // Validates the method, path and headers of a request, and returns the refusal, if any. handle()
+  // assumes that a request has passed this check.
   [[nodiscard]] static std::optional<HttpResponse> refusal(std::string_view path,
                                                            const HttpRequest& head);
   void handle(std::string_view path, const HttpRequest& request,

@@ -45,7 +45,8 @@ std::optional<AskedKind> kind_of_verb(std::string_view verb) {
   return found == kKinds.end() ? std::nullopt : std::optional(found->second);
 }
 
-// The keys of one object. It keeps the first error, and refuses keys that nobody has asked for.
+// Reads and validates the keys of one JSON object. finish() returns the first error, or an error
+// for any key in the object that was never read.
 class RequestKeys {
  public:
   explicit RequestKeys(Json object, std::string place = "")
@@ -207,7 +208,8 @@ SourceTexts read_sent_files(RequestKeys& keys) {
   return texts;
 }
 
-// No error quotes a value, because it may be the secret.
+// Parses a login for an image registry, and adds it to the services that it names. Error messages
+// never quote a value, because the value may be the secret.
 Result<void> read_sent_login(Json item, services::Stack& stack) {
   RequestKeys keys(item, "logins: ");
   const auto registry = parse_registry(keys.text("registry"));

@@ -1,5 +1,5 @@
-// A ServicesRequest is the body of a POST below /services, read and checked. Reading depends on
-// nothing else, so any thread can do it.
+// A ServicesRequest is the parsed and validated body of a POST to a route under /services. Parsing
+// uses no shared state, so any thread can do it.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,8 @@
 
 namespace meseta {
 
-// What a client of listings says about itself.
+// The request with which a client of listings reports its progress: the revisions of the addresses
+// that it has seen and applied, and any problem.
 struct ListingClaim {
   std::string client;
   std::string seen;
@@ -19,25 +20,31 @@ struct ListingClaim {
 };
 
 struct ServicesRequest {
-  std::string id;  // Empty: a repetition is another change.
+  // The id by which a repeated request is recognized. If empty, a repeated request is a new change.
+  std::string id;
   std::string user;
   bool dry_run = false;
-  bool has_listings = false;  // The file has some. The change never does.
+  // True if the services file has listings. They are removed from `change`, because a master does
+  // not write listings.
+  bool has_listings = false;
   services::Change change;
   services::ChangeFacts facts;
-  std::optional<Adoption> handed;  // In place of the change.
+  // The services that `meseta handover` has sent. If set, `change` is not used.
+  std::optional<Adoption> handed;
 };
 
-// Whether this is the last part of a route that takes a ServicesRequest.
+// Returns true if a POST to /services/NAMESPACE/`verb` takes a ServicesRequest.
 [[nodiscard]] bool is_services_verb(std::string_view verb);
 [[nodiscard]] Result<ServicesRequest> read_services_request(const std::string& space,
                                                             std::string_view verb,
                                                             const std::string& body);
 [[nodiscard]] Result<ListingClaim> read_listing_claim(const std::string& body);
 
-// Whether agents pull this image only if they lack it.
+// Returns true if agents pull this image only when they do not have it yet.
 [[nodiscard]] bool pulls_if_missing(const std::string& image, const services::ImageChoice& choice);
-// Chooses for the images of which the request says nothing, or not when they are pulled.
+// Fills in `request.facts.images` with a pull policy for each image that the change deploys. If the
+// request names no policy, a service that pulls only missing images keeps doing so, and other
+// services always pull.
 void complete_images(ServicesRequest& request, const services::State& state);
 
 }  // namespace meseta

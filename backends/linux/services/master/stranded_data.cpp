@@ -11,13 +11,14 @@ namespace meseta {
 
 namespace {
 
-// A machine that has registered again has another id, and the scheduler learns that id only when it
-// is offered the volume.
+// Returns true if `agent`, which has the hostname of `place`, may hold the data. Comparing ids is
+// not enough: a machine that has joined again has a new agent id, which the scheduler learns only
+// when it is offered the volume.
 bool holds_place(const Master& master, AgentId agent, const DataPlace& place) {
   if (place.volume.empty() || api::FrameworkCodec::agent_id_of(to_string(agent)) == place.agent)
     return true;
   const Slot slot = master.agents().find(agent);
-  // The master does not know the volumes of an agent that is away.
+  // The master does not know the volumes of a disconnected agent, so assume that it has the data.
   if (slot == kNoSlot || !master.agents()[slot].accounted) return true;
   bool found = false;
   master.allocator()->total(agent).for_each([&](const Resource& disk) {
@@ -53,8 +54,9 @@ std::string way_back_to_data(bool has_accounts) {
 
 bool StrandedData::is_stranded(const DataPlace& place) {
   const Registry& registry = master_.registry();
-  // The agent of a machine that is down registers again by itself when the maintenance ends. A
-  // machine that is known only by its IP address can be any one.
+  // Data on a machine that is down for maintenance are not stranded, because its agent registers
+  // again when the maintenance ends. A down machine that is listed only by IP address might be this
+  // machine.
   const auto is_its_machine = [&](const Machine& one) {
     return one.hostname.empty() || same_name(one.hostname.view(), place.hostname);
   };

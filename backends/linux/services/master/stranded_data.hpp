@@ -2,7 +2,8 @@
 // example by `meseta machine remove`. Their files are still on that machine, but the agent never
 // returns under its id, so the service would wait for ever unless an operator acts.
 //
-// The scheduler cannot tell such an agent from one that is only away. The master's registry can.
+// The scheduler cannot distinguish a removed agent from one that is only disconnected, but the
+// master's registry can.
 #pragma once
 
 #include <map>
@@ -16,14 +17,15 @@ namespace meseta {
 
 class Master;
 
-// Returns the places of the current volumes and host folders. Old copies are left out.
+// Returns the locations of the service's current volumes and host folders. Old copies are left out.
 [[nodiscard]] std::vector<DataPlace> places_of(const services::Service& service);
 
 // Returns two sentences that say how an operator gets stranded data back.
 [[nodiscard]] std::string way_back_to_data(bool has_accounts);
 
-// StrandedData finds the stranded data of namespaces for one answer of a leading master. It reads
-// the registry at most once, and only if a service that has data is not running as wanted.
+// StrandedData finds the stranded data of namespaces, for one response of the leader. It reads the
+// registry at most once, and only if a service with data has fewer healthy instances than it
+// should, or has data that no instance uses.
 class StrandedData {
  public:
   StrandedData(const Master& master, bool has_accounts)
@@ -37,7 +39,7 @@ class StrandedData {
 
   const Master& master_;
   bool has_accounts_;
-  // The agents of the registry by hostname. Empty until it is needed.
+  // The agents in the registry, keyed by hostname. The map is filled on first use.
   std::multimap<std::string_view, AgentId> agents_;
 };
 

@@ -1,9 +1,10 @@
-// Thread messages are what passes between the master's thread and that of the namespaces.
+// Thread messages are the values that the master's thread and the namespaces' thread send to each
+// other.
 //
 //     master   --ClusterNews, NamespaceOrder, SubscriptionEvent-->   namespaces
 //              <--------------NamespaceBatch----------------------
 //
-// None of them shares a Ref or a Text with its sender.
+// No message shares a Ref or a Text with its sender, because their reference counts are not atomic.
 #pragma once
 
 #include <cstdint>
@@ -34,32 +35,36 @@ struct SeenFramework {
 
 struct SeenVolume {
   std::string mark;
-  std::string name;  // Of the framework that has made it.
+  std::string name;  // The name of the framework that created the volume.
   std::string principal;
   UnknownVolume shown;
   std::string role;
-  bool offered = false;  // Its agent is connected, and not deactivated.
+  bool offered = false;  // True if the volume's agent is connected and not deactivated.
 
   friend bool operator==(const SeenVolume&, const SeenVolume&) = default;
 };
 
-// What has changed in the master's tables.
+// The changes in the master's tables since the previous ClusterNews.
 struct ClusterNews {
   struct Agent {
     std::string id;
-    std::string info;  // An encoded AgentInfo. Empty: it is not connected any more.
+    std::string info;  // An encoded AgentInfo. Empty if the agent has disconnected.
     bool offered = false;
   };
 
   std::vector<Agent> agents;
   std::map<std::string, std::vector<std::string>>
-      tasks;  // On agents that have joined, by framework.
-  std::optional<std::vector<SeenFramework>> frameworks;  // All that have the mark of a namespace.
-  std::optional<std::vector<SeenVolume>> volumes;        // All of services, except of folders.
+      tasks;  // The names of the tasks on agents that have just registered, keyed by framework id.
+  // All frameworks that are marked as namespaces. Nullopt if the list has not changed.
+  std::optional<std::vector<SeenFramework>> frameworks;
+  // All volumes of services, except for the volumes of state folders. Nullopt if the list has not
+  // changed.
+  std::optional<std::vector<SeenVolume>> volumes;
   NetworkNews network;
   // An encoded AgentInfo for each agent of the registry that is not connected.
   std::optional<std::vector<std::string>> absent_agents;
-  std::shared_ptr<const services::ClusterAbilities> abilities = {};  // Null: they have not changed.
+  // The abilities of the agents. Null if they have not changed.
+  std::shared_ptr<const services::ClusterAbilities> abilities = {};
   std::optional<std::vector<services::QuotaLimit>> quota_limits = {};
   std::optional<NamespaceOwners> owners = {};
 
@@ -69,13 +74,15 @@ struct ClusterNews {
   }
 };
 
-// A change, and what the master knows about it.
+// A requested change, together with the facts from the master's tables that are needed to check it.
 struct NamespaceOrder {
   std::uint64_t ticket = 0;
   NamespaceChange change;
-  std::string rival;                     // The id of another framework of this name.
-  std::string removed;                   // The id of its framework, if that was torn down.
-  std::optional<SeenFramework> adoptee;  // The framework of the adoption, if it is no namespace.
+  std::string rival;  // The id of another framework that has the namespace's name, or empty.
+  // The id of the namespace's framework if that framework was torn down, and empty otherwise.
+  std::string removed;
+  // The framework that the change wants to adopt, if it exists and is not a namespace already.
+  std::optional<SeenFramework> adoptee;
 };
 
 struct SubscriptionCall {
@@ -84,29 +91,33 @@ struct SubscriptionCall {
   std::uint64_t subscription = 0;
   Kind kind = Kind::Other;
   std::string body;
-  Duration pause;  // After it.
+  Duration pause;  // How long to wait after this call before making the next one.
 };
 
 struct SubscriptionEvent {
   std::uint64_t subscription = 0;
-  std::string text;  // A record, or why it has ended.
+  // An encoded scheduler event or, if `ends` is true, the reason why the subscription has ended.
+  std::string text;
   bool ends = false;
 };
 
 // An encoded services::DataOrder or DataAnswer, or a PathQuestion or PathAnswer.
 struct DataMessage {
-  std::string agent;  // Its id.
+  std::string agent;  // The id of the agent that receives or has sent the message.
   std::string bytes;
   bool is_about_paths = false;
 };
 
-// All the rest has its effect only after the entries are durable.
+// The output of the namespaces for the master. The master first stores `entries`, and acts on the
+// other fields only after the entries are durable.
 struct NamespaceBatch {
   std::vector<EntryChange> entries;
   std::vector<SubscriptionCall> calls;
-  NamespaceViews views;  // Those that have changed. Null: it has ended.
-  std::vector<std::pair<std::uint64_t, ChangeOutcome>> answers;  // By ticket.
-  std::vector<std::string> teardowns;                            // Ids of frameworks.
+  // The views that have changed. A null view means that the namespace was removed.
+  NamespaceViews views;
+  // The outcomes of changes, each with the ticket of its NamespaceOrder.
+  std::vector<std::pair<std::uint64_t, ChangeOutcome>> answers;
+  std::vector<std::string> teardowns;  // The ids of the frameworks to tear down.
   std::vector<DataMessage> orders;
 
   [[nodiscard]] bool empty() const {

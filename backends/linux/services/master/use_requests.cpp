@@ -68,7 +68,8 @@ void ask_for_folders(const Master& master, const HttpRequest& request, UseQuesti
     const FrameworkRecord& record = master.frameworks()[slot];
     if (!record.info || !keeps_services(*record.info) || is_namespace(record.info)) continue;
     if (!only.empty() && record.id != api::framework_id(only)) continue;
-    // The history also has tasks that have ended, most of them with the framework's user.
+    // The history also covers tasks that have ended, most of which ran as the framework's user. So
+    // the reader must also be allowed to see a task that names no user of its own.
     bool sees = view.sees(record) && view.sees(record, TaskInfo());
     master.task_table().for_each(record.tasks, [&](Slot task) {
       sees = sees && view.sees(record, *master.task_table()[task].info);

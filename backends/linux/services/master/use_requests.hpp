@@ -1,5 +1,6 @@
-// A request for use is a GET of kUseRoute. It has the namespaces that the caller may see, and the
-// state folders whose framework and tasks it may view.
+// This file serves GET requests to kUseRoute, which returns the measured resource use of services.
+// The response covers the namespaces that the caller may see, and the state folders whose framework
+// and tasks the caller may view.
 #pragma once
 
 #include <memory>

@@ -29,7 +29,8 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
       next = services_.try_emplace(service.name).first;
     Known& known = (next++)->second;
     compared_ = std::max(compared_, service.revision);
-    // The status of a service that waits names others.
+    // Always rebuild a waiting service, because its status names other services and so can change
+    // while its own revision stays the same.
     const bool waits = service.stage == services::Service::Stage::Waiting;
     if (std::exchange(known.revision, service.revision) == service.revision && !all && !waits)
       continue;

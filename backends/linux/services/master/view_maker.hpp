@@ -1,5 +1,5 @@
-// ViewMaker is the latest view of one namespace. It makes the next one at the cost of the services
-// that have changed, and gives it another revision only if a reader would see a difference.
+// ViewMaker builds the successive views of one namespace. It rebuilds only the services that have
+// changed, and gives a view a new revision only if a reader would see a difference.
 #pragma once
 
 #include <cstdint>
@@ -18,22 +18,27 @@ class ViewMaker {
  public:
   ViewMaker();
 
-  // What a view shows of the private network, and the state of its namespace does not tell.
+  // The facts about the private network that a view shows, and that are not in the namespace's
+  // state.
   struct NetworkFacts {
     const std::string& space;
     const std::optional<std::string>& owner;
     std::function<std::vector<services::Condition>(const services::Service&)> conditions_of;
   };
-  // It passes over services whose revision is the same, unless `all` is set.
+  // Updates the views of the services from `state`. Services whose revision has not changed are
+  // skipped, unless `all` is true.
   void follow(const NetworkFacts& network, const services::State& state, Time wall, bool all);
-  // Adds services and revisions to `frame`. Null if that gives the same view as before.
+  // Adds the services and the revisions to `frame`, and returns the result as the new view. Returns
+  // null if the view would be the same as the previous one.
   [[nodiscard]] std::shared_ptr<const NamespaceView> next(NamespaceView frame);
 
   [[nodiscard]] const std::string& addresses_revision() const { return addresses_revision_; }
-  // Whether the state has other addresses than that revision. It can be asked within a step.
+  // Returns true if the addresses in `state` differ from the addresses that addresses_revision()
+  // stands for. It may be called in the middle of a step of the policy.
   [[nodiscard]] bool lags_behind(const services::State& state);
 
-  // The agents route by this entry of an earlier view.
+  // Records that the agents have added this network entry, from an earlier view, to their routing
+  // tables.
   void note_routed(const std::shared_ptr<const services::NetworkEntry>& entry);
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) const;
   [[nodiscard]] bool is_all_routed() const { return unrouted_.empty(); }
@@ -42,7 +47,7 @@ class ViewMaker {
  private:
   struct Known {
     std::uint64_t revision = 0;
-    std::string bytes;  // Of the view, for comparisons.
+    std::string bytes;  // The encoded status and image of the view, kept to detect changes.
     std::shared_ptr<const ServiceView> view;
   };
 
@@ -52,10 +57,12 @@ class ViewMaker {
   std::uint64_t revisions_ = 0;
   std::string addresses_revision_;
   std::map<std::string, Known> services_;
-  std::set<std::string> unrouted_;  // Services whose latest entry some agent lacks.
+  // The services whose latest network entry has not reached all agents yet.
+  std::set<std::string> unrouted_;
   bool changed_ = true;
   NamespaceView frame_;
-  std::uint64_t compared_ = 0;  // The highest revision of a service whose addresses were compared.
+  // The highest service revision whose addresses have already been compared with the view.
+  std::uint64_t compared_ = 0;
   bool lags_ = false;
 };
 
