@@ -14,9 +14,11 @@ namespace {
 
 constexpr Duration kUseRoundPauseMin = milliseconds(200);
 constexpr Duration kUseRoundPauseMax = seconds(5);
-constexpr std::int64_t kPausePerUseRound = 200;  // Times its processor time.
+// The pause after a round is this many times the round's CPU time, within the bounds above.
+constexpr std::int64_t kPausePerUseRound = 200;
 constexpr std::size_t kUseBytesPerEntryMax = 256;
-// For tasks of which the master has heard the end.
+// The number of entries that a report may have beyond the expected ones. They allow for tasks that
+// the master already knows to have ended.
 constexpr std::size_t kSpareUseEntriesMax = 256;
 
 Duration time_of_this_thread() {
@@ -72,7 +74,8 @@ void MasterUse::hear(NodeId node, std::string_view bytes) {
   if (!std::exchange(rounds_, true)) begin_round();
 }
 
-// Without reports the rounds let figures expire.
+// Starts a round if reports have arrived. Without reports, a round still runs after
+// kUseRoundPauseMax, so that old figures expire.
 void MasterUse::consider_round() {
   if (!heard_.empty() || reactor_.clock().now() - round_begun_ >= kUseRoundPauseMax)
     return begin_round();

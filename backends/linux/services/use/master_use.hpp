@@ -1,11 +1,13 @@
-// MasterUse is how a master hears reports of use, without work for the engine's thread.
+// MasterUse receives the agents' reports of resource use on a master. It processes them in the
+// background, so that they cost the engine's thread almost nothing.
 //
 //     engine's thread    report + what the master has on that agent      snapshot(), `done`
 //                              \                                          /
 //     background                UseLedger: one round or one answer at a time
 //
-// A round takes all reports that have come. The pause after it grows with its cost. Nothing here is
-// an event, and nothing is stored: another leader begins without histories.
+// Each round processes all reports that have arrived. The pause after a round grows with the
+// round's cost. Reports are not engine events and are not stored, so a new leader starts without
+// histories.
 #pragma once
 
 #include <deque>
@@ -24,15 +26,18 @@ class Master;
 
 class MasterUse {
  public:
-  static constexpr std::size_t kQuestionsMax = 64;  // That wait.
+  // The maximum number of questions that wait for an answer.
+  static constexpr std::size_t kQuestionsMax = 64;
 
-  // All arguments must outlive it, and the reactor must not run when it is gone.
+  // All arguments must outlive this object. The reactor must not run after this object is
+  // destroyed.
   MasterUse(Reactor& reactor, SideMessages& side, const Master& master);
   MasterUse(const MasterUse&) = delete;
   MasterUse& operator=(const MasterUse&) = delete;
 
   [[nodiscard]] const std::shared_ptr<const UseSnapshot>& snapshot() const { return snapshot_; }
-  // Calls `done` later with the answer as JSON. False: too many questions wait.
+  // Computes the answer in the background, and calls `done` with its JSON. Returns false, and does
+  // not call `done`, if too many questions are waiting.
   [[nodiscard]] bool ask(UseQuestion question, std::function<void(std::string)> done);
 
  private:
@@ -51,9 +56,11 @@ class MasterUse {
   const Master& master_;
   std::shared_ptr<UseLedger> ledger_ = std::make_shared<UseLedger>();
   std::shared_ptr<const UseSnapshot> snapshot_ = ledger_->snapshot();
-  std::map<AgentId, HeardUse> heard_;  // Since the last round.
-  std::deque<Job> jobs_;               // The first one runs.
-  bool rounds_ = false;                // They go on until the ledger is empty.
+  // The latest report of each agent that has reported since the last round.
+  std::map<AgentId, HeardUse> heard_;
+  std::deque<Job> jobs_;  // The queue of background jobs. The first job is running.
+  // True while rounds are being scheduled. They continue until the ledger is empty.
+  bool rounds_ = false;
   Time round_begun_;
 };
 

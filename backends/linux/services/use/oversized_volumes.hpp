@@ -1,6 +1,6 @@
-// An oversized volume holds more than its size. Nothing stops its service, but the cluster gives
-// the disk that it takes beyond its size to others as well. `meseta ps` and `meseta doctor` report
-// it.
+// An oversized volume holds more data than its declared size. Its service is not stopped, but the
+// cluster still offers the excess disk space to other tasks. `meseta ps` and `meseta doctor` report
+// such volumes.
 #pragma once
 
 #include <string>
@@ -11,8 +11,8 @@
 
 namespace meseta {
 
-// Returns a sentence for each oversized volume of the service. Old copies do not count, as they can
-// neither grow nor be resized.
+// Returns a sentence for each oversized volume of the service. Old copies are ignored, because they
+// can neither grow nor be resized.
 [[nodiscard]] std::vector<std::string> oversized_volumes(const services::ServiceStatus& service,
                                                          const ServiceUse& use);
 

@@ -1,5 +1,5 @@
-// A ServiceUse is what readers are told of the use of one service or job. Its times are by the wall
-// clock. docs/reference/services_api.md describes its JSON.
+// A ServiceUse is the measured resource use of one service or job, as the API returns it. Its times
+// are wall-clock times. docs/reference/services_api.md describes its JSON.
 #pragma once
 
 #include <optional>
@@ -14,20 +14,22 @@ namespace meseta {
 
 struct InstanceUse {
   std::string task;
-  UseFigures figures;  // With its sidecars.
+  UseFigures figures;  // The use of the instance, including its sidecars.
 };
 
-// The highest use of the program, or of one sidecar or step, in any instance. It covers the last
-// day, but only the time with these requests.
+// The highest use of the main program, or of one sidecar or step, in any instance. It covers the
+// last day, but only the time since the resource requests last changed.
 struct UsePeaks {
-  std::string companion;  // Empty: the program.
-  Duration known;         // For so long it was measured,
-  Time latest;            // until then.
-  // `cpus` and `throttled` are means of five minutes. The limits are the latest ones.
+  std::string companion;  // The name of the sidecar or step. Empty for the main program.
+  Duration known;         // The total time for which measurements exist.
+  Time latest;            // The time of the latest measurement.
+  // The peak values. `cpus` and `throttled` are the highest five-minute means. The limits are the
+  // latest ones.
   UseFigures figures;
 };
 
-// The means of the sums over all instances, in the five minutes from `at`. It has no limits.
+// One point of a service's history: the total use of all instances, averaged over the five minutes
+// that begin at `at`. The limits in `figures` are not set.
 struct UsePoint {
   Time at;
   UseFigures figures;
@@ -35,10 +37,10 @@ struct UsePoint {
 
 struct ServiceUse {
   std::string name;
-  std::string space;  // Empty for a state folder.
+  std::string space;  // The service's namespace. Empty if the service belongs to a state folder.
   std::string framework_id;
-  std::string framework;       // Its name.
-  std::uint64_t measured = 0;  // Instances.
+  std::string framework;       // The name of the framework.
+  std::uint64_t measured = 0;  // The number of instances that were measured.
   std::optional<UseFigures> total;
   std::vector<InstanceUse> instances;
   std::vector<VolumeUse> volumes;
@@ -47,7 +49,7 @@ struct ServiceUse {
 };
 
 void write_use(const ServiceUse& use, JsonWriter& json);
-// Of an answer of the master. It leaves out the history.
+// Parses the master's response from kUseRoute. The `history` of each service is not read.
 [[nodiscard]] std::vector<ServiceUse> uses_from(Json answer);
 
 inline constexpr const char* kUseRoute = "/services/-/use";

@@ -13,21 +13,26 @@ namespace {
 
 // Samples miss short peaks, so a measured peak of 90 % of the request calls for a higher request.
 constexpr std::int64_t kTooNearPercent = 90;
-// Advice leaves half of the peak as room, so that the next day's peak can be a third higher before
-// it is too near again.
+// The recommended request is 150 % of the peak, so that the peak can grow by a third before it
+// reaches kTooNearPercent of the new request.
 constexpr std::int64_t kAdvisedPercent = 150;
-// A request is far above the use if it is twice the advice. Then advice does not go back and forth.
+// A lower request is recommended only if the current request is at least twice the recommended one.
+// This margin keeps the advice from going back and forth.
 constexpr std::int64_t kFarAboveFactor = 2;
-// A program that is stopped in each fourth period answers visibly later, even with a low mean.
+// The share of throttled periods, in thousandths, from which more CPU is recommended. A program
+// that is throttled in every fourth period responds noticeably later, even if its mean use is low.
 constexpr std::uint64_t kThrottledTooMuch = 250;
-// With any more throttling than this, a lower limit would cut into its bursts.
+// The share of throttled periods, in thousandths, up to which less CPU may be recommended. With
+// more throttling, a lower limit would slow down the program's bursts.
 constexpr std::uint64_t kThrottledHardly = 10;
 
 struct AdvisedResource {
   const char* key;
-  std::int64_t step;        // Advice is a multiple of it,
-  std::int64_t least;       // and at least this, which a shell and its children need.
-  std::int64_t worthwhile;  // To free less than the default request is not worth an update.
+  std::int64_t step;  // A recommended value is rounded up to a multiple of this step.
+  // The lowest recommended value, which is what a shell and its child processes need.
+  std::int64_t least;
+  // The smallest total saving that is worth an update. It equals the default request.
+  std::int64_t worthwhile;
 };
 constexpr AdvisedResource kAdvisedCpus{"cpus", 50, 50, 100};
 constexpr AdvisedResource kAdvisedMemory{"mem", 16, 32, 128};
@@ -46,7 +51,8 @@ std::int64_t with_room(std::int64_t peak, const AdvisedResource& resource) {
   return std::max(steps * resource.step, resource.least);
 }
 
-// By the limit in MB at which they were killed, or 0 if that is unknown.
+// Returns the memory kills at or after `since`, keyed by the limit in MB at which the instance was
+// killed, or by 0 if that limit is unknown.
 std::map<std::int64_t, MemoryKills> memory_kills_since(const services::Journal& journal,
                                                        Time since) {
   std::map<std::int64_t, MemoryKills> kills;
@@ -65,7 +71,8 @@ class UseAdviser {
     for (const services::VersionStatus& one : service.history) {
       if (one.version == service.version) deployed_ = one.at;
     }
-    // The present version may have other requests.
+    // Ignore peaks from before the current version was deployed, because that version may have
+    // different requests.
     std::erase_if(peaks_, [&](const UsePeaks& one) { return one.latest < deployed_; });
   }
 
@@ -79,7 +86,8 @@ class UseAdviser {
   }
 
  private:
-  // A kill counts if its limit is still there, or if it has hit the present version.
+  // Adds advice for the memory kills of the last day. A kill counts if a container still has the
+  // limit at which it happened, or if it hit the current version.
   void judge_kills() {
     const Time day = now_ - UseHistory::kLength;
     const auto present = memory_kills_since(service_.journal, std::max(day, deployed_));
@@ -101,7 +109,8 @@ class UseAdviser {
     }
   }
 
-  // `of` is empty if nothing with this limit was measured.
+  // Recommends more memory after `kills` at `limit` MB. `of` holds the peaks of the container with
+  // that limit, and is empty if no such container was measured.
   void add_for_kills(const UsePeaks& of, std::int64_t limit, const MemoryKills& kills) {
     const bool is_request =
         !of.figures.memory_limit || whole_megabytes(of.figures.memory_request) >= limit;
@@ -126,7 +135,8 @@ class UseAdviser {
         "used " + readable_number(static_cast<double>(peak) / 1000) + " in its busiest 5 minutes");
   }
 
-  // What a service with data does not use itself is the cache of its files.
+  // Adds advice on the memory request. Less memory is never recommended for a service with volumes,
+  // because its unused memory serves as the cache for its files.
   void judge_memory(const UsePeaks& of) {
     const auto is_said = [&](const UseAdvice& one) {
       return one.companion == of.companion && one.key == kAdvisedMemory.key;
@@ -162,7 +172,7 @@ class UseAdviser {
   const services::ServiceStatus& service_;
   std::vector<UsePeaks> peaks_;
   Time now_;
-  Time deployed_;  // Of the present version. 0: unknown.
+  Time deployed_;  // The time at which the current version was deployed, or 0 if it is unknown.
   bool killed_ = false;
   std::vector<UseAdvice> advice_;
 };

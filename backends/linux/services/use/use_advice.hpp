@@ -1,4 +1,5 @@
-// UseAdvice is a request that should change, by the peaks of the last day and the kills for memory.
+// UseAdvice recommends a new value for a service's resource request, based on the peak use of the
+// last day and on kills for exceeding the memory limit.
 #pragma once
 
 #include <cstdint>
@@ -11,21 +12,24 @@
 namespace meseta {
 
 struct UseAdvice {
-  std::string companion;  // A sidecar or a step. Empty: the program.
-  std::string key;        // Of the services file: cpus, mem or memory_limit.
-  // Thousandths of processors, or megabytes.
+  // The name of the sidecar or step that the advice is for. Empty for the main program.
+  std::string companion;
+  std::string key;  // The key of the services file to change: cpus, mem or memory_limit.
+  // The current and the recommended value, in thousandths of a CPU or in megabytes.
   std::int64_t present = 0;
   std::int64_t advised = 0;
-  std::int64_t frees = 0;  // For all instances. Negative: they need more.
-  Duration known;          // From how long a time this is known.
+  // The amount that the change would free, summed over all instances. Negative if they need more.
+  std::int64_t frees = 0;
+  Duration known;  // The length of the period of measurements on which the advice is based.
   std::string why;
 };
 
-// A request is not called too high before it was measured for so long. A shorter time would often
-// miss the work that comes each hour.
+// The minimum time for which a service must be measured before a lower request is recommended. A
+// shorter time would often miss work that runs once an hour.
 inline constexpr Duration kKnownForLessMin = hours(1);
 
-// All times are by the wall clock.
+// Returns the recommended changes to the service's resource requests. All times are wall-clock
+// times.
 [[nodiscard]] std::vector<UseAdvice> advice_for(const services::ServiceStatus& service,
                                                 const std::vector<UsePeaks>& peaks, Time now);
 

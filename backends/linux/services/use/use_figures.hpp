@@ -1,5 +1,6 @@
-// UseFigures are what a container uses, beside what it has asked for and may have. They can also be
-// the sum over an instance or a service. What is not measured is empty, and so is a missing limit.
+// UseFigures holds the measured resource use of a container, together with its requests and limits.
+// It can also hold the sum over an instance or a service. A value that was not measured, or a limit
+// that is not set, is nullopt.
 #pragma once
 
 #include <cstdint>
@@ -12,17 +13,20 @@ namespace meseta {
 struct UseFigures {
   using Number = std::optional<std::uint64_t>;
 
-  Number cpus;  // In thousandths.
+  Number cpus;  // The CPU use, in thousandths of a CPU.
   Number cpus_limit;
-  Number throttled;  // Thousandths of the periods with work in which it has reached `cpus_limit`.
-  Number memory;     // Bytes, without the cache of files, which the kernel can take back.
+  // The share, in thousandths, of the active CPU periods in which the container reached
+  // `cpus_limit`.
+  Number throttled;
+  Number memory;  // The memory use in bytes, without the file cache, which the kernel can reclaim.
   Number memory_limit;
   std::uint64_t cpus_request = 0;
   std::uint64_t memory_request = 0;
-  Number restarts;  // Of a sidecar that starts again in its container, so that no task ends.
+  // How often a sidecar has restarted inside its container. Such a restart does not end the task.
+  Number restarts;
   Number memory_kills;
 
-  // Agents do not send the requests, as the master knows them.
+  // The requests are not encoded. Agents do not send them, because the master already knows them.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     services::visit_all(v, self.cpus, self.cpus_limit, self.throttled, self.memory,
@@ -30,7 +34,8 @@ struct UseFigures {
   }
 };
 
-// A sum has a limit only if each part has one, and is as throttled as its worst part.
+// Adds `part` to `sum`. The sum has a limit only if every part has one, and its `throttled` is the
+// highest value of any part.
 void add_use(const UseFigures& part, std::optional<UseFigures>& sum);
 
 }  // namespace meseta

@@ -13,7 +13,8 @@ std::string_view companion_in(std::string_view task) {
   return task.substr(std::min(task.size(), instance_in(task).size() + 1));
 }
 
-// The names differ only in their launch numbers.
+// Returns true if `task` was launched after `other`. The two names must differ only in their launch
+// numbers.
 bool is_launched_later(const std::string& task, const std::string& other) {
   return task.size() == other.size() ? task > other : task.size() > other.size();
 }
@@ -26,8 +27,8 @@ std::int32_t steps_until(Time time, Duration step) {
   return static_cast<std::int32_t>((time - Time{}) / step);
 }
 
-// It takes all room at once. Lists that grow in step leave holes that are too small for any of
-// them.
+// Appends `item`, and drops the oldest item if the list already has `most` items. The full capacity
+// is reserved at once, because many lists that grow at the same pace would fragment the heap.
 template <class Item>
 void push_bounded(std::vector<Item>& items, const Item& item, std::size_t most) {
   if (items.size() == most) items.erase(items.begin());
@@ -96,7 +97,8 @@ void UseHistory::add_peaks(std::span<const ContainerUse* const> containers, Time
     if (newest == nullptr || is_launched_later(one->task, newest->task)) newest = one;
   }
   if (newest == nullptr) return;
-  // Throttling and peaks under other requests say little about these.
+  // Start over if the requests have changed, because throttling and peaks under the old requests
+  // say little about the new requests.
   if (requests(newest->figures) != requests(kind.terms)) kind = {kind.companion};
   kind.terms = newest->figures;
   kind.latest = now;

@@ -1,4 +1,5 @@
-// A UseHistory is the last day of one service: points for its charts, and peaks for advice.
+// A UseHistory holds the resource use of one service during the last day: points for charts, and
+// peaks for advice.
 //
 // It takes at most 7 kB for the points, and 0.7 kB for the peaks of each kind of container.
 #pragma once
@@ -18,19 +19,21 @@ class UseHistory {
   static constexpr Duration kLength = days(1);
   static constexpr std::size_t kCompanionsMax = 32;
 
-  // The service has had these containers for `span` until `now`. `total` is their sum.
+  // Records that the service has had these containers for the `span` that ends at `now`. `total` is
+  // the sum of their figures.
   void add(std::span<const ContainerUse* const> containers, const UseFigures& total, Time now,
            Duration span);
 
   [[nodiscard]] Time latest() const { return latest_; }
-  // Their times are by the clock of `now`.
+  // points() and peaks() return the data for the day before `now`. The times in the results use the
+  // same clock as `now`.
   [[nodiscard]] std::vector<UsePoint> points(Time now) const;
   [[nodiscard]] std::vector<UsePeaks> peaks(Time now) const;
 
  private:
   static constexpr float kUnknown = -1;
 
-  // Of values that can be missing, each weighted by its seconds.
+  // A mean in which each value is weighted by its duration in seconds. Missing values are skipped.
   struct Mean {
     double sum = 0;
     double weight = 0;
@@ -55,9 +58,12 @@ class UseHistory {
   };
   struct Kind {
     std::string companion;
-    UseFigures terms = {};  // Of its newest container.
+    // The figures of the newest container of this kind, which supply the requests and limits.
+    UseFigures terms = {};
     Time latest = {};
-    Mean cpus = {};  // These two, until they have kStep.
+    // `cpus` and `throttled` accumulate until they cover kStep. Then they are added to the hour's
+    // peaks and reset.
+    Mean cpus = {};
     Mean throttled = {};
     std::vector<Hour> hours = {};
   };
@@ -66,8 +72,8 @@ class UseHistory {
   static void add_peaks(std::span<const ContainerUse* const> containers, Time now, Duration span,
                         Kind& kind);
 
-  std::vector<Point> points_;  // The oldest first.
-  Mean cpus_;                  // These are for the last point.
+  std::vector<Point> points_;  // One point for each kStep, oldest first.
+  Mean cpus_;  // This mean and the following four accumulate the values of the newest point.
   Mean throttled_;
   Mean memory_;
   Mean cpus_request_;
@@ -76,7 +82,8 @@ class UseHistory {
   Time latest_;
 };
 
-// `web.17` for that task and for `web.17.logs`. Unlike with a Text, any thread may do it.
+// Returns the instance to which a task belongs: `web.17` for both `web.17` and `web.17.logs`. It
+// does not use Text, so any thread may call it.
 [[nodiscard]] std::string_view instance_in(std::string_view task);
 
 }  // namespace meseta

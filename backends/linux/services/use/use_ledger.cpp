@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-// No machine has more, and sums of such numbers do not overflow.
+// Upper bounds for the figures that agents report. No real machine exceeds them, and sums of such
+// numbers do not overflow.
 constexpr std::uint64_t kUsedCpusMax = 100'000'000;
 constexpr std::uint64_t kUsedBytesMax = std::uint64_t{1} << 47U;
 
@@ -26,7 +27,8 @@ void take_figures(const UseFigures& reported, UseFigures& to) {
   to.memory_limit = bounded(reported.memory_limit, kUsedBytesMax);
 }
 
-// Keeps those of `expected` that are reported, and calls `take(reported, expected)` for each.
+// Removes the items from `expected` that are not in `reported`. Calls `take(reported_item,
+// expected_item)` for each item that remains.
 template <class Item, class KeyOf, class Take>
 void keep_reported(std::vector<Item>& expected, std::vector<Item>& reported, KeyOf key_of,
                    Take take) {
@@ -84,7 +86,7 @@ void UseLedger::advance(Time now) {
   const Duration since = now - std::exchange(advanced_, now).value_or(now);
   const Duration span = std::clamp(since, milliseconds(1), kUseReportLifetime);
   std::vector<const UseSnapshot::Services::value_type*> new_ones;
-  // Both maps have the same order.
+  // The snapshot's services and `histories_` are sorted by the same key, so walk both in one pass.
   auto next = histories_.begin();
   for (const auto& entry : snapshot_->services()) {
     const auto& service = entry.second;

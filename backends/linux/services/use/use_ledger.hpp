@@ -1,9 +1,10 @@
-// A UseLedger is all that a leader knows of the use of services. One thread at a time may use it.
+// A UseLedger holds all that the leader knows about the resource use of services. Only one thread
+// at a time may use it.
 //
-//  1. It believes an agent only about the tasks and volumes that the master has on that agent.
-//  2. The figures of an agent vanish after kUseReportLifetime without a report.
-//  3. A history ends a day after its last figure. With `histories_max` of them, a new one takes the
-//     place of one without instances, or else is not begun.
+//  1. It accepts an agent's figures only for tasks and volumes that the master has on that agent.
+//  2. It drops the figures of an agent that has sent no report for kUseReportLifetime.
+//  3. It drops a service's history a day after the last figure. If there are `histories_max`
+//     histories, a new history replaces one of a service without instances, or is not started.
 #pragma once
 
 #include <map>
@@ -23,22 +24,25 @@ struct ServiceStatus;
 }
 
 struct HeardUse {
-  UseReport expected;  // What the master has on the agent, with requests and sizes.
-  std::string bytes;   // The agent's report.
+  // The tasks and volumes that the master has on the agent, with their requests and sizes.
+  UseReport expected;
+  std::string bytes;  // The encoded UseReport that the agent has sent.
   Time at;
 };
 
 struct UseQuestion {
   struct Framework {
     FrameworkId id;
-    ServiceUse names;  // Only `space`, `framework_id` and `framework`.
+    // The names to copy into the answer. Only `space`, `framework_id` and `framework` are set.
+    ServiceUse names;
     std::string principal;
-    // Of a namespace. The master does not know those of a state folder.
+    // The services of a namespace. Empty for a state folder, whose services the master does not
+    // know.
     std::vector<std::shared_ptr<const services::ServiceStatus>> services = {};
   };
 
   std::vector<Framework> frameworks;
-  std::string service;  // Empty: all.
+  std::string service;  // The only service to report on. If empty, all services are reported.
   bool instances = true;
   bool history = false;
 };
@@ -49,14 +53,15 @@ class UseLedger {
 
   explicit UseLedger(std::size_t histories_max = kHistoriesMax) : histories_max_(histories_max) {}
 
-  // It ignores a damaged report.
+  // Records an agent's report, which replaces its previous report. A damaged report is ignored.
   void hear(HeardUse heard);
-  // Makes the next snapshot, and adds it to the histories.
+  // Builds a new snapshot from the latest reports, and adds it to the histories.
   void advance(Time now);
 
   [[nodiscard]] const std::shared_ptr<const UseSnapshot>& snapshot() const { return snapshot_; }
   [[nodiscard]] bool empty() const { return agents_.empty() && histories_.empty(); }
-  // `wall` is `now` by the wall clock.
+  // Returns the use of the services that `question` asks for. `wall` is the wall-clock time that
+  // corresponds to `now`.
   [[nodiscard]] std::vector<ServiceUse> answer(const UseQuestion& question, Time now,
                                                Time wall) const;
 
@@ -68,7 +73,8 @@ class UseLedger {
   };
 
   void make_room(std::size_t wanted, Time now);
-  // Those with the names of the question. Their values have only `volumes`.
+  // Returns the framework's services by name, or only the service `only` if that is not empty. In
+  // the values, only `volumes` is set.
   [[nodiscard]] std::map<std::string, ServiceUse> services_of(
       const UseQuestion::Framework& framework, const std::string& only) const;
 
@@ -76,7 +82,9 @@ class UseLedger {
   std::map<AgentId, Reported> agents_;
   std::map<Key, UseHistory> histories_;
   std::shared_ptr<const UseSnapshot> snapshot_ = std::make_shared<UseSnapshot>();
-  std::shared_ptr<const UseSnapshot> before_;  // So that no reader has to free it.
+  // The previous snapshot. It is kept so that the ledger frees it in the background, and not a
+  // reader.
+  std::shared_ptr<const UseSnapshot> before_;
   std::optional<Time> advanced_;
 };
 

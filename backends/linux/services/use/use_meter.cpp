@@ -7,7 +7,8 @@ namespace meseta {
 
 namespace {
 
-// Cgroups of version 1 show no limit as the largest number of whole pages.
+// A memory limit at or above this value means that there is no limit. Cgroups v1 report an
+// unlimited cgroup as the largest possible number of whole pages.
 constexpr std::uint64_t kNoMemoryLimitMin = std::uint64_t{1} << 62U;
 
 std::uint64_t in_thousandths(double number) {
@@ -24,7 +25,8 @@ void UseMeter::add(const ContainerUsage& usage, Time now) {
   figures_ = {};
   std::optional<double> cpu_seconds = usage.cpus_user_time_secs;
   if (cpu_seconds) *cpu_seconds += usage.cpus_system_time_secs.value_or(0);
-  // Without cgroups the counter falls if a process leaves the tree, and then it tells nothing.
+  // Without cgroups, the CPU counter decreases when a process leaves the process tree. No rate can
+  // be computed for such an interval.
   if (cpu_seconds && cpu_seconds_ && *cpu_seconds_ <= *cpu_seconds && at_ < now) {
     figures_.cpus =
         in_thousandths((*cpu_seconds - *cpu_seconds_) * 1e9 / static_cast<double>((now - at_).ns));

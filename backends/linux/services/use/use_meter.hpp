@@ -1,5 +1,5 @@
-// A UseMeter is the use of one container, made of the counters of its measurements. It has no rate
-// before the second one.
+// A UseMeter computes the resource use of one container from successive readings of its counters.
+// Rates, such as CPU use, are available only from the second reading on.
 #pragma once
 
 #include <optional>
@@ -20,7 +20,7 @@ class UseMeter {
  private:
   UseFigures figures_;
   unsigned measurements_ = 0;
-  // Of the latest one:
+  // The time and the counters of the latest reading.
   Time at_;
   std::optional<double> cpu_seconds_;
   UseFigures::Number periods_;

@@ -10,7 +10,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::uint32_t kUseEncoding = 12;  // Fixed, as no session agrees on it.
+// The encoding of reports. It is fixed, because the agent and the master do not negotiate it.
+constexpr std::uint32_t kUseEncoding = 12;
 
 template <class T>
 std::optional<T> decoded_use_part(std::string_view bytes) {
@@ -45,7 +46,8 @@ bool keeps_services(const FrameworkInfo& framework) {
 
 bool is_of_instance(const Text& task, const Ref<FrameworkInfo>& owner) {
   if (owner && !keeps_services(*owner)) return false;
-  // Marathon has the timeout of a state folder, and names such as `web.4e5f-...`.
+  // Also check the form of the name. Marathon uses the same failover timeout as a state folder, but
+  // has task names such as `web.4e5f-...`.
   const std::string_view name = task.view();
   const std::size_t end = name.find_first_not_of("0123456789", name.find('.') + 1);
   return services::launch_number_of(task) != 0 && (end == name.npos || name[end] == '.');

@@ -1,7 +1,8 @@
-// A UseReport is all that one agent has measured of services. It replaces the one before.
+// A UseReport holds one agent's latest measurements of service instances and their volumes. Each
+// report replaces the agent's previous report.
 //
-// It begins with the agent's id. Readers skip what follows the fields that they know, so a later
-// release can append others.
+// The encoded report begins with the agent's id. Readers ignore any bytes after the fields that
+// they know, so a later release can append fields.
 #pragma once
 
 #include <optional>
@@ -15,7 +16,8 @@
 namespace meseta {
 
 inline constexpr Duration kUseReportInterval = seconds(10);
-// Two reports may be lost or late before the figures of an agent vanish.
+// How long the master keeps an agent's figures without a new report. It allows for two lost or late
+// reports.
 inline constexpr Duration kUseReportLifetime = seconds(35);
 
 struct ContainerUse {
@@ -31,8 +33,8 @@ struct ContainerUse {
 
 struct VolumeUse {
   std::string id;
-  std::uint64_t used = 0;  // Bytes.
-  // The master adds these.
+  std::uint64_t used = 0;  // The number of bytes that the volume holds.
+  // The agent does not send the following fields. The master fills them in.
   std::uint64_t size = 0;
   std::string hostname = {};
   std::string principal = {};
@@ -55,14 +57,15 @@ struct UseReport {
 };
 
 [[nodiscard]] std::string encoded_use(const UseReport& report);
-// Invalid if the bytes begin with no id.
+// Returns the agent id at the start of an encoded report, or an invalid id if it cannot be decoded.
 [[nodiscard]] AgentId sender_of_use(std::string_view bytes);
-// Nothing if the bytes are damaged.
+// Decodes a report. Returns nullopt if the bytes are damaged.
 [[nodiscard]] std::optional<UseReport> decoded_use(std::string_view bytes);
 
-// Whether it is the framework of a namespace or of a state folder.
+// Returns true if the framework runs a namespace or the services of a state folder.
 [[nodiscard]] bool keeps_services(const FrameworkInfo& framework);
-// Whether the task belongs to an instance. Without an owner its name decides.
+// Returns true if the task belongs to an instance of a service. `owner` is the task's framework. If
+// it is null, only the task's name is checked.
 [[nodiscard]] bool is_of_instance(const Text& task, const Ref<FrameworkInfo>& owner);
 
 }  // namespace meseta

@@ -11,7 +11,9 @@ namespace meseta {
 namespace {
 
 constexpr Duration kUseLookPause = seconds(1);
-// An agent without cgroups reads all of /proc, even for one new instance.
+// The pause after a measurement is this many times its duration, up to kUseReportInterval. A
+// measurement can be slow, because an agent without cgroups reads all of /proc even for one
+// instance.
 constexpr std::int64_t kPausePerMeasurement = 20;
 
 }  // namespace

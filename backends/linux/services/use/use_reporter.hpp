@@ -1,8 +1,9 @@
-// A UseReporter is the loop in which one agent measures its instances, and tells the leader.
+// A UseReporter periodically measures the service instances on one agent, and reports their use to
+// the leader.
 //
-// It measures all of them at each kUseReportInterval, and a new one also in its first two seconds.
-// It reports after each measurement, and when an instance has ended. An agent without instances and
-// volumes sends nothing.
+// It measures all instances once per kUseReportInterval, and also measures a new instance twice in
+// its first two seconds. It sends a report after each measurement, and when an instance has ended.
+// An agent without instances and volumes sends nothing.
 #pragma once
 
 #include <map>
@@ -20,7 +21,8 @@ class HostLauncher;
 
 class UseReporter {
  public:
-  // What it refers to must outlive it, and the reactor must not run when it is gone.
+  // The referenced objects must outlive the reporter. The reactor must not run after the reporter
+  // is destroyed.
   struct Options {
     Reactor& reactor;
     SideMessages& side;
@@ -37,7 +39,8 @@ class UseReporter {
  private:
   void follow_tasks();
   void look();
-  // `took`: the time of the measurement before.
+  // Sends a report if anything has changed, and schedules the next measurement. `took` is the
+  // duration of the measurement that has just finished.
   void report_and_pause(Duration took);
 
   Options options_;

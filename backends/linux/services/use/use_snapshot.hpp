@@ -1,5 +1,5 @@
-// A UseSnapshot is the present use of all services, by the latest report of each agent. It never
-// changes, so any thread may read it.
+// A UseSnapshot holds the current resource use of all services, according to the latest report of
+// each agent. It is immutable, so any thread may read it.
 #pragma once
 
 #include <map>
@@ -25,18 +25,21 @@ class UseSnapshot {
     std::optional<UseFigures> total;
   };
   using Services = std::map<std::pair<FrameworkId, std::string_view>, Service>;
-  using Volumes = std::multimap<std::string_view, const VolumeUse*>;  // By id.
+  // The measured volumes, keyed by volume id.
+  using Volumes = std::multimap<std::string_view, const VolumeUse*>;
 
   explicit UseSnapshot(std::vector<std::shared_ptr<const UseReport>> reports = {});
 
   [[nodiscard]] const Services& services() const { return services_; }
   [[nodiscard]] const Volumes& volumes() const { return volumes_; }
-  // Null if it is not measured.
+  // The find() functions return the use of a service or a volume, or null if it has not been
+  // measured.
   [[nodiscard]] const Service* find(FrameworkId framework, std::string_view service) const;
   [[nodiscard]] const VolumeUse* find(const services::VolumeStatus& volume) const;
 
  private:
-  std::vector<std::shared_ptr<const UseReport>> reports_;  // The others point into them.
+  // The reports are kept alive because `services_` and `volumes_` point into them.
+  std::vector<std::shared_ptr<const UseReport>> reports_;
   Services services_;
   Volumes volumes_;
 };

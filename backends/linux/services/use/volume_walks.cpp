@@ -13,9 +13,12 @@ namespace meseta {
 
 namespace {
 
-// Between these the pause is the age of the volume, as a new one is often filled at once.
+// The pause between two walks of a volume equals the volume's age, clamped to these two bounds. A
+// new volume is walked more often, because it is often filled soon after its creation.
 constexpr Duration kFirstWalkPause = seconds(2);
 constexpr Duration kUsualWalkPause = minutes(1);
+// The pause between two walks of a volume is at least the duration of the last walk, multiplied by
+// this factor and by the number of volumes. This keeps all walks together to 1 % of the time.
 constexpr std::int64_t kPausePerWalk = 100;
 
 }  // namespace

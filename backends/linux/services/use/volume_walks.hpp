@@ -1,8 +1,8 @@
-// VolumeWalks are how one agent knows the fill of the volumes of services, also of those whose
-// instance does not run.
+// VolumeWalks measures how much data the volumes of services on one agent hold, by walking their
+// folders. It also measures volumes whose instance is not running.
 //
-// A walk costs as much as du(1). So one volume is walked at a time, and all together for a
-// hundredth of the time at most.
+// A walk costs as much as du(1). So only one volume is walked at a time, and all walks together
+// take at most 1 % of the time.
 #pragma once
 
 #include <map>
@@ -17,13 +17,14 @@ namespace meseta {
 
 class VolumeWalks {
  public:
-  // The reactor must not run when this is gone. `work` is the agent's folder.
+  // `work` is the agent's folder. The reactor must not run after this object is destroyed.
   VolumeWalks(Reactor& reactor, std::string work) : reactor_(reactor), work_(std::move(work)) {}
 
-  // Begins a walk if one is due. `total`: the resources of the agent.
+  // Updates the list of volumes from `total`, the agent's resources, and starts a walk if one is
+  // due.
   void follow(const Resources& total);
   [[nodiscard]] std::vector<VolumeUse> known() const;
-  // Whether known() has changed since the last call.
+  // Returns true if the result of known() has changed since the last call of this function.
   [[nodiscard]] bool take_news() { return std::exchange(news_, false); }
 
  private:
@@ -38,7 +39,7 @@ class VolumeWalks {
 
   Reactor& reactor_;
   std::string work_;
-  std::map<std::string, Volume> volumes_;  // By folder.
+  std::map<std::string, Volume> volumes_;  // The volumes, keyed by the path of their folder.
   bool walking_ = false;
   bool news_ = false;
 };
