@@ -25,7 +25,7 @@ bool may_have_arrived(const RequestPipeline::Outcome& outcome, std::size_t call)
   const HttpResponse& answer = outcome.answers[call];
   if (answer.status == 503 && api::classify_error(answer.body) == ErrorKind::Unavailable)
     return false;
-  // A proxy can fail after it has passed the call on.
+  // A 5xx status may come from a proxy that failed after it had forwarded the call.
   return answer.status / 100 == 2 || answer.status >= 500;
 }
 
@@ -35,7 +35,7 @@ struct ApiStream::State {
   using Clock = std::chrono::steady_clock;
 
   static constexpr std::size_t kUnansweredBytesMax = 64U << 20U;
-  static constexpr std::size_t kBatchMax = 4'096;  // Calls.
+  static constexpr std::size_t kBatchMax = 4'096;  // The maximum number of calls in one batch.
   static constexpr std::size_t kBatchBytesMax = 1U << 20U;
   static constexpr std::chrono::seconds kLastEventWait{2};
   static constexpr Clock::duration kRepeatPauseMin = std::chrono::milliseconds(20);
@@ -53,7 +53,7 @@ struct ApiStream::State {
             .body = std::move(body)};
   }
 
-  // The first reason counts.
+  // Ends the subscription. If it is called more than once, the first reason is kept.
   void close(const std::string& why) {
     const std::lock_guard lock(mutex);
     if (std::exchange(closed, true)) return;
@@ -97,7 +97,8 @@ struct ApiStream::State {
     pipeline = nullptr;
   }
 
-  // Empty at the end.
+  // Waits for queued calls and takes the next batch of them from the queue. Returns an empty batch
+  // once the subscription has ended.
   std::vector<std::string> next_batch() {
     std::unique_lock lock(mutex);
     added.wait(lock, [this] { return closed || !waiting.empty(); });
@@ -111,7 +112,8 @@ struct ApiStream::State {
   }
 
   void send_calls(const Callbacks& callbacks, Duration patience) {
-    Clock::time_point since;  // Of the attempts to send the first call.
+    // The time of the first attempt to send the call that is at the front of the queue.
+    Clock::time_point since;
     bool repeats = false;
     for (auto batch = next_batch(); !batch.empty(); batch = next_batch()) {
       if (!repeats) since = Clock::now();
@@ -137,12 +139,15 @@ struct ApiStream::State {
   }
 
   void close_for(const HttpResponse& refusal) {
-    // The stream is ending, and its last event says why.
+    // Status 403 means that the daemon is ending the stream. Wait for its last event, which gives
+    // the reason.
     if (refusal.status == 403) rest(kLastEventWait);
     close("a call is answered with status " + std::to_string(refusal.status) + ": " + refusal.body);
   }
 
-  // Returns how many calls are done before the first that is not. The others wait again.
+  // Processes the answers to `batch`, and returns the number of calls at its start that are done.
+  // Each later call is queued again if it cannot have arrived. Otherwise its substitutes, if any,
+  // are queued.
   std::size_t settle(std::vector<std::string>& batch, const RequestPipeline::Outcome& outcome,
                      const Callbacks& callbacks) {
     std::size_t taken = 0;
@@ -176,10 +181,11 @@ struct ApiStream::State {
   std::mutex mutex;
   std::condition_variable added;
   std::condition_variable changed;
-  RecordStream* events = nullptr;  // These two are set during serve().
+  RecordStream* events = nullptr;  // `events` and `pipeline` are set only while serve() runs.
   RequestPipeline* pipeline = nullptr;
   std::deque<std::string> waiting;
-  std::size_t unanswered_bytes = 0;  // Also of calls that are lost.
+  // The total weight() of the calls that have not been answered, including calls that were lost.
+  std::size_t unanswered_bytes = 0;
   bool closed = false;
   End end;
 };

@@ -1,12 +1,14 @@
-// An ApiStream is one subscription to the scheduler API or the executor API, in protobuf: the
-// events from a daemon, and the calls that belong to them.
+// An ApiStream is one subscription to the scheduler API or the executor API, encoded in protobuf.
+// It receives the events from a daemon, and sends the calls that belong to the subscription.
 //
-//     the thread of run()    open --> received, received, ... --> returns why it has ended
-//     a thread of its own             calls, on a second connection --> answered, answered, ...
+//     the thread of run()    open --> received, received, ... --> returns why the stream ended
+//     a second thread                 sends the calls on a second connection, and reads the answers
 //
-//   1. Calls arrive in order. All that wait leave together, when the earlier ones are answered.
-//   2. No call arrives twice. One that fails ends the subscription. But see `substitutes`.
-//   3. When run() returns, both connections are closed, and no callback runs or follows.
+//   1. Calls arrive in order. Waiting calls are sent as one batch once the previous batch has been
+//      answered.
+//   2. No call arrives twice, and a failed call ends the subscription. Callbacks::refused and
+//      Callbacks::substitutes can make exceptions to this rule.
+//   3. When run() returns, both connections are closed, and no callback is running or will run.
 //
 // All functions are thread-safe, and no lock is held during a callback.
 #pragma once
@@ -24,50 +26,68 @@ class ApiStream {
  public:
   struct Options {
     std::string path = "/api/v1/scheduler";
-    bool pipelined = true;  // If false, each call waits for the answer to the call before.
-    Duration pause;         // After the answers to the calls that have left together.
+    // If true, calls are sent in batches. If false, each call is sent only after the previous call
+    // has been answered.
+    bool pipelined = true;
+    // How long to wait after a batch of calls has been answered, before the next batch is sent.
+    Duration pause;
   };
   struct Opened {
-    std::unique_ptr<RecordStream> events;  // With status 200.
-    HttpClient server;                     // For the calls, which go where the events come from.
+    // The stream of events. Its response must have the status 200.
+    std::unique_ptr<RecordStream> events;
+    // The client whose credentials and timeouts are used for the calls. The calls go to the address
+    // from which the events come.
+    HttpClient server;
   };
   struct Callbacks {
     std::function<Result<Opened>(const HttpRequest& subscribe)> open;
-    // While it blocks, no event is read, but calls go on.
+    // Called for each event. While this callback blocks, no further event is read, but calls are
+    // still sent.
     std::function<void(std::string record)> received;
-    // For a status other than 2xx. It must not block. Unset or false: the subscription ends.
+    // Called when a call is answered with a status other than 2xx. Returns true to drop that call
+    // and continue. If it returns false or is not set, the call has failed, which normally ends the
+    // subscription. It must not block.
     std::function<bool(const std::string& call, const HttpResponse& answer)> refused;
-    // If set, the subscription outlasts a failed connection for calls and the statuses 429 and 5xx,
-    // for the timeout of an answer. The calls are repeated from the first that has failed. A call
-    // that may have arrived is replaced by the calls that this function returns. It must not block.
+    // If this function is set, the subscription survives when the connection for calls fails or a
+    // call gets the status 429 or 5xx. The calls are then retried, beginning with the first failed
+    // call, for as long as the answer timeout. A call that may already have arrived is passed to
+    // this function, and the calls that it returns are sent in its place. It must not block.
     std::function<std::vector<std::string>(const std::string& call)> substitutes;
   };
   struct End {
     std::string why;
-    std::vector<std::string> undelivered;  // Calls that have certainly had no effect.
+    // The calls that were passed to send() but certainly had no effect.
+    std::vector<std::string> undelivered;
   };
 
   static constexpr const char* kStreamIdHeader = "Mesos-Stream-Id";
-  // Empty if the daemon has given none.
+  // Returns the stream id from the response headers of `events`, or an empty string if the daemon
+  // sent no id.
   [[nodiscard]] static std::string stream_id(const RecordStream& events);
 
   explicit ApiStream(Options options);
-  ~ApiStream();  // Not during run().
+  ~ApiStream();  // Must not be called while run() is running.
   ApiStream(const ApiStream&) = delete;
   ApiStream& operator=(const ApiStream&) = delete;
 
-  // Once.
+  // Sends the `subscribe` call, and then delivers events until the subscription ends. May be called
+  // only once.
   End run(std::string subscribe, const Callbacks& callbacks);
-  // Only in `received`: how long the daemon can be silent from now on.
+  // Sets how long the daemon may stay silent from now on. May be called only from within
+  // Callbacks::received.
   void set_timeout(Duration timeout);
-  // Makes run() return at once, or when its present callback has. Calls that wait are not sent.
+  // Makes run() return immediately, or as soon as the callback that it is running has returned.
+  // Calls that are still queued are not sent.
   void close();
 
-  // Does not block. False: the subscription has ended, and End does not list the call.
+  // Queues a call without blocking. Returns false if the subscription has already ended. In that
+  // case the call is not listed in End::undelivered.
   bool send(std::string call);
-  // Blocks while 64 MiB of calls are unanswered. This bounds the queue of send().
+  // Blocks while at least 64 MiB of calls are unanswered. Callers use it to bound the queue of
+  // send().
   void wait_for_room();
-  // Whether all calls are answered. It waits for that, at most for `patience` or until the end.
+  // Returns true if all calls have been answered. Waits for the answers for at most `patience`, and
+  // stops waiting when the subscription ends.
   [[nodiscard]] bool drained(Duration patience = {});
 
  private:

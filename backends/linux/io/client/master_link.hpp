@@ -1,5 +1,5 @@
-// A MasterLink is one subscription of a framework, to a master in this process or in another.
-// It ends with its destructor.
+// A MasterLink is one subscription of a framework to a master, which may run in this process or in
+// another process. Destroying the link ends the subscription.
 #pragma once
 
 #include <functional>
@@ -11,10 +11,11 @@ namespace meseta {
 
 class MasterLink {
  public:
-  // Both may destroy the link.
+  // The callbacks through which a link reports to its owner. Either callback may destroy the link.
   struct Listener {
     std::function<void(const std::string& record)> received;
-    std::function<void(const std::string& why)> ended;  // Once. Nothing follows it.
+    // Called once, when the subscription ends. No callback follows it.
+    std::function<void(const std::string& why)> ended;
   };
 
   MasterLink() = default;
@@ -23,9 +24,10 @@ class MasterLink {
   virtual ~MasterLink() = default;
 
   virtual void send(std::string call) = 0;
-  // The master has all calls.
+  // Returns true if the master has received all calls that were passed to send().
   [[nodiscard]] virtual bool idle() const = 0;
-  // Only after the first event.
+  // Returns the preemption settings that the master announced for this subscription. Valid only
+  // after the first event has been received.
   [[nodiscard]] virtual const api::PreemptionNotice& preemption() const = 0;
 };
 

@@ -12,18 +12,20 @@
 namespace meseta {
 
 struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
-  static constexpr std::size_t kUnhandledMax = 1'000;  // Events. Then the stream is not read.
+  // Reading from the stream pauses while this many events wait to be handled by the reactor.
+  static constexpr std::size_t kUnhandledMax = 1'000;
 
   Shared(Reactor& its_reactor, Callbacks its_callbacks, Duration pause)
       : reactor(its_reactor),
         callbacks(std::move(its_callbacks)),
         stream({.pipelined = false, .pause = pause}) {}
 
-  // Passes a record, or the reason of the end, to the reactor.
+  // Passes `text` to the reactor's thread. It is an event record or, if `is_end` is true, the
+  // reason why the stream ended.
   void report(std::string text, bool is_end) {
     std::unique_lock lock(mutex);
     changed.wait(lock, [&] { return closed || unhandled < kUnhandledMax; });
-    if (closed) return;  // The reactor may be gone.
+    if (closed) return;  // After the stream is closed, the reactor may already be destroyed.
     ++unhandled;
     reactor.run_in_background(
         Reactor::BackgroundQueue::Ordered, [] {},
@@ -54,9 +56,10 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
     }
   }
 
-  // A master is lost after five heartbeats, or after the minute that every stream has. To leave it
-  // starts the failover timeout, so a framework with a short one stays longer: a master that stalls
-  // for less than a minute must cost no task.
+  // Sets how long the master may stay silent before it counts as lost: five heartbeat intervals,
+  // but between 5 s and 60 s. Disconnecting starts the framework's failover timeout, so a framework
+  // with a short failover timeout waits longer. Both times together last at least a minute, so that
+  // no task is lost when a master stalls for less than a minute.
   void expect_heartbeats(double interval_seconds, Duration failover_timeout) {
     if (interval_seconds > 0) {
       const Duration missed =
@@ -83,7 +86,8 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   Reactor& reactor;
   const Callbacks callbacks;
   ApiStream stream;
-  api::PreemptionNotice preemption;  // Set before the first event.
+  // Read from the response headers before the first event is reported.
+  api::PreemptionNotice preemption;
 
   std::mutex mutex;
   std::condition_variable changed;

@@ -1,8 +1,9 @@
 // A MasterStream is an ApiStream for a scheduler that runs in a reactor.
 //
-// A call that is not accepted ends the subscription: later calls must not overtake it. Events and
-// the end are reported in the reactor's thread, and none follows the destructor, which does not
-// wait for the network.
+// If the master does not accept a call, the subscription ends, because later calls must not
+// overtake that call. Events and the end of the subscription are reported on the reactor's thread.
+// Nothing is reported after the destructor has run, and the destructor does not wait for the
+// network.
 #pragma once
 
 #include <functional>
@@ -19,14 +20,17 @@ class MasterStream final : public MasterLink {
  public:
   using Opened = ApiStream::Opened;
   struct Callbacks {
-    // Sends SUBSCRIBE. It runs in another thread, and so must own all that it uses.
+    // Sends the SUBSCRIBE request and returns the opened stream. It runs on another thread, so it
+    // must own everything that it uses.
     std::function<Result<Opened>(const HttpRequest&)> open;
     std::function<void(const std::string& record)> received;
-    std::function<void(const std::string& why)> ended;  // Once. Nothing follows it.
+    // Called once, when the subscription ends. No callback follows it.
+    std::function<void(const std::string& why)> ended;
   };
 
-  // `subscribe` and all calls are protobuf. `pause` follows each call. `failover_timeout` is that
-  // in `subscribe`.
+  // Starts the subscription. `subscribe` and all later calls are encoded in protobuf. The stream
+  // waits for `pause` after each call. `failover_timeout` must be the failover timeout that
+  // `subscribe` contains.
   MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks, Duration pause,
                Duration failover_timeout);
   ~MasterStream() override;
