@@ -1,18 +1,21 @@
-// Coordinator is a client of ZooKeeper or etcd, reduced to what masters need of both.
+// Coordinator is a client of ZooKeeper or etcd. It offers only the operations that masters need, in
+// the same form for both stores. The store holds three kinds of data:
 //
-//     election an entry for each master that runs, in the order of their arrival. The first leads.
-//     head     a small value. Each commit compares its version and replaces it.
-//     parts    values by name, which only commits create and remove.
+//     election  One entry for each running master, in order of arrival. The first master leads.
+//     head      A small value. Each commit compares its version and replaces it.
+//     parts     Named values, which are created and removed only by commits.
 //
 // Each implementation must obey these rules:
-//   1. A commit is applied whole or not at all, and only if the head has the expected version and
-//      the writer still has its election entry.
-//   2. A read shows all that this client has written, and all that has made its commits fail.
-//   3. An election entry ends with leave(), or a session timeout after its process has ended or was
-//   cut off.
-//   4. Each call blocks, for a time that the session timeout bounds, and tries no commit twice.
+//   1. A commit is atomic. It is applied only if the head has the expected version and the writer
+//      still has its election entry.
+//   2. A read sees all earlier writes of this client, and all writes of other clients that have
+//      caused a commit of this client to fail.
+//   3. An election entry is removed by leave(), or one session timeout after its process has exited
+//      or lost its connection to the store.
+//   4. Each call blocks for a time that is bounded by the session timeout, and never retries a
+//      commit.
 //
-// It is thread-safe, but only one thread may stand, renew and leave.
+// The class is thread-safe, but stand(), renew() and leave() may be called by only one thread.
 #pragma once
 
 #include <cstddef>
@@ -33,53 +36,61 @@ namespace meseta {
 
 struct StoreAccess {
   StoreUrl url;
-  std::shared_ptr<const Tls> tls;  // Null: plain connections.
+  std::shared_ptr<const Tls> tls;  // The TLS settings for the store. Null for plain connections.
   Duration session_timeout = seconds(10);
-  // Turns the `info` of an election entry into protobuf, for old clients of ZooKeeper. Null: they
-  // get none.
+  // Converts the `info` of an election entry to protobuf, for old Mesos clients that read it from
+  // ZooKeeper. If this is null, no protobuf copy is stored.
   std::string (*protobuf_info)(const std::string& info) = nullptr;
 };
 
 class Coordinator {
  public:
-  // Some sites lower the jute.maxbuffer of ZooKeeper to 256 KB.
+  // The maximum size of a part. It is this small because some sites lower ZooKeeper's
+  // jute.maxbuffer to 256 KB.
   static constexpr std::size_t kPartBytesMax = 192U << 10U;
-  static constexpr std::size_t kRemovalsMax = 100;  // Of one commit.
+  // The maximum number of parts that one commit may remove.
+  static constexpr std::size_t kRemovalsMax = 100;
 
   struct Head {
     std::string text;
-    std::optional<std::int64_t> version;  // None: there is no head.
+    // The version of the head. Empty if the store has no head.
+    std::optional<std::int64_t> version;
   };
   struct Part {
     std::string name;
     std::string bytes;
   };
   struct Change {
-    Head head;                    // The new text, and the expected version.
-    std::string election_entry;   // The token of the writer. Empty: it needs no election entry.
-    std::optional<Part> created;  // It must not exist.
-    std::vector<std::string> removed;  // They must exist.
+    // The new text of the head, and the version that the stored head is expected to have.
+    Head head;
+    // The token of the writer's election entry, which must still exist. If it is empty, the commit
+    // does not require an election entry.
+    std::string election_entry;
+    std::optional<Part> created;       // A part to create. It must not exist yet.
+    std::vector<std::string> removed;  // The names of the parts to remove. All must exist.
   };
   struct Outcome {
     enum class Kind : std::uint8_t {
       Done,
-      Conflict,  // Not applied, by rule 1.
-      Refused,   // Not applied, for example as the store is full.
-      Unknown,   // It may have been applied, or be applied later.
+      // Not applied, because the head has another version or the writer's election entry is gone.
+      Conflict,
+      Refused,  // Not applied for another reason, for example because the store is full.
+      Unknown,  // The commit may have been applied, or may still be applied later.
     };
     Kind kind = Kind::Unknown;
-    std::int64_t version = 0;  // Of the head, if it is done.
+    std::int64_t version = 0;  // The new version of the head, if `kind` is Done.
     std::string why;
   };
   struct ElectionEntry {
-    std::string token;  // Empty: it is a master of Mesos.
-    std::string info;   // MasterInfo as JSON.
+    // The token that the master passed to stand(). Empty if the entry belongs to a Mesos master.
+    std::string token;
+    std::string info;  // MasterInfo as JSON.
     std::string report;
   };
 
-  // Does not connect yet. `changed` is called from any thread when the election entries may have
-  // changed since they were read. That is a hint, which can be lost. An error if this build lacks
-  // the client.
+  // Creates a client for the store, without connecting yet. Returns an error if this build has no
+  // client for that kind of store. `changed` is called, from any thread, when the election entries
+  // may have changed since they were last read. The call is only a hint, and may be missed.
   [[nodiscard]] static Result<std::shared_ptr<Coordinator>> of(const StoreAccess& access,
                                                                std::function<void()> changed = {});
   Coordinator() = default;
@@ -89,21 +100,23 @@ class Coordinator {
 
   [[nodiscard]] virtual Result<Head> head() = 0;
   [[nodiscard]] virtual Result<std::vector<std::string>> part_names() = 0;
-  // The bytes of these parts, one after the other. The names are sorted, and no other part lies
-  // between them. None: one is missing.
+  // Returns the concatenated bytes of the named parts, or nothing if one of the parts is missing.
+  // `names` must be sorted, and the store must have no other part whose name sorts between them.
   [[nodiscard]] virtual Result<std::optional<std::string>> read(
       std::span<const std::string> names) = 0;
   [[nodiscard]] virtual Outcome commit(const Change& change) = 0;
 
-  // Takes the last election entry. Returns the session timeout that the store has granted. After an
-  // error the election entry may exist until leave().
+  // Joins the election by adding an entry after all existing entries. Returns the session timeout
+  // that the store has granted. Even after an error, the entry may exist until leave() is called.
   [[nodiscard]] virtual Result<Duration> stand(const std::string& token,
                                                const std::string& info) = 0;
-  // False: the election entry has ended.
+  // Keeps this client's election entry alive and stores `report` with it. Returns false if the
+  // entry no longer exists.
   [[nodiscard]] virtual Result<bool> renew(const std::string& report) = 0;
   virtual void leave() = 0;
   [[nodiscard]] virtual Result<std::vector<ElectionEntry>> election_entries() = 0;
-  // The `info` of each election entry. It needs no right to read the registry.
+  // Returns the `info` of each election entry. This works without the permission to read the
+  // registry.
   [[nodiscard]] virtual Result<std::vector<std::string>> master_infos() = 0;
 };
 

@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-// Large values have an exponent. 0 if it is missing or negative.
+// Returns the value of the metric `name`, or 0 if it is missing or out of range. The value is
+// parsed as a double, because large values are written with an exponent.
 std::uint64_t etcd_sample(std::string_view metrics, const std::string& name) {
   constexpr std::size_t kDigitsMax = 32;
   constexpr double kValueMax = 1e18;

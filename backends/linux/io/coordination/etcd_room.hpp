@@ -1,4 +1,5 @@
-// EtcdRoom is how full an etcd is, as the page /metrics of its servers says. That needs no login.
+// EtcdRoom describes how full an etcd database is, according to the /metrics page of its servers.
+// Reading that page needs no login.
 #pragma once
 
 #include <cstdint>
@@ -10,14 +11,18 @@
 namespace meseta {
 
 struct EtcdRoom {
-  static constexpr double kShareMax = 0.7;  // Above it there are warnings.
+  // A warning is given when the database uses more than this fraction of its quota.
+  static constexpr double kShareMax = 0.7;
 
   std::uint64_t bytes = 0;
   std::uint64_t quota_bytes = 0;
-  std::uint64_t uncompacted_revisions = 0;  // 0 if it was ever compacted.
+  // The number of revisions in a database that has never been compacted. It is 0 once the database
+  // has been compacted.
+  std::uint64_t uncompacted_revisions = 0;
 
-  // Each member has a database and a quota of its own, and one that is full stops all writes. So
-  // this is the fullest of those that answer. It blocks.
+  // Queries all servers and returns the values of the fullest one, or nothing if none answers. Each
+  // etcd member has its own database and quota, and one full member stops all writes. This call
+  // blocks.
   [[nodiscard]] static std::optional<EtcdRoom> of(const StoreAccess& access);
   [[nodiscard]] static std::optional<EtcdRoom> in(std::string_view metrics);
 

@@ -65,7 +65,8 @@ std::vector<ProbedMaster> MasterFinder::race(const std::string& first, Duration 
   return masters;
 }
 
-// The store is read between races. They grow longer, as a leader may be only slow.
+// Probes the known masters in rounds, and reads the store between the rounds. The time limit
+// doubles with each round, because a leader that has not answered may only be slow.
 tl::expected<std::string, MasterFinder::Miss> MasterFinder::leader(Duration patience) {
   if (!has_choice()) return options_.addresses.front();
   const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(patience.ns);
@@ -98,7 +99,8 @@ void MasterFinder::put_last(const std::string& address) {
   if (std::erase(known_, address) > 0) known_.push_back(address);
 }
 
-// The same master can have another address, too. By its head start this one answers first.
+// One master can be reachable at several addresses. `address` is probed with a head start, so that
+// it answers first and another address of the same master is not mistaken for a rival.
 std::string MasterFinder::rival_of(const std::string& address) {
   std::vector<ProbedMaster> masters = race(address, kFirstRace);
   if (!has_winner(masters) && refresh()) masters = race(address, kFirstRace);

@@ -1,11 +1,13 @@
-// MasterFinder is how a command finds the leader: in a list of addresses, or by the masters' store.
+// MasterFinder finds the leading master for a command, either in a list of addresses or through the
+// masters' store (ZooKeeper or etcd).
 //
-//   1. Only probes go to several masters. The caller sends its request to the one that was found.
-//   2. The only address of a list is never probed.
-//   3. The store is read at the beginning, and when no known master leads. If that fails, the known
-//      ones stay. No connection or thread outlasts a call, so the process can fork.
+//   1. Only probes are sent to several masters. The caller sends its request to the leader alone.
+//   2. If the list has only one address, that address is never probed.
+//   3. The store is read at the start, and again when no known master leads. If a read fails, the
+//      known masters are kept.
+//   4. No connection or thread outlives a call, so the process can fork between calls.
 //
-// Its calls block, and are thread-safe.
+// All calls are thread-safe, and may block.
 #pragma once
 
 #include <chrono>
@@ -24,45 +26,57 @@ struct ProbedMaster;
 class MasterFinder : public std::enable_shared_from_this<MasterFinder> {
  public:
   struct Options {
-    std::vector<std::string> addresses;  // Valid ones. Empty: they are in the store.
+    // The addresses of the masters, which must be valid. If the list is empty, the addresses are
+    // read from `store`.
+    std::vector<std::string> addresses;
     StoreAccess store;
     Caller caller;
-    Duration timeout;  // For a silent master.
+    Duration timeout;  // How long a request waits for a master that does not answer.
   };
   struct Miss {
     std::string message;
-    bool electing = false;  // Some master runs.
+    bool electing = false;  // True if at least one master answered, although no leader was found.
   };
 
   explicit MasterFinder(Options options);
 
   [[nodiscard]] const Options& options() const { return options_; }
   [[nodiscard]] bool has_choice() const { return options_.addresses.size() != 1; }
-  // The list, or the URL without its login.
+  // Returns the address list, or the store's URL without its user and password, for use in
+  // messages.
   [[nodiscard]] std::string shown() const;
-  // The list, or those in the store now. At least one.
+  // Returns the configured addresses or, if there are none, the addresses that the store currently
+  // lists. Returns an error instead of an empty list.
   [[nodiscard]] Result<std::vector<std::string>> addresses() const;
 
-  // Begins with the latest leader. It takes the whole `patience` only if a master is silent.
+  // Returns the address of the leader. The most recently found leader is probed first. The search
+  // takes the whole of `patience` only if some master does not answer.
   [[nodiscard]] tl::expected<std::string, Miss> leader(Duration patience);
-  // For a master that has failed a request.
+  // Moves `address` to the end of the search order. Call it when a request to that master has
+  // failed.
   void put_last(const std::string& address);
 
   [[nodiscard]] HttpClient client(const std::string& address) const;
-  // Its requests and streams fail soon if that master is silent and another one leads.
+  // Returns a client for `address` whose requests and streams fail early if that master stops
+  // answering while another master leads.
   [[nodiscard]] HttpClient leader_client(const std::string& address);
-  // Where a leader answers sooner than at `address`. Empty: nowhere.
+  // Returns the address of a leader that answers a probe sooner than `address` does, or an empty
+  // string if there is no such leader.
   [[nodiscard]] std::string rival_of(const std::string& address);
 
  private:
   [[nodiscard]] std::vector<ProbedMaster> race(const std::string& first, Duration limit);
-  bool refresh();  // Whether the store has named a master that was unknown.
+  // Reads the list of masters from the store again. Returns true if it names a master that was not
+  // known before.
+  bool refresh();
   [[nodiscard]] Miss miss_of(const std::vector<ProbedMaster>& masters);
 
   const Options options_;
   std::mutex mutex_;
   std::vector<std::string> known_;
-  std::string leader_;  // The latest, which a standby may have named. Empty: none.
+  // The address of the most recently found leader, which may have come from a standby's redirect.
+  // Empty if no leader is known.
+  std::string leader_;
   std::string store_error_;
   std::chrono::steady_clock::time_point next_read_;
 };

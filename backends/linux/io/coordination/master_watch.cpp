@@ -17,7 +17,8 @@ constexpr std::chrono::milliseconds kUrgentPoll(4'000);
 constexpr std::chrono::milliseconds kPauseAfterRead(20);
 constexpr std::chrono::milliseconds kPauseAfterFailedRead(500);
 
-// From half of the span to all of it. The last digits of the clock differ between machines.
+// Returns a duration between half of `span` and all of `span`. The last digits of the clock serve
+// as the random value, because they differ between machines.
 std::chrono::milliseconds scattered(std::chrono::milliseconds span) {
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
   return span - span * (now / std::chrono::microseconds(1) % 500) / 1'000;
@@ -31,7 +32,8 @@ Result<std::vector<std::string>> master_addresses(Coordinator& store) {
   std::vector<std::string> addresses;
   for (const std::string& info : *infos) {
     std::string address = api::address_in_master_info(info);
-    // A master that was killed and started again has two election entries for a while.
+    // A master that was killed and restarted has two election entries for a while, so duplicates
+    // are skipped.
     if (!is_address(address) || std::count(addresses.begin(), addresses.end(), address) > 0)
       continue;
     if (addresses.size() < kAddressesMax) addresses.push_back(std::move(address));
@@ -71,12 +73,14 @@ void MasterWatch::run(const Seen& seen) {
     lock.lock();
     changed_.wait_for(lock, masters ? kPauseAfterRead : kPauseAfterFailedRead,
                       [this] { return ended_; });
-    // A new watch of the store can fail without a hint, so the next read comes soon.
+    // Setting a new watch on the store can fail silently. So the long wait is used only after two
+    // successful reads in a row.
     if (std::exchange(was_read, masters.has_value()) && masters) {
       changed_.wait_for(lock, scattered(kCalmPoll),
                         [this] { return ended_ || hinted_ || urgent_; });
     }
-    // All agents lose their leader at the same moment, and must not read at that moment.
+    // All agents lose their leader at the same moment. The random wait keeps them from all reading
+    // the store at once.
     changed_.wait_for(lock, scattered(kUrgentPoll), [this] { return ended_ || hinted_; });
   }
 }

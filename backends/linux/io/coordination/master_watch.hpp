@@ -1,7 +1,8 @@
-// MasterWatch is a thread that tells which masters a store lists.
+// MasterWatch runs a thread that reports which masters are listed in a store (ZooKeeper or etcd).
 //
-// It reads when the store hints at a change. Hints can be lost, so it also polls: seldom, and at a
-// random phase, as all agents of a cluster do the same.
+// The thread reads the list whenever the store signals a possible change. Such signals can be lost,
+// so the thread also polls. It polls rarely and at random times, because all agents of a cluster
+// poll the same store.
 #pragma once
 
 #include <condition_variable>
@@ -16,21 +17,22 @@
 
 namespace meseta {
 
-// The HOST:PORT of each master, that of the leader first. It blocks.
+// Returns the HOST:PORT of each master in the store, beginning with the leader. This call blocks.
 [[nodiscard]] Result<std::vector<std::string>> master_addresses(Coordinator& store);
 
 class MasterWatch {
  public:
-  // Called in the thread, after each read.
+  // Called on the watch's thread with the result of each read.
   using Seen = std::function<void(const Result<std::vector<std::string>>& masters)>;
 
   [[nodiscard]] static Result<std::unique_ptr<MasterWatch>> start(const StoreAccess& access,
                                                                   Seen seen);
-  ~MasterWatch();  // Waits for a read that has begun.
+  ~MasterWatch();  // Waits until a read that is in progress has finished.
   MasterWatch(const MasterWatch&) = delete;
   MasterWatch& operator=(const MasterWatch&) = delete;
 
-  // Polls more often while the owner has no leader.
+  // Makes the watch poll more often while `urgent` is true. The owner sets it while it has no
+  // leader.
   void set_urgent(bool urgent);
 
  private:
@@ -43,7 +45,9 @@ class MasterWatch {
   bool hinted_ = false;
   bool urgent_ = false;
   bool ended_ = false;
-  std::shared_ptr<Coordinator> store_;  // Its hints use the members above.
+  // The client of the store. Its change callback uses the members above, so it must be declared
+  // after them.
+  std::shared_ptr<Coordinator> store_;
   std::thread thread_;
 };
 

@@ -1,9 +1,10 @@
-// StoreUrl is where the masters of a cluster are in ZooKeeper or etcd.
+// StoreUrl names the ZooKeeper or etcd servers, and the path on them, where the masters of a
+// cluster keep their data.
 //
 //     zk://[USER:PASSWORD@]HOST:PORT[,HOST:PORT...]/PATH        etcd://...
 //
-// It is read as in Mesos: the path begins at the first slash, the password ends at the last `@`
-// before it, and nothing is percent-decoded.
+// The URL is parsed as in Mesos: the path begins at the first slash after the scheme, the password
+// ends at the last `@` before the path, and nothing is percent-decoded.
 #pragma once
 
 #include <cstdint>
@@ -19,18 +20,19 @@ struct StoreUrl {
   enum class Kind : std::uint8_t { ZooKeeper, Etcd };
 
   Kind kind = Kind::ZooKeeper;
-  std::vector<std::string> servers;  // HOST:PORT
-  std::string path;                  // With a slash at its beginning, and none at its end.
-  std::string user;                  // Empty: no login.
+  std::vector<std::string> servers;  // The address of each server, as HOST:PORT.
+  std::string path;  // The path in the store. It begins with a slash and does not end with a slash.
+  std::string user;  // The user to log in as. Empty if the URL has no login.
   std::string password;
 
   [[nodiscard]] std::string server_list() const;
-  // Without the login, for pages, logs and errors.
+  // Returns the URL without the user and password, for use in pages, logs and errors.
   [[nodiscard]] std::string shown() const;
 };
 
 [[nodiscard]] bool is_store_url(std::string_view text);
-// Errors repeat no part of the text, which can have a password.
+// Parses a zk:// or etcd:// URL. Error messages never quote the text, because it may contain a
+// password.
 [[nodiscard]] Result<StoreUrl> parse_store_url(std::string_view text);
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// ZooKeeper has no quota. It keeps each write in its logs until it is told to purge them, and
-// stops when its disk is full.
+// This file measures the size of ZooKeeper's logs. ZooKeeper has no quota: it keeps every write in
+// its logs unless it is configured to purge them, and it stops when its disk is full.
 #pragma once
 
 #include <cstdint>
@@ -9,12 +9,14 @@
 
 namespace meseta {
 
-// One that purges keeps three snapshots with their logs. Three idle masters write so much in a
-// month.
+// Logs above this size cause a warning that ZooKeeper does not purge them. A server that purges
+// keeps only three snapshots and their logs. Without purging, three idle masters write this amount
+// in a month.
 inline constexpr std::uint64_t kZooKeeperLogBytesMax = std::uint64_t{2} << 30U;
 
-// The size of the largest folder of the servers that answer the command `dirs`, which their
-// `4lw.commands.whitelist` must allow. It blocks.
+// Returns the size of the largest data or log folder on any server, or nothing if no server
+// answers. It sends the command `dirs`, which the servers' `4lw.commands.whitelist` must allow.
+// This call blocks.
 [[nodiscard]] std::optional<std::uint64_t> zookeeper_log_bytes(const StoreUrl& url);
 
 }  // namespace meseta

@@ -14,12 +14,12 @@ namespace {
 constexpr std::size_t kEtcdErrorBytesMax = 4'096;
 constexpr std::size_t kEtcdMessageBytesMax = 200;
 
-// One code of gRPC stands for errors of several kinds, so they are known by their texts. Any other
-// error leaves the outcome open.
+// An etcd error that is recognized by its text, because one gRPC code covers several kinds of
+// errors. After an error that is not listed, it is unknown whether the call was applied.
 struct KnownEtcdError {
   std::string_view text;
   EtcdFailure::Kind kind;
-  std::string_view message;  // Empty: that of etcd.
+  std::string_view message;  // The message to report. If empty, etcd's own message is used.
 };
 
 constexpr auto kKnownEtcdErrors = std::to_array<KnownEtcdError>({
@@ -45,7 +45,8 @@ constexpr auto kKnownEtcdErrors = std::to_array<KnownEtcdError>({
      "the server uses TLS; add --store-ca-file or --store-tls"},
 });
 
-// The error of a stream is one level deeper.
+// Returns the error message in the JSON `body`, or an empty string if it has none. In the response
+// of a streaming call, the message is nested inside an `error` object.
 std::string message_of_etcd(const std::string& body) {
   const auto json = parse_json(body);
   if (!json) return "";
@@ -70,18 +71,21 @@ std::string meaning_of_status(unsigned status) {
 }  // namespace
 
 EtcdAnswer etcd_answer(unsigned status, std::string body) {
-  body.resize(std::min(body.find('\n'), body.size()));  // A stream has a line for each answer.
+  // A streaming call sends one response per line. Only the first line is used.
+  body.resize(std::min(body.find('\n'), body.size()));
   if (status == 200 && body.starts_with('{') && !body.starts_with("{\"error\"")) return body;
   body.resize(std::min(body.size(), kEtcdErrorBytesMax));
   EtcdFailure failure{.message = message_of_etcd(body)};
   if (failure.message.empty()) failure.message = meaning_of_status(status);
-  // The gateway is a client of its own server, with the certificate of that server.
+  // etcd's JSON gateway connects to its own server as a client, and uses the server's certificate
+  // to do so.
   if (status == 503 && failure.message.find("connection") != std::string::npos) {
     failure.message +=
         "; with --client-cert-auth, the --cert-file of etcd needs the usage clientAuth as well";
   }
   for (const KnownEtcdError& known : kKnownEtcdErrors) {
-    // With 503, the text can be about the gateway's own connection.
+    // With status 503, the text may describe the gateway's own connection instead of this call, so
+    // it is not matched.
     if (status == 503 || body.find(known.text) == std::string::npos) continue;
     failure.kind = known.kind;
     if (!known.message.empty()) failure.message = known.message;

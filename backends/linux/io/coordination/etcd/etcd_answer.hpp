@@ -1,4 +1,5 @@
-// EtcdAnswer is the JSON that a server of etcd has returned, or what its failure means.
+// EtcdAnswer is the result of a call to etcd: either the JSON that the server returned, or a
+// classified failure.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +12,9 @@ namespace meseta {
 struct EtcdFailure {
   enum class Kind : std::uint8_t {
     Unavailable,  // The call may have been applied. Another server, or a later call, may succeed.
-    Full,         // The write that fills the store can be applied all the same.
-    // These calls were not applied.
+    // The database is full. The write that filled it may have been applied despite this error.
+    Full,
+    // With the following kinds, the call was certainly not applied.
     NeedsLogin,
     HasNoLogins,
     Denied,
@@ -20,13 +22,14 @@ struct EtcdFailure {
   };
   Kind kind = Kind::Unavailable;
   std::string message;
-  bool answered = true;  // By any server.
+  // True if some server sent a response. False if only network errors or timeouts occurred.
+  bool answered = true;
 };
 
 using EtcdAnswer = tl::expected<std::string, EtcdFailure>;
 
 [[nodiscard]] EtcdAnswer etcd_answer(unsigned status, std::string body);
-// `why` is an error of the connection.
+// Returns the failure for a call that got no response. `why` is the connection's error message.
 [[nodiscard]] EtcdAnswer no_etcd_answer(std::string why);
 
 }  // namespace meseta

@@ -11,7 +11,8 @@ namespace meseta {
 namespace {
 
 constexpr AnswerLimits kEtcdAnswerLimits{.body_bytes_max = 64U << 20U};
-// A server counts as silent until it has sent so much more, or all.
+// The timeout of a response restarts each time the server has sent this many more bytes of the
+// body.
 constexpr std::size_t kEtcdProgressBytes = 256U << 10U;
 
 Socket::Clock::time_point socket_time_in(Duration span) {
@@ -20,8 +21,9 @@ Socket::Clock::time_point socket_time_in(Duration span) {
 
 }  // namespace
 
-// With `hasleader`, a server that is cut off refuses calls at once, and ends its watches. Without
-// `Accept`, etcd takes the name in its own certificate for the user of a call without a token.
+// The header `Grpc-Metadata-Hasleader` makes a server that has lost its etcd leader refuse calls
+// immediately and end its watches. The header `Accept` is needed because without it, etcd treats a
+// call without a token as coming from the user named in etcd's own certificate.
 HttpRequest etcd_request(const std::string& call, const std::string& json,
                          const std::string& token) {
   HttpRequest request{.method = "POST", .path = "/v3/" + call, .body = json};
@@ -32,7 +34,8 @@ HttpRequest etcd_request(const std::string& call, const std::string& json,
   return request;
 }
 
-// One request to one server. To destroy it before the answer cuts the connection.
+// One request to one server. Destroying the attempt before the answer has arrived closes the
+// connection.
 class EtcdConnections::Attempt : public std::enable_shared_from_this<Attempt> {
  public:
   Attempt(EtcdConnections& owner, std::size_t server, const HttpRequest& request,
@@ -60,9 +63,11 @@ class EtcdConnections::Attempt : public std::enable_shared_from_this<Attempt> {
   }
 
   [[nodiscard]] std::optional<EtcdAnswer>& answer() { return answer_; }
-  // The deadline of the socket would not cover the lookup of a name.
+  // Returns the time at which this attempt times out. The socket's own deadline is not used,
+  // because it would not cover the DNS lookup.
   [[nodiscard]] Socket::Clock::time_point deadline() const { return deadline_; }
-  // That an old connection breaks says nothing about its server.
+  // Returns true if the attempt failed on a reused connection. Such a failure does not show that
+  // the server is down.
   [[nodiscard]] bool was_stale() const { return stale_; }
 
  private:
@@ -106,8 +111,9 @@ class EtcdConnections::Attempt : public std::enable_shared_from_this<Attempt> {
   std::optional<EtcdAnswer> answer_;
 };
 
-// The attempts of one call. While a server is silent, those that have failed are asked again: they
-// may have elected a leader since.
+// A Race runs the attempts of one call on several servers. As long as one server has neither
+// answered nor failed, the servers that have failed are asked again, because they may have elected
+// a leader in the meantime.
 class EtcdConnections::Race {
  public:
   Race(EtcdConnections& owner, const HttpRequest& request, const Plan& plan)
@@ -139,7 +145,8 @@ class EtcdConnections::Race {
 
   struct Lane {
     std::size_t server = 0;
-    Socket::Clock::time_point due = kNever;  // Of its next attempt.
+    // The time at which the next attempt on this server starts.
+    Socket::Clock::time_point due = kNever;
     std::shared_ptr<Attempt> attempt;
     std::string error;
   };
@@ -159,7 +166,8 @@ class EtcdConnections::Race {
     hasten_next(lane, after_head_start());
   }
 
-  // Returns an answer that decides the call.
+  // Starts the lane's attempt when it is due, and handles the result of a finished attempt. Returns
+  // the answer if it completes the call, and nothing if the race must continue.
   std::optional<EtcdAnswer> advance(Lane& lane) {
     const auto now = Socket::Clock::now();
     if (lane.attempt ? lane.attempt->was_stale() && plan_.head_start : now >= lane.due) start(lane);
@@ -174,7 +182,8 @@ class EtcdConnections::Race {
     return {};
   }
 
-  // In the order of the URL, so that the same trouble has the same text.
+  // Combines the errors of all servers into one reply. The errors are listed in the order of the
+  // URL, so that the same problem always gives the same message.
   Reply failure() {
     std::sort(lanes_.begin(), lanes_.end(),
               [](const Lane& a, const Lane& b) { return a.server < b.server; });

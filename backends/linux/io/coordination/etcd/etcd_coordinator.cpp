@@ -18,7 +18,8 @@ namespace {
 
 constexpr std::size_t kEtcdPartsAtOnce = 16;
 
-// etcd leaves out fields that are empty or 0, and writes numbers as strings.
+// A value in the JSON of an etcd response. etcd omits fields that are empty or 0, and writes
+// numbers as strings.
 using EtcdJson = simdjson::simdjson_result<simdjson::dom::element>;
 
 std::string_view etcd_text(EtcdJson json) {
@@ -46,7 +47,8 @@ std::string etcd_put(const std::string& key, std::string_view value, std::int64_
                                                    {"lease", std::to_string(lease)}})}});
 }
 
-// A missing key has the revision 0.
+// Returns a transaction condition that compares the last modification revision of `key` with
+// `revision`. A missing key has the revision 0.
 std::string etcd_comparison(const std::string& key, const char* result, std::int64_t revision) {
   return json_object({{"key", etcd_bytes(key)},
                       {"target", json_quoted("MOD")},
@@ -141,7 +143,8 @@ class EtcdCoordinator final : public Coordinator {
     const EtcdJson result = parser.parse(*renewed)["result"];
     if (etcd_number(result["ID"]) != lease_) return refuse("the lease was not renewed");
     if (etcd_number(result["TTL"]) <= 0) return false;
-    if (report == report_) return true;  // etcd keeps each version of a key.
+    // Do not write an unchanged report again, because etcd keeps every version of a key.
+    if (report == report_) return true;
     report_.reset();
     const auto stored =
         put_leased(reports_ + token_, report, etcd_number(result["header"]["revision"]));
@@ -182,7 +185,7 @@ class EtcdCoordinator final : public Coordinator {
  private:
   enum class Reading : std::uint8_t { Values, Names, Parts, Watched };
   struct Key {
-    std::string name;  // Without its folder.
+    std::string name;  // The part of the key after its last slash.
     std::string value;
     std::int64_t created = 0;
     std::int64_t revision = 0;
@@ -199,7 +202,8 @@ class EtcdCoordinator final : public Coordinator {
 
   Outcome outcome_of(const EtcdFailure& failure, const Change& change) {
     using Kind = EtcdFailure::Kind;
-    // Only an unknown outcome is tried again, and the next token may be valid.
+    // The caller retries a commit only if its outcome is unknown. So NeedsLogin is also reported as
+    // unknown, because the next login token may be valid.
     if (failure.kind == Kind::Unavailable || failure.kind == Kind::NeedsLogin) {
       return {.why = failure.message};
     }
@@ -214,8 +218,9 @@ class EtcdCoordinator final : public Coordinator {
     return {.kind = Outcome::Kind::Refused, .why = failure.message};
   }
 
-  // False: the key has changed after that revision. So a copy of the request that a server has held
-  // back replaces no later value.
+  // Writes `key` with this client's lease, unless the key has changed after `revision`. Returns
+  // true if it wrote the key. The condition keeps a delayed copy of the request from overwriting a
+  // newer value.
   Result<bool> put_leased(const std::string& key, const std::string& value, std::int64_t revision) {
     const auto answer = gateway_.ask(
         "kv/txn",
@@ -273,9 +278,11 @@ class EtcdCoordinator final : public Coordinator {
   const std::string reports_;
   const std::string parts_;
   const std::string head_;
-  std::int64_t lease_ = 0;  // 0: it has no election entry.
+  std::int64_t lease_ = 0;  // The lease of this client's election entry, or 0 if it has no entry.
   std::string token_;
-  std::optional<std::string> report_;  // As it is stored; none: not known.
+  // The report that etcd currently holds for this client. Has no value if a failed write has left
+  // that unknown.
+  std::optional<std::string> report_;
   std::optional<EtcdWatch> watch_;
 };
 

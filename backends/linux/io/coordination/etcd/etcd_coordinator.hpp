@@ -1,7 +1,8 @@
-// The coordinator of etcd is a Coordinator whose election entries are keys with a lease.
+// The etcd coordinator implements Coordinator on etcd. Its election entries are keys with a lease.
+// It uses these keys:
 //
-//     PATH/masters/TOKEN           MasterInfo as JSON. The key that was created first leads.
-//     PATH/meseta/reports/TOKEN    the report of that master
+//     PATH/masters/TOKEN           MasterInfo as JSON. The master with the oldest key leads.
+//     PATH/meseta/reports/TOKEN    The report that this master passed to renew().
 //     PATH/meseta/head
 //     PATH/meseta/parts/NAME
 #pragma once

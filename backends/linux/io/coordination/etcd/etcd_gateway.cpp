@@ -8,11 +8,14 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kEtcdSilenceMax = seconds(10);  // etcd itself gives up after 7 s.
+// The upper limit on how long a server may stay silent. etcd itself times out a request after 7 s.
+constexpr Duration kEtcdSilenceMax = seconds(10);
 constexpr Duration kEtcdHeadStartMax = milliseconds(250);
-// To check a password costs the server a tenth of a second.
+// A refused login is not retried for this long, because checking a password costs the server a
+// tenth of a second.
 constexpr auto kPauseAfterRefusedLogin = std::chrono::seconds(2);
-// A store that was restored from a backup does not answer calls with a token of a later time.
+// The token is discarded after this many consecutive unanswered calls. An etcd that was restored
+// from a backup does not answer calls whose token is newer than the backup.
 constexpr std::uint32_t kUnansweredWithTokenMax = 3;
 constexpr int kLoginsInCallMax = 2;
 
@@ -47,7 +50,8 @@ EtcdAnswer EtcdGateway::post(const HttpRequest& request, EtcdConnections::Plan p
 EtcdAnswer EtcdGateway::log_in() {
   const std::string login = json_object(
       {{"name", json_quoted(access_.url.user)}, {"password", json_quoted(access_.url.password)}});
-  // Logins are slow when many come at once. To repeat them early would make that worse.
+  // Logins are slow when many arrive at once, and early retries would make that worse. So a login
+  // waits longer than other calls.
   const Duration patience = std::min(access_.session_timeout, kEtcdSilenceMax);
   EtcdAnswer answer = post(etcd_request("auth/authenticate", login, ""),
                            {.silence_max = patience, .head_start = patience / 5});

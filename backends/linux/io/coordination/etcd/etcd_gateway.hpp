@@ -1,7 +1,8 @@
-// EtcdGateway is a client of the JSON gateway of etcd's servers.
+// EtcdGateway is a client for etcd's JSON gateway.
 //
-// It stays with a server while that answers, and logs in when it has no valid token. So passwords
-// can be turned on and off while it runs. It is thread-safe.
+// It keeps using one server as long as that server answers. It logs in whenever it has no valid
+// token, so authentication can be enabled or disabled in etcd while the client runs. The class is
+// thread-safe.
 #pragma once
 
 #include <chrono>
@@ -22,7 +23,8 @@ namespace meseta {
 
 class EtcdGateway {
  public:
-  // When a call also goes to the next server.
+  // Says when a call is also sent to the next server: never, after the current server has failed or
+  // timed out, or already after a short delay.
   enum class Repeat : std::uint8_t { Never, OnFailure, OnDelay };
   struct Route {
     std::string server;
@@ -31,11 +33,12 @@ class EtcdGateway {
 
   explicit EtcdGateway(StoreAccess access) : access_(std::move(access)) {}
 
-  // `call` is a path below /v3, such as `kv/txn`. Request and answer are JSON.
+  // Sends a call to etcd and returns the answer. `call` is a path below /v3, such as `kv/txn`. The
+  // request and the answer are JSON.
   [[nodiscard]] EtcdAnswer send(const std::string& call, const std::string& request, Repeat repeat);
   [[nodiscard]] Result<std::string> ask(const std::string& call, const std::string& request,
                                         Repeat repeat = Repeat::OnDelay);
-  // What the next call would use.
+  // Returns the server and the token that the next call would use.
   [[nodiscard]] Route route();
 
  private:
@@ -49,8 +52,10 @@ class EtcdGateway {
   std::mutex mutex_;
   std::vector<std::unique_ptr<EtcdConnections>> unused_;
   std::size_t server_ = 0;
-  std::uint32_t unanswered_ = 0;     // Calls in a row.
-  std::optional<EtcdAnswer> login_;  // The token, which is empty if etcd has no passwords.
+  std::uint32_t unanswered_ = 0;  // The number of consecutive calls that no server has answered.
+  // The result of the last login: a refusal, or the token, which is empty if etcd has
+  // authentication disabled. Has no value if a new login is needed.
+  std::optional<EtcdAnswer> login_;
   std::chrono::steady_clock::time_point login_at_;
 };
 

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t kEtcdEventBytesMax = 4U << 20U;
 constexpr Duration kEtcdWatchAnswerMax = seconds(10);
-// The owner is not told of a watch that ends sooner. It would watch again at once, in a busy loop.
+// If a watch ends sooner than this after it was set, the owner is not notified. Otherwise the owner
+// would immediately set the watch again, in a busy loop.
 constexpr auto kEtcdWatchLifeMin = std::chrono::seconds(1);
 
 }  // namespace
@@ -57,7 +58,9 @@ void EtcdWatch::answered() {
   read();
 }
 
-// Each answer is a line. Keys and values are in base64, so they have no such names.
+// Handles the complete lines that have arrived, each of which is one JSON response, and then reads
+// more. Searching the text for field names is safe, because keys and values are in base64 and
+// cannot contain a quoted name.
 void EtcdWatch::read() {
   std::string& body = connection_->body();
   const std::string_view lines(body.data(), body.rfind('\n') + 1);

@@ -1,7 +1,7 @@
-// EtcdWatch is a thread that tells when keys of etcd have changed.
+// EtcdWatch runs a thread that reports when watched etcd keys have changed.
 //
-// It neither logs in nor looks for a server. If it breaks, it reports that as a change, and the
-// read that follows sets it again.
+// It does not log in or choose a server itself. If the watch breaks, it reports a change. The owner
+// then reads the keys, and sets the watch again as part of that read.
 #pragma once
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -22,11 +22,12 @@ class EtcdWatch {
  public:
   EtcdWatch(std::shared_ptr<const Tls> tls, std::function<void()> changed)
       : tls_(std::move(tls)), changed_(std::move(changed)) {}
-  ~EtcdWatch();  // Waits for no server.
+  ~EtcdWatch();  // Stops the thread without waiting for any server.
   EtcdWatch(const EtcdWatch&) = delete;
   EtcdWatch& operator=(const EtcdWatch&) = delete;
 
-  // Sends this request of /v3/watch, unless it watches at that server already. Thread-safe.
+  // Starts a watch by sending `request` to /v3/watch on the server of `route`. Does nothing if a
+  // watch is already active on that server. Thread-safe.
   void set(const EtcdGateway::Route& route, const std::string& request);
 
  private:
@@ -42,8 +43,9 @@ class EtcdWatch {
   std::once_flag started_;
   std::thread thread_;
 
-  // Only the thread uses these.
-  std::shared_ptr<ClientConnection> connection_;  // Null: it is not set.
+  // The following members are used only by the watch's thread.
+  // The connection of the active watch. Null if there is no watch.
+  std::shared_ptr<ClientConnection> connection_;
   std::string server_;
   HttpRequest request_;
   Socket::Clock::time_point set_at_;

@@ -13,7 +13,8 @@ namespace {
 
 constexpr std::string_view kJsonInfoLabel = "json.info_";
 
-// What clients of Mesos sort the nodes of masters by. Empty for other nodes.
+// Returns the sequence number at the end of a master's node name, by which Mesos clients sort the
+// masters. Returns an empty string for other nodes.
 std::string number_of_node(const std::string& name) {
   std::string number = name.substr(name.rfind('_') + 1);
   if (number.find_first_not_of("0123456789") != std::string::npos) number.clear();
@@ -44,8 +45,8 @@ class ZooKeeperCoordinator final : public Coordinator {
     return (*session)->children(own_ + "/parts");
   }
 
-  // A session answers in order. So many parts get one of their own, or on a slow link the renewals
-  // of the election entry would come too late.
+  // A read of many parts uses a separate session. A session answers requests in order, so on a slow
+  // link the read would otherwise delay the renewal of the election entry for too long.
   Result<std::optional<std::string>> read(std::span<const std::string> names) override {
     constexpr std::size_t kSharingPartsMax = 4;
     const auto session = names.size() > kSharingPartsMax ? Session::open(access_, {}) : connected();
@@ -96,7 +97,8 @@ class ZooKeeperCoordinator final : public Coordinator {
     report_path_ = own_ + "/reports/" + token;
     std::vector<Session::Step> steps{
         for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}};
-    std::string folders;  // Errors name PATH anyway.
+    // A prefix for the error message that names the additional folder. Errors already name PATH.
+    std::string folders;
     std::string protobuf;
     if (access_.protobuf_info != nullptr) {
       folders = "creating nodes there and in " + old_clients_ + ": ";
@@ -110,7 +112,8 @@ class ZooKeeperCoordinator final : public Coordinator {
     return (*session)->granted_timeout();
   }
 
-  // It is a write, as a server that is cut off from the others still answers pings and reads.
+  // Renews the entry with a write, because a server that is partitioned from the other servers
+  // still answers pings and reads.
   Result<bool> renew(const std::string& report) override {
     const auto session = entered_in_.lock();
     if (!session || session->ended()) return false;
@@ -127,8 +130,9 @@ class ZooKeeperCoordinator final : public Coordinator {
     if (session_ == ending) session_.reset();
   }
 
-  // The reports are read between the list of the masters and their nodes. So a node that exists at
-  // the end and has no report is not that of a master that has just come or gone.
+  // The reports are read after the masters' nodes are listed and before those nodes are read. So a
+  // Meseta master that joins or leaves during this call is never returned without its report, and
+  // cannot be mistaken for a Mesos master.
   Result<std::vector<ElectionEntry>> election_entries() override {
     const auto session = connected();
     TRY(session);
@@ -175,7 +179,8 @@ class ZooKeeperCoordinator final : public Coordinator {
   using Session = ZooKeeperSession;
   using Kind = Session::Step::Kind;
 
-  // The session that has not ended, or else `successor`. No session is closed under the lock.
+  // Returns the current session if it has not ended. Otherwise makes `successor` the current
+  // session and returns it. The old session is closed only after the lock is released.
   std::shared_ptr<Session> living_session(std::shared_ptr<Session> successor = nullptr) {
     const std::lock_guard lock(mutex_);
     if (!session_ || session_->ended()) session_.swap(successor);
@@ -203,8 +208,9 @@ class ZooKeeperCoordinator final : public Coordinator {
     return names;
   }
 
-  // ZooKeeper also refuses a folder that exists, if its parent belongs to others. So a refusal
-  // counts only if the last folder is missing.
+  // Creates all folders that the coordinator needs. ZooKeeper also denies the creation of a folder
+  // that already exists, if its parent belongs to another user. So a denial counts as an error only
+  // if the last folder is missing afterwards.
   Outcome make_folders(Session& session) const {
     std::vector<std::string> folders;
     for (std::size_t end = 0; end != std::string::npos;) {
@@ -224,13 +230,14 @@ class ZooKeeperCoordinator final : public Coordinator {
     }
     const auto last = session.nodes(own_, std::vector<std::string>{"reports"});
     if (last && last->front().exists) return {.kind = Outcome::Kind::Done};
-    // Without an answer the refusal may be that of a folder that exists.
+    // If the check itself failed, the outcome is unknown, because the denial may have been for a
+    // folder that already exists.
     return last ? refusal : Outcome{.why = last.error().message};
   }
 
   const StoreAccess access_;
   const std::function<void()> changed_;
-  const std::string own_;  // The folder that clients of Mesos ignore.
+  const std::string own_;  // The folder PATH/meseta, which Mesos clients ignore.
   const std::string old_clients_;
   std::weak_ptr<Session> entered_in_;
   std::string report_path_;
@@ -243,7 +250,7 @@ class ZooKeeperCoordinator final : public Coordinator {
 Result<void> remove_zookeeper_path(const StoreUrl& url) {
   const auto session = ZooKeeperSession::open({.url = url}, {});
   TRY(session);
-  std::vector<std::string> paths{url.path};  // Each after its parent.
+  std::vector<std::string> paths{url.path};  // Each path is listed after its parent.
   for (std::size_t i = 0; i < paths.size(); ++i) {
     const auto names = (*session)->children(paths[i]);
     TRY(names);

@@ -1,6 +1,6 @@
 #include "backends/linux/io/coordination/zookeeper/zookeeper_session.hpp"
 
-#define THREADED  // Declares the blocking calls.
+#define THREADED  // Makes zookeeper.h declare the blocking calls.
 #include <zookeeper/zookeeper.h>
 
 #include <algorithm>
@@ -15,8 +15,12 @@ namespace meseta {
 
 namespace {
 
-constexpr int kLookUpOnlyToConnect = -1;  // A name server that hangs would hold up all calls.
-constexpr int kSkipsInTimeout = 20;       // The client goes through its list 60 times.
+// Makes the C client resolve server names only when it connects. Otherwise a hanging DNS server
+// would delay all calls.
+constexpr int kLookUpOnlyToConnect = -1;
+// How many times per session timeout await_connection() skips a server. In that time, the C client
+// goes through its server list 60 times.
+constexpr int kSkipsInTimeout = 20;
 constexpr std::chrono::nanoseconds kHeadStartMax = std::chrono::milliseconds(500);
 constexpr std::chrono::nanoseconds kAttemptPoll = std::chrono::milliseconds(10);
 constexpr std::chrono::nanoseconds kConnectionWaitMin = std::chrono::seconds(1);
@@ -25,13 +29,15 @@ std::chrono::nanoseconds connection_wait(std::chrono::nanoseconds session_timeou
   return std::max(session_timeout / 4, kConnectionWaitMin);
 }
 
-// After a failure the client takes the next server but one. In a list of even length it would miss
-// half of them, and could retry the others without a pause.
+// Returns the server list for the C client, beginning at index `first` and padded to an odd length.
+// After a failure, the client advances by two servers. With a list of even length, it would never
+// try half of the servers, and could retry the other half without a pause.
 std::string servers_from(StoreUrl url, std::size_t first) {
   auto& servers = url.servers;
   std::rotate(servers.begin(), servers.begin() + static_cast<std::ptrdiff_t>(first), servers.end());
   if (servers.size() % 2 == 0) servers.push_back(servers.front());
-  // The client takes the port after the last colon, and knows no brackets around IPv6.
+  // The C client takes the port from after the last colon, and does not accept brackets around IPv6
+  // addresses.
   std::string list = url.server_list();
   std::erase_if(list, [](char c) { return c == '[' || c == ']'; });
   return list;
@@ -82,8 +88,9 @@ ZooKeeperSession::ZooKeeperSession(const StoreAccess& access, std::function<void
       timeout_(access.session_timeout.ns),
       changed_(std::move(changed)) {}
 
-// The client waits two thirds of the timeout for a server that hangs. So after a head start
-// another client begins with the next server, and the first to connect is kept.
+// The C client waits two thirds of the session timeout for a server that hangs. To avoid that wait,
+// an additional client is started on the next server after each head start, and the first client
+// that connects is kept.
 Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(
     const StoreAccess& access, const std::function<void()>& changed) {
   const std::size_t count = access.url.servers.size();
@@ -107,7 +114,8 @@ Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(
 }
 
 Result<void> ZooKeeperSession::begin(const StoreUrl& url, std::size_t first_server) {
-  // The addresses of a single name are shuffled instead. The setting is one for the process.
+  // With several servers, the C client must try them in the given order. With a single name, it
+  // shuffles the addresses of that name instead. This setting is global to the process.
   static std::once_flag once;
   std::call_once(once, zoo_deterministic_conn_order, url.servers.size() > 1 ? 1 : 0);
   handle_ = zookeeper_init2(servers_from(url, first_server).c_str(), on_event,
@@ -118,8 +126,9 @@ Result<void> ZooKeeperSession::begin(const StoreUrl& url, std::size_t first_serv
   return {};
 }
 
-// The client refuses a login between two attempts to connect. One that it has taken goes to each
-// later server by itself.
+// Passes the login, if there is one, to the C client. Returns false if the client refuses it, which
+// happens between two connection attempts. Once the client has accepted a login, it sends the login
+// to every later server by itself.
 bool ZooKeeperSession::logs_in(const StoreUrl& url) {
   const std::string login = url.user + ":" + url.password;
   return !has_login_ || zoo_add_auth(handle_, "digest", login.data(),
@@ -150,8 +159,9 @@ void ZooKeeperSession::on_event(_zhandle* handle, int type, int state, const cha
   if (self.changed_) self.changed_();
 }
 
-// A name can have no address or two, so the client's list can still be of even length. Skipping
-// one now and then lets it reach the other half.
+// While it waits, this function regularly makes the C client skip one server. The client advances
+// by two servers after a failure, so it misses half of a list of even length. That length is
+// possible despite servers_from(), because a name can resolve to no address or to two.
 Result<void> ZooKeeperSession::await_connection() {
   const Instant end = Instant::clock::now() + connection_wait(timeout_);
   const auto decided = [this] { return connected_ || ends_at_ == Instant(); };
@@ -187,12 +197,13 @@ Result<std::vector<std::string>> ZooKeeperSession::children(const std::string& p
   return names;
 }
 
-// All requests are sent before the first answer is awaited.
+// The reads are pipelined: several requests are sent before the first answer is awaited.
 Result<std::vector<ZooKeeperSession::Node>> ZooKeeperSession::nodes(
     const std::string& folder, std::span<const std::string> names) {
   const std::string prefix = folder + "/";
-  // A session answers in order. Behind a whole registry, a ping or a renewal would come too late.
-  // Large parts come in a row, so after one of them only the next is asked for.
+  // Only a few reads are in flight at once. A session answers in order, so a ping or a renewal that
+  // waited behind the whole registry would be too late. Large parts are usually consecutive, so
+  // after a large part only one read is in flight.
   constexpr std::size_t kReadsAtOnce = 8;
   constexpr std::size_t kLargeNodeBytes = 32U << 10U;
   std::vector<std::future<Result<Node>>> answers;

@@ -1,6 +1,8 @@
-// ZooKeeperSession is one session of ZooKeeper's C client. Its ephemeral nodes end with it.
+// ZooKeeperSession wraps one session of ZooKeeper's C client. The session's ephemeral nodes are
+// removed when it ends.
 //
-// Calls block until a server answers, or the client gives that server up. It is thread-safe.
+// Calls block until a server answers or the C client stops waiting for that server. The class is
+// thread-safe.
 #pragma once
 
 #include <chrono>
@@ -26,20 +28,22 @@ class ZooKeeperSession {
     bool exists = false;
     std::string bytes;
     std::int32_t version = 0;
-    std::int64_t created_by = 0;  // The number of a transaction.
+    std::int64_t created_by = 0;  // The id of the transaction that created the node (czxid).
   };
   struct Step {
     enum class Kind : std::uint8_t { Create, Set, Remove, Check };
     Kind kind = Kind::Check;
     std::string path;
     std::string_view bytes;
-    std::int32_t version = -1;  // -1 matches any.
+    std::int32_t version = -1;  // The version that the node must have. -1 matches any version.
     bool ephemeral = false;
     bool numbered = false;
-    bool for_all_readers = false;  // Otherwise only for the login, if there is one.
+    // If true, everyone may read the created node. If false and the session has a login, only that
+    // login may read it.
+    bool for_all_readers = false;
   };
 
-  // Waits until a server has granted it.
+  // Opens a session, and waits until a server has accepted it.
   [[nodiscard]] static Result<std::shared_ptr<ZooKeeperSession>> open(
       const StoreAccess& access, const std::function<void()>& changed);
   ~ZooKeeperSession();
@@ -47,21 +51,26 @@ class ZooKeeperSession {
   ZooKeeperSession& operator=(const ZooKeeperSession&) = delete;
 
   [[nodiscard]] Result<void> await_connection();
-  // Also true after a whole timeout without a server. The library would wait for a server to report
-  // the expiry, which one that has lost its data never does.
+  // Returns true if the session has expired, or has had no connection for a whole session timeout.
+  // The C client alone would wait for a server to report the expiry, and a server that has lost its
+  // data never does so.
   [[nodiscard]] bool ended() const;
   [[nodiscard]] Duration granted_timeout() const;
 
-  // A missing node has no children. `watched`: `changed` is called when the list changes.
+  // Returns the names of the children of `path`, or an empty list if the node does not exist. If
+  // `watched` is true, the `changed` callback of open() is called when the list changes.
   [[nodiscard]] Result<std::vector<std::string>> children(const std::string& path,
                                                           bool watched = false);
   [[nodiscard]] Result<std::vector<Node>> nodes(const std::string& folder,
                                                 std::span<const std::string> names);
-  // Whether one of these two has failed for a reason that another attempt would meet again.
+  // Returns true if `failure`, an error from children() or nodes(), is permanent, so that a retry
+  // would fail in the same way.
   [[nodiscard]] static bool is_final(const Refusal& failure);
-  // Lets the server catch up with its leader before it answers the next call.
+  // Makes the connected server synchronize with the ZooKeeper leader before it answers the next
+  // call.
   void catch_up(const std::string& path);
-  // One transaction. The version is that of the node of the last step.
+  // Applies `steps` as one transaction. The version in the outcome is the new version of the node
+  // that the last Set step wrote, or 0 if there is no Set step.
   [[nodiscard]] Coordinator::Outcome apply(const std::vector<Step>& steps);
 
  private:
@@ -81,8 +90,10 @@ class ZooKeeperSession {
   mutable std::mutex mutex_;
   std::condition_variable state_changed_;
   bool connected_ = false;
-  Instant ends_at_ = Instant::max();  // If it is not connected.
-  Instant next_skip_at_;              // See await_connection().
+  // While the session has no connection, the time at which it counts as ended.
+  Instant ends_at_ = Instant::max();
+  // The time at which await_connection() next makes the C client skip a server.
+  Instant next_skip_at_;
 };
 
 }  // namespace meseta
