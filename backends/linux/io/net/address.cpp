@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kHostMax = 253;  // Bytes; RFC 1035.
+constexpr std::size_t kHostMax = 253;  // The maximum length of a host name in bytes (RFC 1035).
 
 bool is_host(std::string_view text) {
   constexpr std::string_view kUrlDelimiters = "/@?#,\\";

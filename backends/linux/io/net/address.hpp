@@ -1,4 +1,4 @@
-// An address is where a daemon can be reached.
+// An address says where a daemon can be reached. It has one of two forms:
 //
 //     HOST:PORT                      over TCP
 //     unix:///run/meseta/socket      a socket file, for programs on the same computer
@@ -15,16 +15,17 @@ namespace meseta {
 
 inline constexpr std::size_t kAddressesMax = 16;
 
-// Whether `text` is HOST:PORT and may be part of a URL.
+// Returns true if `text` has the form HOST:PORT and is safe to use in a URL.
 [[nodiscard]] bool is_address(std::string_view text);
 
-// The path of `unix://PATH`; empty for any other text.
+// Returns PATH if `address` is `unix://PATH` with a valid socket path, and an empty string
+// otherwise.
 [[nodiscard]] std::string socket_path(std::string_view address);
 
-// The value of the Host header in requests to that address.
+// Returns the value of the Host header for requests to `address`.
 [[nodiscard]] std::string host_header(const std::string& address);
 
-// `A:5050,unix:///B`: from one to kAddressesMax addresses.
+// Parses a comma-separated list of 1 to kAddressesMax addresses, such as `A:5050,unix:///B`.
 [[nodiscard]] Result<std::vector<std::string>> parse_addresses(std::string_view text);
 
 }  // namespace meseta

@@ -1,9 +1,10 @@
-// An AsyncDownload is a GET whose answer has any size, and is read as fast as its caller asks. It
-// never blocks the reactor.
+// An AsyncDownload is an HTTP GET request whose response can have any size. The body is read only
+// as fast as the caller asks for it, and the reactor is never blocked.
 //
 //     begin --> read --> read ... --> whole
 //
-// It follows no redirect. No callback is called from within a function of it, or after its end.
+// Redirects are not followed. A callback is never called from within a member function, or after
+// the download has been destroyed.
 #pragma once
 
 #include <functional>
@@ -21,16 +22,18 @@ class ClientConnection;
 
 class AsyncDownload {
  public:
-  // `silence_max`: for each step. The time between two steps does not count.
+  // `silence_max` is the timeout of each step, such as one read(). The time between two steps is
+  // not limited.
   AsyncDownload(Reactor& reactor, const Caller& caller, Duration silence_max);
   AsyncDownload(const AsyncDownload&) = delete;
   AsyncDownload& operator=(const AsyncDownload&) = delete;
   ~AsyncDownload();
 
-  // `address`: HOST:PORT or unix://PATH. `target`: the path and the query.
+  // Sends the request, and calls `answered` with the status of the response. `address` is HOST:PORT
+  // or unix://PATH. `target` is the path with its query.
   void begin(const std::string& address, const std::string& target,
              std::function<void(Result<unsigned> status)> answered);
-  // The next part of the body, which is empty only at its end.
+  // Calls `done` with the next part of the body. The part is empty only at the end of the body.
   void read(std::function<void(Result<std::string> part)> done);
   [[nodiscard]] bool whole() const;
 

@@ -17,7 +17,8 @@ void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
   message.headers.emplace_back("Connection", "close");
   const auto connection = std::make_shared<ClientConnection>(
       reactor.io(), request.caller, AnswerLimits{.body_bytes_max = request.body_bytes_max});
-  // Handlers are copied, but `done` is not: the caller may count the owners of what it holds.
+  // The handlers below are copied, so they share one `done` instead of copying it. The caller may
+  // rely on the reference counts of the objects that `done` holds.
   const auto pending = std::make_shared<decltype(done)>(std::move(done));
   const auto finish = [connection, pending](const Result<void>& read) {
     connection->socket()->cut();

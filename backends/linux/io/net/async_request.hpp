@@ -1,6 +1,6 @@
-// An async request is one request of a daemon to a server, which never blocks the reactor.
+// These functions let a daemon send one HTTP request to a server without blocking the reactor.
 //
-// It follows no redirect, and uses a connection of its own.
+// Each request uses its own connection, and redirects are not followed.
 #pragma once
 
 #include <cstddef>
@@ -16,15 +16,17 @@
 namespace meseta {
 
 struct AsyncGet {
-  std::string address;  // HOST:PORT or unix://PATH.
-  std::string target;   // The path and the query.
+  std::string address;  // The server's address, as HOST:PORT or unix://PATH.
+  std::string target;   // The path of the request, with its query.
   Caller caller;
-  std::size_t body_bytes_max = 0;  // Of the answer.
-  Duration timeout;                // From the connection to the end of the answer.
+  std::size_t body_bytes_max = 0;  // The maximum size of the response body.
+  // The time limit from the moment the connection is established until the end of the response.
+  Duration timeout;
 };
 
-// Calls `done` once, later, with the status and the body. Errors are those of the network and of
-// the limits. Their kinds are ConnectionRefused, TimedOut and Other.
+// Sends a GET request, and later calls `done` once with the status and the body of the response.
+// Only network failures and exceeded limits are errors. Their kind is ConnectionRefused, TimedOut
+// or Other.
 void async_get(Reactor& reactor, const AsyncGet& request,
                std::function<void(ErrorOr<HttpResponse>)> done);
 void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,

@@ -1,9 +1,9 @@
-// Authenticator finds out which client has sent a request (basic authentication).
+// Authenticator identifies the client that has sent a request, using HTTP basic authentication.
 //
-// Verifying a hashed secret takes milliseconds. So it is done in the background, one at a time, and
-// the result is remembered: a client that sends its credential with each request pays once. The
-// same credential in several requests is verified once for all of them. When the credentials are
-// reloaded, all results are forgotten.
+// Verifying a hashed secret takes milliseconds. So credentials are verified in the background, one
+// at a time, and valid credentials are cached. A client that sends its credential with every
+// request therefore waits only once. Concurrent requests with the same credential share one
+// verification. The cache is cleared when the credentials are reloaded.
 #pragma once
 
 #include <cstddef>
@@ -22,23 +22,27 @@
 
 namespace meseta {
 
-// The answer to a request that would have to wait for too many others.
+// Returns the 503 response for a request that is refused because too many other requests are
+// waiting for authentication.
 [[nodiscard]] HttpResponse too_many_logins();
 
 class Authenticator {
  public:
-  // Credentials that wait to be verified. Requests with further ones are refused.
+  // The maximum number of distinct credentials that may wait for verification. A request that would
+  // add another credential is refused.
   static constexpr std::size_t kWaitingMax = 256;
 
-  // The principal; none if the credential is missing or invalid. An error is the answer.
+  // The result of authentication: the client's principal, or no principal if the credential is
+  // missing or invalid. An error holds the response to send to the client.
   using Identity = tl::expected<std::optional<std::string>, HttpResponse>;
   using Identified = std::function<void(const Identity&)>;
 
-  // It must outlive the run of the reactor. A `file` takes the place of `credentials`.
+  // The authenticator must stay alive as long as the reactor runs. If `file` is set, its
+  // credentials are used instead of `credentials`.
   Authenticator(Reactor& reactor, Credentials credentials,
                 std::shared_ptr<Reloadable<Credentials>> file = nullptr);
 
-  // Calls `identified` once, now or later.
+  // Authenticates `request`, and calls `identified` exactly once, either immediately or later.
   void identify(const HttpRequest& request, Identified identified);
 
  private:
@@ -55,10 +59,15 @@ class Authenticator {
   Reactor& reactor_;
   std::shared_ptr<Reloadable<Credentials>> file_;
   std::shared_ptr<const Credentials> credentials_;
-  std::string key_;                           // Of the digests, so that they reveal no secret.
-  std::map<std::string, std::string> known_;  // By principal: the digest of its valid credential.
-  std::map<std::string, Attempt> attempts_;   // By digest.
-  std::deque<std::string> queue_;             // Digests. The first is being verified.
+  // A random HMAC key for the digests of credentials, so that a digest does not reveal its secret.
+  std::string key_;
+  // The cache of verified credentials. It maps each principal to the digest of its valid
+  // credential.
+  std::map<std::string, std::string> known_;
+  // The pending verifications, keyed by the digest of the credential.
+  std::map<std::string, Attempt> attempts_;
+  // The digests of the pending verifications, in order. The first is currently being verified.
+  std::deque<std::string> queue_;
 };
 
 }  // namespace meseta

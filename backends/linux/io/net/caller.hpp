@@ -1,4 +1,5 @@
-// Caller is how a process authenticates as a client, and how it verifies the servers it calls.
+// Caller holds the settings with which a process authenticates as a client and verifies the servers
+// that it calls.
 #pragma once
 
 #include <functional>
@@ -10,11 +11,15 @@
 namespace meseta {
 
 struct Caller {
-  std::string authorization;       // The Authorization header; empty: not authenticated.
-  std::shared_ptr<const Tls> tls;  // Null: plain connections.
-  // Takes the place of `authorization` if the credential is in a file.
+  // The value of the Authorization header. Empty if the client does not authenticate.
+  std::string authorization;
+  std::shared_ptr<const Tls> tls;  // The TLS settings. Null for plain connections.
+  // If set, it provides the Authorization header from a credential file, and `authorization` is
+  // ignored.
   std::shared_ptr<Reloadable<std::string>> credential_file;
-  // The same for a ticket, which must be renewed. It can block, and is thread-safe.
+  // If set, it provides the Authorization header from a ticket, a short-lived credential that must
+  // be renewed. It overrides `authorization` and `credential_file`. The function may block, and
+  // must be thread-safe.
   std::function<std::string()> ticket = {};
 
   [[nodiscard]] std::string header() const {

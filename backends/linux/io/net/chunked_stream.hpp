@@ -1,6 +1,8 @@
-// ChunkedStream is a response without an end on a socket, which it takes over from its connection.
+// ChunkedStream sends an endless HTTP response in chunks. It takes over the socket from the HTTP
+// connection.
 //
-// Texts that are written in one turn of the reactor, or during a write, are sent together.
+// Texts that are written in the same turn of the reactor, or while a socket write is in progress,
+// are sent together.
 #pragma once
 
 #include <array>
@@ -19,8 +21,8 @@ class Socket;
 
 class ChunkedStream final : public HttpStream, public std::enable_shared_from_this<ChunkedStream> {
  public:
-  // `head` is the status line with the headers. With more than `unsent_max` bytes that wait, the
-  // client is disconnected, and `overflowed` is called.
+  // `head` is the status line with the headers. If more than `unsent_max` bytes are waiting to be
+  // sent, `overflowed` is called and the client is disconnected.
   ChunkedStream(std::shared_ptr<Socket> socket, std::string head, std::size_t unsent_max,
                 std::function<void()> overflowed)
       : socket_(std::move(socket)),
@@ -28,7 +30,7 @@ class ChunkedStream final : public HttpStream, public std::enable_shared_from_th
         overflowed_(std::move(overflowed)),
         sending_(std::move(head)) {}
 
-  void start();  // Nothing is sent before.
+  void start();  // Sends the head. Nothing is sent before this call.
 
   void write(std::string text) override;
   void when_sent(std::function<void()> sent) override;
@@ -45,14 +47,16 @@ class ChunkedStream final : public HttpStream, public std::enable_shared_from_th
 
   std::shared_ptr<Socket> socket_;
   std::size_t unsent_max_;
-  std::size_t allowed_ = 0;  // Besides those.
+  std::size_t allowed_ = 0;  // The number of bytes that may wait in addition to `unsent_max_`.
   std::function<void()> overflowed_;
   std::string unsent_;
   std::string sending_;
   std::function<void()> closed_;
   std::vector<std::function<void()>> sent_;
   std::array<char, 512> ignored_{};
-  bool writing_ = true;  // At first the head.
+  // True while a write is scheduled or in progress. It is initially true, because the head must be
+  // sent first.
+  bool writing_ = true;
   bool closing_ = false;
 };
 

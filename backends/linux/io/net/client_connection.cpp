@@ -27,7 +27,8 @@ struct ClientConnection::Answer {
   }
 
   AnswerLimits limits;
-  // The parser does not limit the lines between chunks, so the buffer does.
+  // The buffer has a maximum size, because the parser does not limit the length of the lines
+  // between chunks.
   boost::beast::flat_buffer buffer{2 * kReadBytes};
   std::optional<http::response_parser<http::buffer_body>> parser;
   std::string part;
@@ -106,7 +107,8 @@ void ClientConnection::ask(const std::string& host, const HttpRequest& request, 
 
 void ClientConnection::read_body(std::size_t bytes, Done done) {
   if (body_.size() >= bytes || whole()) return done({});
-  answer_->buffer.reserve(Answer::kReadBytes);  // Otherwise Beast reads 512 bytes at a time.
+  // Without this reservation, Beast would read only 512 bytes at a time.
+  answer_->buffer.reserve(Answer::kReadBytes);
   answer_->part.resize(Answer::kReadBytes);
   auto& room = answer_->parser->get().body();
   room = {.data = answer_->part.data(), .size = Answer::kReadBytes};
@@ -119,7 +121,7 @@ void ClientConnection::read_body(std::size_t bytes, Done done) {
       }));
 }
 
-// The handler keeps the connection alive until `done` has returned.
+// Wraps `done` as a socket handler, which keeps the connection alive until `done` has returned.
 Socket::Done ClientConnection::as_result(Done done) {
   return [self = shared_from_this(), done = std::move(done)](error_code error, std::size_t) {
     if (!error || error == http::error::need_buffer) return done({});

@@ -1,8 +1,9 @@
-// ClientConnection is the client's side of one HTTP request and its answer. It never blocks.
+// ClientConnection is the client side of an HTTP request and its response. It never blocks.
 //
 //     socket()->connect --> send --> send_chunk ... --> read_head --> read_body ...
 //
-// A step begins when the one before it is done. The caller sets the deadlines, on the socket.
+// Each step may begin only after the previous step is done. The caller sets the deadlines on the
+// socket.
 #pragma once
 
 #include <cstddef>
@@ -32,31 +33,39 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
 
   [[nodiscard]] const std::shared_ptr<Socket>& socket() const { return socket_; }
 
-  // `host`: the value of the Host header. `chunked`: the body comes from send_chunk() instead.
+  // Sends `request`, with `host` as the value of the Host header. If `chunked` is true, only the
+  // head is sent, and the body must follow through send_chunk().
   void send(const std::string& host, const HttpRequest& request, bool chunked, Done done);
-  // One request for each body. Their answers can be read before this is done.
+  // Sends one copy of `request` for each element of `bodies`. The responses can be read before
+  // `done` is called.
   void send_each(const std::string& host, const HttpRequest& request,
                  std::span<const std::string> bodies, Done done);
-  void send_chunk(const std::string& part, Done done);  // An empty one is the last.
+  // Sends one chunk of the request body. An empty `part` ends the body.
+  void send_chunk(const std::string& part, Done done);
   void read_head(Done done);
-  // Reads an answer without a body if it has arrived with the last one, which saves a turn of the
-  // event loop. Otherwise nothing changes.
+  // If a complete response without a body is already in the read buffer, consumes it and returns
+  // true, which saves a turn of the event loop. Otherwise returns false and changes nothing.
   [[nodiscard]] bool take_short_answer();
-  void ask(const std::string& host, const HttpRequest& request, Done done);  // send, read_head.
-  // Appends to body() until that has at least `bytes`, or the answer is whole.
+  // Calls send() and then read_head().
+  void ask(const std::string& host, const HttpRequest& request, Done done);
+  // Reads into body() until it holds at least `bytes` bytes or the response is complete.
   void read_body(std::size_t bytes, Done done);
 
   [[nodiscard]] HttpResponse head() const;
   [[nodiscard]] unsigned status() const;
   [[nodiscard]] std::string status_line() const;
-  // The target of a redirect as masters write it, `//HOST:PORT/PATH`, without the first slashes.
+  // Returns HOST:PORT/PATH if the response is a redirect as masters send it: status 307 with the
+  // location `//HOST:PORT/PATH`. Returns nothing for any other response.
   [[nodiscard]] std::optional<std::string> redirection() const;
-  [[nodiscard]] std::string& body() { return body_; }  // The caller can remove what it has used.
+  // Returns the part of the response body that has been read. The caller may remove the bytes that
+  // it has used.
+  [[nodiscard]] std::string& body() { return body_; }
   [[nodiscard]] bool whole() const;
-  // Forgets a whole answer, so that send() can follow. False: the connection takes no more
-  // requests.
+  // Discards a complete response, so that send() can be called again. Returns false if the
+  // connection cannot be used for another request.
   [[nodiscard]] bool reuse();
-  // The same after send_each(), so that read_head() can follow.
+  // Discards a complete response, so that read_head() can read the next response after send_each().
+  // Returns false if the response is incomplete or closes the connection.
   [[nodiscard]] bool next_answer();
 
  private:

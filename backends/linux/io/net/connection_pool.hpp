@@ -1,17 +1,18 @@
-// ConnectionPool limits what the connections of a server use together: how many there are, and how
-// many bytes of unfinished requests they hold.
+// ConnectionPool limits the number of connections of a server. ByteBudget limits the bytes of
+// incomplete requests that these connections hold in total.
 //
-// An idle connection has no timeout: a client that uses it again would lose its call. If there are
-// too many connections, the server closes the one that has been idle for the longest time.
-// Connections on which it has accepted a call are closed only when there are no others, because
-// their clients have authenticated. One that is kept is never closed.
+// An idle connection has no timeout, because a client that reused it just as it was closed would
+// lose its call. Instead, when there are too many connections, the server closes the connection
+// that has been idle the longest. Connections on which a call was accepted are closed last, because
+// their clients have authenticated. A connection that is marked with keep() is never closed.
 //
-// Streams and upgraded connections last, and could take all places. So there are always some spare
-// places besides them, also above the limit, and the newest idle connections keep a part of these.
+// Streams and upgraded connections are called lasting connections. They stay open and could use up
+// the whole limit. So the pool always allows some spare connections in addition to them, even above
+// the limit. A quarter of the spare connections is reserved for the newest idle connections.
 //
-// A session is the connection of an agent or a framework, and an observer is a stream of events.
-// With a limit of 800 there are 100 spare connections. Then sessions and observers together can
-// have 900, of which at most 800 are sessions.
+// A lasting connection is either a session (the connection of an agent or a framework) or an
+// observer (a stream of events). For example, a limit of 800 gives 100 spare connections. Sessions
+// and observers together can then have 900 connections, of which at most 800 are sessions.
 #pragma once
 
 #include <cstddef>
@@ -23,35 +24,43 @@ namespace meseta {
 
 class ConnectionPool {
  public:
-  // `closed` is called for each connection that it closes.
+  // `closed` is called each time the pool closes a connection to stay within the limit.
   explicit ConnectionPool(
       std::size_t connections_max, std::function<void()> closed = [] {});
 
-  // Counts a connection until the result is destroyed.
+  // Counts one connection in `pool` until the returned handle is destroyed.
   [[nodiscard]] static std::shared_ptr<void> count(const std::shared_ptr<ConnectionPool>& pool);
-  // Counts a connection as lasting, too, once it has become a stream or was upgraded.
+  // Additionally counts one connection as lasting until the returned handle is destroyed. Call it
+  // when the connection becomes a stream or is upgraded.
   [[nodiscard]] static std::shared_ptr<void> count_lasting(
       const std::shared_ptr<ConnectionPool>& pool);
 
   [[nodiscard]] std::size_t connections() const { return connections_; }
-  // `observers` of the lasting connections are no sessions. `replaces`: the new one ends another.
+  // Returns true if one more session fits within the limit. `observers` is the number of lasting
+  // connections that are observers and not sessions. `replaces` is true if the new session will end
+  // an existing session, which allows a small excess.
   [[nodiscard]] bool has_room_for_session(std::size_t observers, bool replaces) const;
-  // `coming`: so many others have been admitted, but do not last yet.
+  // Returns true if one more observer fits within the limit. `coming` is the number of other
+  // observers that have been admitted but are not yet counted as lasting connections.
   [[nodiscard]] bool has_room_for_observer(std::size_t coming) const;
 
   // A connection's entry in the list of idle connections.
   class Place {
    public:
-    // `close` must not destroy the place.
+    // The pool calls `close` to close the connection. `close` must not destroy this Place.
     Place(ConnectionPool& pool, std::function<void()> close);
     ~Place() { leave(); }
     Place(const Place&) = delete;
     Place& operator=(const Place&) = delete;
 
-    void wait();                           // The connection is idle. It may be closed at once.
-    void leave();                          // The connection is busy.
-    void set_useful() { useful_ = true; }  // A call was accepted on it.
-    void keep();                           // Until release() is called as often.
+    void wait();   // Marks the connection as idle. The pool may close it immediately.
+    void leave();  // Marks the connection as busy, so that the pool does not close it.
+    // Records that a call was accepted on the connection, so that the pool prefers to close other
+    // connections.
+    void set_useful() { useful_ = true; }
+    // Protects the connection from being closed by the pool, until each keep() has been matched by
+    // a release().
+    void keep();
     void release();
     [[nodiscard]] bool kept() const { return keepers_ > 0; }
 
@@ -63,7 +72,9 @@ class ConnectionPool {
     std::function<void()> close_;
     std::list<Place*> self_{this};
     std::list<Place*>::iterator at_ = self_.begin();
-    std::list<Place*>* in_ = &self_;  // The list that has the element: this one or the pool's.
+    // The list that currently holds this Place: `self_` while the connection is busy, and one of
+    // the pool's lists while it is idle.
+    std::list<Place*>* in_ = &self_;
     bool useful_ = false;
     std::size_t keepers_ = 0;
   };
@@ -76,17 +87,19 @@ class ConnectionPool {
   std::function<void()> closed_;
   std::size_t connections_ = 0;
   std::size_t lasting_ = 0;
-  std::list<Place*> others_;  // The longest idle first.
+  // The idle connections that are neither useful nor kept. In each of the three lists, the
+  // connection that has been idle the longest is first.
+  std::list<Place*> others_;
   std::list<Place*> useful_;
   std::list<Place*> kept_;
 };
 
-// Bytes that several holders share, up to a limit.
+// A ByteBudget is a limited number of bytes that several holders share.
 class ByteBudget {
  public:
   explicit ByteBudget(std::size_t max) : left_(max) {}
 
-  // What one holder has.
+  // The bytes that one holder has taken from a budget. The destructor returns them.
   class Share {
    public:
     Share() = default;
@@ -94,7 +107,8 @@ class ByteBudget {
     Share(const Share&) = delete;
     Share& operator=(const Share&) = delete;
 
-    // Changes it to `bytes` of this budget. False if there are not so many left.
+    // Changes this share to `bytes` bytes of `budget`. Returns false if the budget does not have
+    // enough bytes left.
     [[nodiscard]] bool set(ByteBudget& budget, std::size_t bytes);
     void drop();
 

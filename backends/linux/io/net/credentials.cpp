@@ -39,7 +39,8 @@ Result<Credentials> Credentials::parse(std::string_view json) {
       return refuse("column " + std::to_string(item.column) +
                     ": expected a principal and a secret, both non-empty strings");
     }
-    if (principal->find(':') != std::string::npos) {  // It ends there in the client's header.
+    // In a client's Authorization header, the principal ends at the first colon.
+    if (principal->find(':') != std::string::npos) {
       return refuse("column " + std::to_string(item.column) + ": '" + *principal +
                     "': expected a principal without ':'");
     }
@@ -64,7 +65,8 @@ bool Credentials::matches(const Credential& given) const {
     return matches_hash(given.secret, known);
   }
   if (same_secret(given.secret, known) && found != secrets_.end()) return true;
-  // The time must not tell which principals exist.
+  // Verify a hash even though the result is not needed, so that the response time does not reveal
+  // which principals exist.
   if (has_hashes()) std::ignore = matches_hash(given.secret, a_hash_);
   return false;
 }

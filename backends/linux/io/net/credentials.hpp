@@ -1,10 +1,11 @@
-// Credentials are the principals and secrets of clients.
+// Credentials holds the principals and secrets with which clients may authenticate. It is read from
+// JSON:
 //
 //     {"credentials": [{"principal": "alice", "secret": "wonderland"},
 //                      {"principal": "bob", "secret": "$6$..."}]}
 //
-// The format is that of Mesos. A secret can be a hash of crypt(3), as `mkpasswd` prints it.
-// Comparing takes the same time wherever two secrets differ.
+// This is the format that Mesos uses. A secret can also be a crypt(3) hash, as printed by
+// `mkpasswd`. The time of a comparison does not depend on where two secrets differ.
 #pragma once
 
 #include <map>
@@ -27,22 +28,28 @@ class Credentials {
   [[nodiscard]] static Result<Credentials> parse(std::string_view json);
 
   [[nodiscard]] bool empty() const { return secrets_.empty(); }
-  // With hashes it takes milliseconds, and as long for an unknown principal.
+  // Returns true if `given` has a known principal and the correct secret. With hashed secrets this
+  // takes milliseconds, and equally long for an unknown principal.
   [[nodiscard]] bool matches(const Credential& given) const;
   [[nodiscard]] bool has_hashes() const { return !a_hash_.empty(); }
-  // The secret or its hash, as the file has it. None: the principal is unknown.
+  // Returns the secret or hash of `principal` as it is written in the file, or nothing if the
+  // principal is unknown.
   [[nodiscard]] std::optional<std::string> stored_secret(const std::string& principal) const;
   [[nodiscard]] std::vector<std::string> principals() const;
 
  private:
-  std::map<std::string, std::string> secrets_;  // By principal.
-  std::string a_hash_;                          // One of the secrets. Empty: none is a hash.
+  std::map<std::string, std::string> secrets_;  // Maps each principal to its secret or hash.
+  // Any one of the hashed secrets, which matches() verifies to make failures take equally long.
+  // Empty if no secret is a hash.
+  std::string a_hash_;
 };
 
-// The credential of basic authentication (RFC 7617), encoded as in the `Authorization` header.
+// Decodes the base64 credential of a basic authentication `Authorization` header (RFC 7617).
+// Returns nothing if it is malformed.
 [[nodiscard]] std::optional<Credential> basic_credential(std::string_view encoded);
 
-// The `Authorization` header for one credential: {"principal": ..., "secret": ...}.
+// Returns the value of the `Authorization` header for a credential in the JSON form {"principal":
+// ..., "secret": ...}.
 [[nodiscard]] Result<std::string> authorization_of(std::string_view json);
 
 }  // namespace meseta

@@ -19,7 +19,8 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kKeySize = 72;  // Two secrets: more than the 256 bits that the hash has.
+// The key consists of two results of new_secret(), which is more than the 256 bits of the hash.
+constexpr std::size_t kKeySize = 72;
 
 struct JwtFree {
   void operator()(jwt_t* jwt) const { jwt_free(jwt); }
@@ -35,7 +36,7 @@ std::string grant(jwt_t* jwt, const char* name) {
   return value == nullptr ? "" : value;
 }
 
-// Empty if the file does not exist.
+// Returns the key that is stored at `path`, or an empty string if the file does not exist.
 Result<std::string> read_key(const std::string& path) {
   const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
   if (file < 0) return errno == ENOENT ? Result<std::string>("") : refuse(strerror(errno));
@@ -83,7 +84,8 @@ std::optional<ExecutorTokens::Claims> ExecutorTokens::claims(const std::string& 
     return std::nullopt;
   }
   const Jwt jwt(read);
-  if (jwt_get_alg(read) != JWT_ALG_HS256) return std::nullopt;  // It may say `none`.
+  // Reject other algorithms, because a forged token may name the algorithm `none`.
+  if (jwt_get_alg(read) != JWT_ALG_HS256) return std::nullopt;
   return Claims{grant(read, "fid"), grant(read, "eid"), grant(read, "cid")};
 }
 

@@ -1,7 +1,8 @@
-// ExecutorTokens are how the executors of an agent authenticate.
+// ExecutorTokens issues and verifies the tokens with which executors authenticate to their agent.
 //
-// A token (JWT, HS256) names the framework, the executor and its container: the claims `fid`, `eid`
-// and `cid` of Mesos. The agent keeps its key in its folder, so tokens stay valid after a restart.
+// A token is a JWT signed with HS256. It names the framework, the executor and its container in the
+// claims `fid`, `eid` and `cid`, as in Mesos. The agent stores the signing key in its folder, so
+// tokens stay valid when the agent restarts.
 #pragma once
 
 #include <optional>
@@ -21,11 +22,11 @@ class ExecutorTokens {
     friend bool operator==(const Claims&, const Claims&) = default;
   };
 
-  // Creates the key if `folder` has none.
+  // Loads the signing key from `folder`, or creates it there if it does not exist.
   [[nodiscard]] static Result<ExecutorTokens> in(const std::string& folder);
 
   [[nodiscard]] std::string issue(const Claims& claims) const;
-  // None if this agent has not issued the token.
+  // Verifies `token` and returns its claims. Returns nothing if this agent did not issue the token.
   [[nodiscard]] std::optional<Claims> claims(const std::string& token) const;
 
  private:

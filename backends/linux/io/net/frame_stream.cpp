@@ -26,7 +26,7 @@ constexpr std::size_t kFramePartBytes = 1U << 20U;
 constexpr std::size_t kKeptBufferBytes = 1U << 10U;
 constexpr AnswerLimits kUpgradeLimits{.head_bytes_max = 4'096};
 
-// The kernel probes a silent peer, and closes the connection if data is not acknowledged.
+// Makes the kernel probe a silent peer, and close the connection if sent data is not acknowledged.
 void set_keepalive(int socket) {
   const auto set = [&](int level, int name, int value) {
     setsockopt(socket, level, name, &value, sizeof value);
@@ -39,7 +39,8 @@ void set_keepalive(int socket) {
   set(IPPROTO_TCP, TCP_NODELAY, 1);
 }
 
-// A master has a session for each agent, and each begins with a large frame.
+// Clears `buffer`, and frees its memory if it is large. This matters on a master, which has a
+// session for each agent, and each session begins with a large frame.
 void clear_buffer(std::string& buffer) {
   buffer.clear();
   if (buffer.capacity() > kKeptBufferBytes) buffer.shrink_to_fit();
@@ -85,9 +86,9 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
   }
 
  private:
-  // The pending read holds this pointer. The callbacks are released with its last copy, because
-  // they may own the stream, and a reactor that is destroyed drops the read without calling its
-  // handler.
+  // The pointer that the pending read holds. Destroying its last copy releases the callbacks. This
+  // is needed because the callbacks may own the stream, and a reactor that is destroyed drops the
+  // read without calling its handler.
   using Reader = std::shared_ptr<FrameSocket>;
 
   void drop(const std::string& what, std::size_t bytes, std::size_t bytes_max) {
@@ -112,7 +113,8 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
     read_part(self, size);
   }
 
-  // Memory is taken as the bytes arrive, not for what the peer announces.
+  // Reads a frame of `size` bytes in parts, so that memory is allocated only as the bytes arrive,
+  // and not for the whole size that the peer announces.
   void read_part(const Reader& self, std::size_t size) {
     const std::size_t done = frame_.size();
     frame_.resize(std::min(size, done + kFramePartBytes));
@@ -157,7 +159,8 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
   bool closing_ = false;
 };
 
-// The error is the first line of the body, which is short and so comes in one part.
+// Reports a refused upgrade to `dialed`, with the first line of the response body as the error. One
+// read is enough, because that line is short.
 void report_refusal(const std::shared_ptr<ClientConnection>& connection, const Dialed& dialed) {
   connection->read_body(1, [=](const Result<void>&) {
     connection->socket()->close();
@@ -193,7 +196,8 @@ std::function<void()> dial(Reactor& reactor, const std::string& address, const C
       return tell(tl::unexpected(head.error()), {}, 0);
     }
     if (connection->head().status != 101) return report_refusal(connection, tell);
-    // The server sends nothing after the head before it has received a frame.
+    // No frame can be left in the HTTP read buffer, because the server sends nothing after the
+    // response head until it has received a frame.
     connection->socket()->expires_never();
     tell(make_frame_stream(connection->socket()), {}, 0);
   };

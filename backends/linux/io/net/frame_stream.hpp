@@ -1,8 +1,8 @@
-// FrameStream is a connection that carries frames of any bytes in both directions, over TCP or TLS.
-// Each frame follows its size (32 bits, little endian).
+// FrameStream is a connection that carries frames of arbitrary bytes in both directions, over TCP
+// or TLS. Each frame is preceded by its size (32 bits, little endian).
 //
-// It begins as an HTTP request that is upgraded, so it shares the port of the HttpServer. If the
-// peer disappears without closing the connection, that is noticed within kSilenceMax.
+// The connection begins as an HTTP request and is then upgraded, so it shares the port of the
+// HttpServer. A peer that disappears without closing the connection is detected within kSilenceMax.
 #pragma once
 
 #include <cstddef>
@@ -19,14 +19,17 @@ namespace meseta {
 
 class FrameStream {
  public:
-  static constexpr std::size_t kFrameMax = 256U << 20U;  // Bytes. See fit_registration().
-  // With more, the next frame ends the stream.
+  // The maximum size of a frame in bytes. fit_registration() trims the optional parts of an agent's
+  // registration because of this limit.
+  static constexpr std::size_t kFrameMax = 256U << 20U;
+  // If more than this many bytes are waiting to be sent, the next write() ends the stream.
   static constexpr std::size_t kUnsentMax = 256U << 20U;
   static constexpr Duration kSilenceMax = seconds(30);
 
   struct Callbacks {
     std::function<void(std::string_view)> received;
-    std::function<void()> closed;  // Called once, by whatever the stream ends. It is the last call.
+    // Called once when the stream ends for any reason other than close(). No callback follows it.
+    std::function<void()> closed;
     // Called before `closed` if the stream ends because of a limit.
     std::function<void(const std::string& why)> dropped;
   };
@@ -36,12 +39,14 @@ class FrameStream {
   FrameStream& operator=(const FrameStream&) = delete;
   virtual ~FrameStream() = default;
 
-  // Begins to receive.
+  // Starts receiving frames and passing them to `callbacks`.
   virtual void start(Callbacks callbacks) = 0;
   virtual void write(std::string_view frame) = 0;
-  virtual void close() = 0;  // After all frames are sent. No callback is called from now on.
-  [[nodiscard]] virtual std::size_t unsent() const = 0;  // Bytes.
-  [[nodiscard]] virtual std::string peer() const = 0;    // Its IP address.
+  // Closes the stream after all frames have been sent. No callback is called after this call.
+  virtual void close() = 0;
+  // Returns the number of bytes that are waiting to be sent.
+  [[nodiscard]] virtual std::size_t unsent() const = 0;
+  [[nodiscard]] virtual std::string peer() const = 0;  // Returns the IP address of the peer.
 };
 
 class ClientConnection;
@@ -49,14 +54,16 @@ class Socket;
 
 [[nodiscard]] std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket);
 
-// The outcome of dial(). The error is the text of the server's answer, if there was one. `redirect`
-// is the HOST:PORT to which the server has redirected the request, else empty. `status` is that of
-// a refusal, else 0.
+// Receives the outcome of dial(): the stream or an error. If the server refused the request, the
+// error is the text of its response and `status` is its HTTP status. Otherwise `status` is 0.
+// `redirect` is the HOST:PORT to which the server redirected the request, or empty if it did not.
 using Dialed = std::function<void(Result<std::shared_ptr<FrameStream>> stream,
                                   const std::string& redirect, unsigned status)>;
 
-// Requests `path` at `address` (address.hpp), and calls `dialed` later. Until then the result gives
-// the request up, and `dialed` is not called. `open`: a connection to that address, or null.
+// Asks the server at `address` (see address.hpp) to upgrade a request for `path` to a FrameStream,
+// and calls `dialed` later. Returns a function that cancels the pending request, so that `dialed`
+// is not called. `open` is an existing connection to `address` to reuse, or null to make a new
+// connection.
 std::function<void()> dial(Reactor& reactor, const std::string& address, const Caller& caller,
                            const std::string& path, Dialed dialed,
                            const std::shared_ptr<ClientConnection>& open = nullptr);

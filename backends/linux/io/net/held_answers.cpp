@@ -12,7 +12,8 @@ namespace meseta {
 void HeldAnswers::send(Done done) {
   CHECK(size() > 0);
   if (sending_ > 0) {
-    socket_.expires_after(timeout_);  // A read may have removed the deadline of the write.
+    // Set the deadline of the pending write again, because a read may have removed it.
+    socket_.expires_after(timeout_);
     return waiting_.lock()->push_back(std::move(done));
   }
   const auto waiting = std::make_shared<Waiting>();

@@ -1,7 +1,8 @@
-// HeldAnswers is the answers `202 Accepted` of a connection that are not sent yet.
+// HeldAnswers collects the `202 Accepted` responses of a connection that have not been sent yet.
 //
-// A client that sends many calls without waiting gets their answers with one write. A write costs
-// more than a call does. Nothing else may be written to the socket unless this is empty.
+// When a client sends many calls without waiting, their responses are sent in one write, because a
+// write costs more than handling a call. Nothing else may be written to the socket unless size() is
+// 0.
 #pragma once
 
 #include <cstddef>
@@ -18,14 +19,15 @@ class Socket;
 
 class HeldAnswers {
  public:
-  // The socket is closed if its client does not read the answers within `timeout`.
+  // The socket is closed if the client does not read the responses within `timeout`.
   HeldAnswers(Socket& socket, Duration timeout) : socket_(socket), timeout_(timeout) {}
 
   void add() { ++held_; }
   [[nodiscard]] std::size_t size() const { return held_ + sending_; }
 
-  // Sends all answers and then calls `done`, which keeps this object alive. Never from within this
-  // call, so there must be an answer. The socket has no deadline after that.
+  // send() writes all held responses and then calls `done`, which must keep this object alive.
+  // `done` is never called from within send(), so size() must be greater than 0. Afterwards the
+  // socket has no deadline.
   using Done = std::function<void(bool sent)>;
   void send(Done done);
 
@@ -39,8 +41,10 @@ class HeldAnswers {
   Duration timeout_;
   std::size_t held_ = 0;
   std::size_t sending_ = 0;
-  std::string text_;                // The bytes of the pending write.
-  std::weak_ptr<Waiting> waiting_;  // Weak, as the callbacks own this object.
+  std::string text_;  // The bytes of the pending write.
+  // The callbacks that wait for the pending write. The pointer is weak because the callbacks own
+  // this object.
+  std::weak_ptr<Waiting> waiting_;
 };
 
 }  // namespace meseta

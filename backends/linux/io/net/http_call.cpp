@@ -88,7 +88,8 @@ unsigned HttpCall::status() const {
 Result<void> HttpCall::send_and_receive() {
   while (!unsent_.empty()) {
     const ssize_t sent = send(socket_.get(), unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
-    // A server that refuses an archive stops reading it, and its answer says why.
+    // A server that refuses an archive stops reading it. Stop sending and read the response, which
+    // gives the reason.
     if (sent < 0 && errno == EPIPE && archive_.get() >= 0) {
       unsent_.clear();
       break;
@@ -99,7 +100,9 @@ Result<void> HttpCall::send_and_receive() {
     if (unsent_.empty() && archive_left_ > 0) TRY(read_archive());
   }
   std::array<char, 65'536> part{};
-  constexpr int kReadsMax = 16;  // A server can send faster than this reads, and without end.
+  // The number of reads per call is limited, because a server can send endlessly and faster than
+  // this loop reads.
+  constexpr int kReadsMax = 16;
   for (int reads = 0; reads < kReadsMax && !done(); ++reads) {
     const ssize_t size = read(socket_.get(), part.data(), part.size());
     if (size < 0 && errno == EAGAIN) return {};
@@ -110,7 +113,8 @@ Result<void> HttpCall::send_and_receive() {
   return {};
 }
 
-// `size`: of what has just come; 0: the server has closed the connection.
+// Parses the bytes in `unparsed_`. `size` is the number of bytes that have just arrived, or 0 if
+// the server has closed the connection.
 Result<void> HttpCall::receive(std::size_t size) {
   boost::system::error_code error;
   while (!unparsed_.empty() && !done() && !error) {
@@ -121,7 +125,7 @@ Result<void> HttpCall::receive(std::size_t size) {
   if (error && error != http::error::need_more) return refuse(error.message());
   if (size > 0 || done()) return {};
   error = {};
-  // Some answers end in this way, but not before they have begun.
+  // Closing the connection is a valid end for some responses, but only after the head has arrived.
   if (answer_->parser.is_header_done()) answer_->parser.put_eof(error);
   if (error || !done()) return refuse("the connection was closed");
   return {};

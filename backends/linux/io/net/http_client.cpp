@@ -20,7 +20,7 @@ constexpr const char* kConnectionLost = "the connection was lost before the end 
 constexpr std::size_t kRedirectionsMax = 5;
 constexpr std::chrono::seconds kSilenceBeforeDoubt(2);
 
-// An answer that is still being received, with an event loop of its own.
+// Records sends one request and receives its response. It runs its own event loop.
 class Records final : public RecordStream {
  public:
   Records(const Caller& caller, Duration timeout, HttpClient::IsReplaced is_replaced = {})
@@ -61,7 +61,8 @@ class Records final : public RecordStream {
     }
   }
 
-  // All that comes, of an answer that ends.
+  // Reads the rest of a finite response and returns the body. Stops early on an error, or when the
+  // body reaches `bytes_max_`.
   std::string rest() {
     while (connection_->body().size() < bytes_max_ && read_some()) continue;
     return std::move(connection_->body());
@@ -83,7 +84,8 @@ class Records final : public RecordStream {
  private:
   using Done = ClientConnection::Done;
 
-  // The deadline of the socket does not cover the lookup of a name.
+  // Connects to `address`. The timeout is enforced here, because the socket's deadline does not
+  // cover the DNS lookup.
   Result<void> connect(const std::string& address) {
     std::optional<Result<void>> ready;
     connection_->socket()->connect(address, [&](const Result<void>& result) { ready = result; });
@@ -93,9 +95,11 @@ class Records final : public RecordStream {
     return ready.value_or(refuse("timed out"));
   }
 
-  // It reads meanwhile: a server that has refused the request may not read the rest, or may close.
+  // Sends the body in chunks, and reads the response head at the same time. A server that has
+  // refused the request may stop reading the body, or close the connection.
   Result<void> send_until_answered(const HttpClient::NextPart& next) {
-    boost::system::error_code ignored;  // A socket file has no delay.
+    // Setting TCP_NODELAY fails on a Unix domain socket, which does not need it.
+    boost::system::error_code ignored;
     connection_->socket()->native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
     connection_->socket()->probe_peer();
     connection_->read_head([this](const Result<void>& head) { answered_ = head; });
@@ -117,7 +121,9 @@ class Records final : public RecordStream {
     return wait_for([&](const Done& done) { connection_->read_body(more, done); });
   }
 
-  // Not by the deadline of the socket: if this process was paused, that can beat data that waits.
+  // Runs `step` and waits for its result for at most `timeout_`. The socket's deadline is not used,
+  // because after this process has been paused, that deadline could fire before data that has
+  // already arrived is read.
   Result<void> wait_for(const std::function<void(const Done&)>& step) {
     connection_->socket()->expires_never();
     const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
@@ -133,7 +139,8 @@ class Records final : public RecordStream {
     return watched ? *result : watched;
   }
 
-  // If the master can be replaced: waits for the result, or for that.
+  // If `is_replaced_` is set, waits until `result` has a value or `deadline` passes, and returns an
+  // error if another master takes over from the silent one. Otherwise returns immediately.
   Result<void> watch(const std::optional<Result<void>>& result,
                      Socket::Clock::time_point deadline) {
     while (is_replaced_ && !result) {
@@ -149,17 +156,18 @@ class Records final : public RecordStream {
 
   boost::asio::io_context io_;
   std::shared_ptr<ClientConnection> connection_;
-  Duration timeout_;  // For each step.
+  Duration timeout_;  // The timeout of each step, such as connecting or one read.
   HttpClient::IsReplaced is_replaced_;
   std::size_t bytes_max_ = HttpClient::kBytesMax;
   std::string address_;
   HttpResponse head_;
-  // Of an upload. A write can still be under way after the answer.
+  // The outcomes of an upload's last write and of reading its response head. They are members
+  // because a write can still be in progress after the response has arrived.
   std::optional<bool> sent_;
   std::optional<Result<void>> answered_;
 };
 
-// The answer of the server at `address`, or of the one that it redirects to.
+// Sends `request` to `address`, follows redirects, and returns the response of the last server.
 ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
                                          const Caller& caller, Duration timeout,
                                          const HttpClient::IsReplaced& is_replaced) {
@@ -176,7 +184,8 @@ ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest reques
     if (!is_address(address))
       return refuse_as(ErrorKind::Misdirected,
                        "redirected to '" + address + "': expected HOST:PORT");
-    request.path = slash == next->size() ? "/" : next->substr(slash);  // With its query.
+    // The path from the redirect already includes the query.
+    request.path = slash == next->size() ? "/" : next->substr(slash);
     request.query.clear();
   }
   return refuse_as(
@@ -184,7 +193,7 @@ ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest reques
       address + ": more than " + std::to_string(kRedirectionsMax) + " redirects: no master leads");
 }
 
-// The answer of the first server that can be reached.
+// Tries `addresses` in order, and returns the response of the first server that can be reached.
 ErrorOr<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addresses,
                                           const HttpRequest& request, const Caller& caller,
                                           Duration timeout,

@@ -1,7 +1,7 @@
 // HttpClient is a blocking HTTP client, for programs that send requests to a daemon.
 //
-// It follows the redirect of a standby master to the leader, so it needs the address of one running
-// master only.
+// It follows the redirect from a standby master to the leader, so the address of any one running
+// master is enough.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +19,8 @@
 
 namespace meseta {
 
-// The records of an endless answer. Each follows a line with its size in bytes.
+// RecordStream reads the records of an endless response. Each record is preceded by a line with its
+// size in bytes.
 class RecordStream {
  public:
   RecordStream() = default;
@@ -28,30 +29,35 @@ class RecordStream {
   virtual ~RecordStream() = default;
 
   [[nodiscard]] virtual const HttpResponse& head() const = 0;
-  // Waits for the next record. An error if the stream has ended.
+  // Waits for the next record and returns it. Returns an error if the stream has ended.
   [[nodiscard]] virtual Result<std::string> next() = 0;
-  // Whether the server has ended the stream, and nothing of it was lost.
+  // Returns true if the server has ended the stream properly, so that no data was lost.
   [[nodiscard]] virtual bool whole() const = 0;
-  // Of the server that has answered, after all redirects.
+  // Returns the address of the server that answered, after all redirects.
   [[nodiscard]] virtual const std::string& address() const = 0;
-  // How long the server can be silent from now on.
+  // Sets how long the server may stay silent from now on.
   virtual void set_timeout(Duration timeout) = 0;
-  // Ends the wait of next(), present or later. Only this is thread-safe.
+  // Makes a current or future call of next() return an error instead of waiting. This is the only
+  // thread-safe member function.
   virtual void interrupt() = 0;
 };
 
 class HttpClient {
  public:
-  static constexpr std::size_t kBytesMax = 64U << 20U;  // Unless allow_bytes() changes it.
+  // The default maximum size of a response or a record. allow_bytes() changes it.
+  static constexpr std::size_t kBytesMax = 64U << 20U;
 
-  // How long a server can be silent. Then the next address is tried.
+  // The limits on how long a server may stay silent. If a server does not start to respond in time,
+  // the next address is tried.
   struct Timeouts {
-    Duration answer = seconds(30);  // Also between parts of an answer.
-    Duration record = minutes(1);   // Between records. Masters send a heartbeat every 15 s.
+    Duration answer = seconds(30);  // The limit before the response begins, and between its parts.
+    // The limit between two records of a stream. Masters send a heartbeat every 15 s.
+    Duration record = minutes(1);
   };
 
-  // `addresses`: a list of HOST:PORT and unix://PATH, separated by commas. They are tried in order,
-  // until one answers. So a list is only for requests that can be repeated.
+  // Creates a client. `addresses` is a comma-separated list of HOST:PORT and unix://PATH entries,
+  // which are tried in order until one answers. So use several addresses only for requests that are
+  // safe to repeat.
   [[nodiscard]] static Result<HttpClient> of(const std::string& addresses, Caller caller = {}) {
     return of(addresses, std::move(caller), Timeouts());
   }
@@ -62,27 +68,33 @@ class HttpClient {
   void call_as(Caller caller) { caller_ = std::move(caller); }
   [[nodiscard]] const Timeouts& timeouts() const { return timeouts_; }
 
-  // The most bytes of an answer to ask(), and of a record.
+  // Sets the maximum size in bytes of a response to ask(), and of each record of a stream.
   void allow_bytes(std::size_t most) { bytes_max_ = most; }
 
-  // It is asked again and again while a master is silent. True ends the request or the stream.
+  // A function that is called repeatedly while the master at `address` is silent. It returns true
+  // if another master has taken over, which ends the request or the stream with an error.
   using IsReplaced = std::function<bool(const std::string& address)>;
   void give_up_if(IsReplaced is_replaced) { is_replaced_ = std::move(is_replaced); }
 
-  // Errors are those of the network: a response with any status is a result. Their kind is
-  // Misdirected, Interrupted, TooLarge or Other, here and in open() and download(). Thread-safe.
+  // Sends `request` and returns the response, whatever its status. Only a failure to get the whole
+  // response is an error. As for open() and download(), the error's kind is Misdirected,
+  // Interrupted, TooLarge or Other. Thread-safe.
   [[nodiscard]] ErrorOr<HttpResponse> ask(const HttpRequest& request) const;
-  // With any status but 200 the stream has no records, and its head has the body.
+  // Sends `request` and returns the response as a stream of records. If the status is not 200, the
+  // stream has no records, and head() contains the response body.
   [[nodiscard]] ErrorOr<std::unique_ptr<RecordStream>> open(const HttpRequest& request) const;
-  // With any status but 200 an error, which is the body of the response.
+  // Works like open(), but turns any status other than 200 into an error whose message is the
+  // response body.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request) const;
-  // Sends a body in parts, until `next` returns an empty one. The server can take any time to read
-  // them. Only the first address is tried, and redirects are not followed. An answer that comes
-  // before the end of the body ends the sending, and is the result.
+  // upload() sends the request body in parts, calling `next` until it returns an empty part. There
+  // is no timeout for the server to read the parts. Only the first address is tried, and redirects
+  // are not followed. If the server responds before the end of the body, sending stops and that
+  // response is returned.
   using NextPart = std::function<std::string()>;
   [[nodiscard]] Result<HttpResponse> upload(const HttpRequest& request, const NextPart& next) const;
-  // With status 200 `take` gets the body in parts, and the response has none. It is an error if the
-  // body is not whole, or if `take` refuses a part. With another status the response has the body.
+  // If the status is 200, download() passes the body to `take` in parts, and returns a response
+  // without a body. It returns an error if the body is incomplete or `take` fails. With any other
+  // status, the returned response contains the body.
   using TakePart = std::function<ErrorOr<void>(const std::string& part)>;
   [[nodiscard]] ErrorOr<HttpResponse> download(const HttpRequest& request,
                                                const TakePart& take) const;

@@ -26,17 +26,19 @@ using boost::system::error_code;
 
 namespace {
 
-constexpr std::size_t kPlainMax = 1'024;        // Bytes of an answer that is not compressed.
-constexpr std::size_t kWriteMax = 128U << 10U;  // Bytes given to the kernel at once.
+// A response body of up to this many bytes is not compressed.
+constexpr std::size_t kPlainMax = 1'024;
+// The maximum number of bytes that are passed to the kernel in one write.
+constexpr std::size_t kWriteMax = 128U << 10U;
 
-// An answer that is being sent, in parts. Most have one part.
+// The state of a response that is being sent in parts. Most responses have only one part.
 struct Answer {
   http::response<http::buffer_body> message;
   http::response_serializer<http::buffer_body> serializer{message};
-  std::string part;  // The one that is being made or sent.
+  std::string part;  // The part of the body that is currently being produced or sent.
   std::function<HttpPart(std::string&)> rest;
   std::function<std::shared_ptr<GzipPart>()> shared_part;
-  std::shared_ptr<Gzip> gzip;  // Null: not compressed.
+  std::shared_ptr<Gzip> gzip;  // The compressor. Null if the body is not compressed.
   bool begun = false;
   bool last = true;
 };
@@ -60,7 +62,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   void handshake() {
     place_.wait();
-    error_code ignored;  // If the client has disconnected already, read() notices it.
+    // An error can be ignored here. If the client has already disconnected, read() notices it.
+    error_code ignored;
     socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
     ends_ = socket_->ends();
     socket_->accept([self = shared_from_this()](const Result<void>& ready) {
@@ -156,10 +159,12 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   template <class Message>
   static void set(const HttpHeaders& headers, Message& message) {
     for (const auto& [name, value] : headers) message.set(name, value);
-    message.set("X-Content-Type-Options", "nosniff");  // Text of users is never taken for HTML.
+    // This header keeps browsers from interpreting user-supplied text as HTML.
+    message.set("X-Content-Type-Options", "nosniff");
   }
 
-  // The connection counts as lasting while the result exists.
+  // Returns a pointer to the socket. The pool counts the connection as long-lived (a stream or an
+  // upgrade) as long as that pointer exists.
   std::shared_ptr<Socket> lasting_socket() {
     const auto counted = ConnectionPool::count_lasting({shared_, &shared_->connections});
     return {std::make_shared<std::pair<std::shared_ptr<Socket>, std::shared_ptr<void>>>(socket_,
@@ -188,7 +193,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   }
 
   void admitted(const HttpServer::Admission& admission) {
-    // Only a connection that owes no answers waits for its client, as it can be closed then.
+    // If the body still has to arrive, send the held responses first. A connection that waits for
+    // its client can be closed by the pool, so it must not have unsent responses.
     if (std::exchange(read_ahead_, false) && (admission.streamed || !reader_.has_body())) {
       return after_held([this, admission] {
         place_.wait();
@@ -213,7 +219,9 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   void handle() {
     place_.leave();
-    if (held_.size() == 0) socket_->expires_never();  // The handler may take its time.
+    // Remove the deadline, because the handler may take any amount of time. Held responses still
+    // need their deadline.
+    if (held_.size() == 0) socket_->expires_never();
     if (streamed_) socket_->probe_peer();
     handling_ = true;
     service_.handler(reader_.request(), shared_from_this());
@@ -235,7 +243,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     }
   }
 
-  // Handles the requests that have arrived with the last one, as long as each is accepted at once.
+  // Handles further requests that are already in the read buffer, as long as the handler accepts
+  // each of them immediately.
   void handle_batch() {
     in_batch_ = true;
     std::size_t handled = 0;
@@ -247,7 +256,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     }
     in_batch_ = false;
     if (std::exchange(accepted_, false)) return read_after_held();
-    after_held([] {});  // They must not wait for a request that takes its time.
+    after_held([] {});  // Send the held responses now, so that they do not wait for a slow request.
   }
 
   void read_after_held() {
@@ -257,7 +266,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     });
   }
 
-  // If the held answers cannot be sent, the socket is closed, so what `next` does with it fails.
+  // Sends the held responses, and then calls `next`. If sending fails, the socket is closed (except
+  // for one-way requests), so any use of the socket in `next` fails.
   void after_held(std::function<void()> next) {
     if (held_.size() == 0) return next();
     held_.send([self = shared_from_this(), next = std::move(next)](bool sent) {
@@ -276,7 +286,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
                       });
   }
 
-  // Reads a short body nevertheless, so that the connection can be used again.
+  // Answers a request that was not admitted. A short body is still read, so that the connection can
+  // be reused.
   void refuse(const HttpResponse& response) {
     if (reader_.awaits_continue()) return refuse_rest(response);
     reader_.read_body(limits_.header, [self = shared_from_this(),
@@ -285,7 +296,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     });
   }
 
-  // Answers a request that may not have been read to its end. Then the connection is closed.
+  // Answers a request that may not have been read completely, in which case the connection is
+  // closed afterwards. A status of 0 means that the client has disconnected.
   void refuse_rest(const HttpResponse& response) {
     if (response.status == 0) return shut();
     answer(response);
@@ -317,8 +329,9 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     });
   }
 
-  // Compressing takes as long as making a part, so another thread does it. That thread must not
-  // hold the answer: its last reference may free objects of the engine.
+  // Compresses the current part if needed, and then sends it. Compressing takes as long as
+  // producing the part, so a background thread does it. That thread must not hold `answer`, because
+  // releasing the last reference may free engine objects.
   void compress(const std::shared_ptr<Answer>& answer) {
     if (!answer->gzip || (answer->part.empty() && !answer->last)) return send(answer);
     const auto part =
@@ -346,7 +359,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
       } else if (reader_.parser().speaks_http_1_1()) {
         message.chunked(true);
       } else {
-        message.keep_alive(false);  // HTTP/1.0 has no chunks: closing ends the body.
+        // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the body.
+        message.keep_alive(false);
       }
     }
     message.body() = {.data = answer->part.empty() ? nullptr : answer->part.data(),
@@ -367,7 +381,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   void answered(const Answer& answer, error_code error) {
     if (!error && answer.message.keep_alive()) return read();
     if (error || !drains_) return shut();
-    // If data arrives at a closed connection, the client can lose the answer (RFC 9112, 9.6).
+    // Keep reading until the client disconnects. If its data arrived at a closed socket, the client
+    // could lose the response (RFC 9112, 9.6).
     place_.wait();
     socket_->end_sending();
     socket_->expires_after(streamed_ ? limits_.whole : limits_.part);
@@ -398,14 +413,18 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   Received received_;
   decltype(HttpServer::Admission::unread) unread_;
   Socket::Ends ends_;
-  bool streamed_ = false;   // The handler receives the body in parts.
-  bool receiving_ = false;  // A read of such a part, or of what is ignored, is under way.
+  bool streamed_ = false;  // True if the handler receives the request body in parts.
+  // True while a read is in progress for a part of a streamed body, or for data that is discarded.
+  bool receiving_ = false;
   bool one_way_ = false;
-  bool handling_ = false;  // The handler is being called.
-  bool accepted_ = false;  // It has answered during that call, and the answer is held.
+  bool handling_ = false;  // True while the handler is running.
+  // True if the handler has answered before it returned, with a response that is held or silent.
+  bool accepted_ = false;
   bool in_batch_ = false;
-  bool read_ahead_ = false;  // The request was begun while answers were held, and is not admitted.
-  bool drains_ = false;      // A part of the last request was not read.
+  // True if the current request was read as part of a batch, while responses were held, and has not
+  // been admitted yet.
+  bool read_ahead_ = false;
+  bool drains_ = false;  // True if the last request was answered before it was read completely.
 };
 
 }  // namespace

@@ -1,4 +1,5 @@
-// An HTTP connection reads requests from a socket and writes their answers, one after the other.
+// An HTTP connection reads requests from a socket and writes their responses, one request at a
+// time.
 //
 // This header does not include Boost.Beast, which compiles slowly.
 #pragma once
@@ -12,15 +13,17 @@ namespace meseta {
 class Socket;
 struct SharedLimits;
 
-// What the connections of a server have in common.
+// The handlers and limits that all connections of a server share.
 struct HttpService {
   HttpServer::Handler handler;
-  HttpServer::Admit admit;  // May be empty.
+  // Decides whether a request is admitted. If empty, all requests are admitted.
+  HttpServer::Admit admit;
   HttpServer::Limits limits;
   std::shared_ptr<SharedLimits> shared;
 };
 
-// Serves the connection until it is closed. The other arguments must outlive it.
+// Serves HTTP requests on `socket` until it is closed. `reactor` and `service` must outlive the
+// connection.
 void serve_http(Reactor& reactor, std::shared_ptr<Socket> socket, const HttpService& service);
 
 }  // namespace meseta

@@ -1,5 +1,5 @@
-// HttpExchange is a request that waits for its answer: a response, an endless stream, or an upgrade
-// of the connection.
+// HttpExchange is a request that is waiting for its answer. The answer is a response, an endless
+// stream, or an upgrade of the connection.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@ namespace meseta {
 
 class FrameStream;
 
-// A body without an end. Each text is written as one chunk.
+// HttpStream is a response body without an end. Each write() becomes one HTTP chunk.
 class HttpStream {
  public:
   HttpStream() = default;
@@ -24,15 +24,18 @@ class HttpStream {
   virtual ~HttpStream() = default;
 
   virtual void write(std::string text) = 0;
-  // Calls `sent` once, when all texts are sent or the stream is closed; never from within this
-  // call.
+  // Calls `sent` once, when all written texts have been sent or the stream is closed. `sent` is
+  // never called from within when_sent().
   virtual void when_sent(std::function<void()> sent) = 0;
-  virtual void close() = 0;  // After all texts are sent.
+  virtual void close() = 0;  // Closes the stream after all written texts have been sent.
   // `closed` is called once, whichever side closes the stream, and never from within write() or
   // close().
   virtual void on_closed(std::function<void()> closed) = 0;
-  virtual void cut() = 0;  // Closes it at once, for a client that does not read.
-  // From now on so many bytes more than the limit of the server can wait for the client.
+  // Closes the stream immediately, without sending the remaining texts. It is meant for a client
+  // that does not read.
+  virtual void cut() = 0;
+  // Raises the server's limit on unsent data by `bytes` for this stream, replacing any earlier
+  // allowance.
   virtual void allow_unsent(std::size_t /*bytes*/) {}
 };
 
@@ -43,23 +46,27 @@ class HttpExchange {
   HttpExchange& operator=(const HttpExchange&) = delete;
   virtual ~HttpExchange() = default;
 
-  // Exactly one of answer, stream and upgrade must be called.
+  // Exactly one of answer(), stream() and upgrade() must be called for each request.
   virtual void answer(HttpResponse response) = 0;
   virtual std::shared_ptr<HttpStream> stream(HttpResponse head) = 0;
-  // For a body that was admitted as `streamed`: calls `received` with its next part, unless the
-  // request is answered before. If that takes longer than `timeout`, the body is broken.
+  // For a request that was admitted as `streamed`, receive() calls `received` with the next part of
+  // the body, unless the request is answered first. If the part does not arrive within `timeout`,
+  // `received` gets HttpPart::Broken.
   using Received = std::function<void(const std::string& text, HttpPart part)>;
   virtual void receive(std::optional<Duration> /*timeout*/, const Received& received) {
     received({}, HttpPart::Last);
   }
-  // Whether the client has closed the connection.
+  // Returns true if the client has closed the connection.
   [[nodiscard]] virtual bool disconnected() = 0;
   // Turns the connection into a stream of frames.
   virtual void upgrade(std::function<void(std::shared_ptr<FrameStream>)> upgraded) = 0;
 
-  // These two are about its connection (connection_pool.hpp), and can be called after the answer.
+  // Records that a call was accepted on this connection, so that the server prefers to close other
+  // idle connections (see connection_pool.hpp). It may be called after the request was answered.
   virtual void set_useful() {}
-  [[nodiscard]] virtual std::shared_ptr<void> keep_open() { return nullptr; }  // While it exists.
+  // Keeps the server from closing this connection when it is idle, as long as the returned handle
+  // exists. It may be called after the request was answered.
+  [[nodiscard]] virtual std::shared_ptr<void> keep_open() { return nullptr; }
 };
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// An HTTP message is a request or a response, as handlers see them.
+// HttpRequest and HttpResponse are HTTP messages in the form in which handlers see them.
 #pragma once
 
 #include <cstdint>
@@ -18,32 +18,39 @@ using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 
 struct HttpRequest {
   std::string method;
-  std::string path;   // As sent, without the query.
-  std::string query;  // What follows the `?`.
+  std::string path;   // The path as the client sent it, without the query.
+  std::string query;  // The part of the URL after the `?`.
   HttpHeaders headers;
   std::string body;
-  bool local = false;                    // The client is on this computer.
-  std::optional<std::string> principal;  // Of the client, if it is authenticated.
+  bool local = false;                    // True if the client runs on this machine.
+  std::optional<std::string> principal;  // The client's principal, if the client is authenticated.
   bool by_socket_file = false;
-  bool from_known_page = false;  // See KnownSites.
+  // True if the request comes from a web page that may read this daemon (see KnownSites).
+  bool from_known_page = false;
   bool http_1_0 = false;
-  // The two ends of its connection: IPv4, in the byte order of this computer. 0: it has none.
+  // The IPv4 addresses of the client and of the server on this connection, in host byte order. They
+  // are 0 if the connection does not use IPv4.
   std::uint32_t peer_ip = 0;
   std::uint32_t own_ip = 0;
-  // With accounts: which login of the principal it is.
+  // In a cluster with accounts, identifies which of the principal's logins the client used.
   std::string login = {};
-  // On an agent: the principals of the frameworks whose tasks the client may use. Null: all.
+  // On an agent, the client may access only the tasks of frameworks that have one of these
+  // principals. Null means that it may access all tasks.
   std::shared_ptr<const std::vector<std::string>> owners = nullptr;
   // On an agent: true if the client may start programs only in the private network.
   bool needs_private_network = false;
 
-  // The value of a header, or empty. The case of the name does not matter.
+  // Returns the value of the header `name`, or an empty string if it is missing. The name is
+  // case-insensitive.
   [[nodiscard]] std::string_view header(std::string_view name) const;
-  // The same for a header that is a list, and so can have several lines.
+  // Returns the values of all headers called `name`, joined by commas. Use it for a header that is
+  // a list, which may be split over several lines.
   [[nodiscard]] std::string header_list(std::string_view name) const;
-  // What the `Authorization` header has after its scheme, such as `Basic`. Empty: another scheme.
+  // Returns the text that follows `scheme`, such as `Basic`, in the `Authorization` header. Returns
+  // an empty string if the header is missing or has another scheme.
   [[nodiscard]] std::string_view credentials(std::string_view scheme) const;
-  // The decoded value of a parameter of the query, as in `a=1&b=%2F`, or empty.
+  // Returns the percent-decoded value of the query parameter `name`, as in `a=1&b=%2F`, or an empty
+  // string if it is missing.
   [[nodiscard]] std::string parameter(std::string_view name) const;
 };
 
@@ -53,23 +60,26 @@ enum class HttpPart : std::uint8_t {
   Broken,  // The body cannot be completed, and the client must notice that.
 };
 
-// Whether two names are the same but for the case of their letters.
+// Returns true if the two names are equal when the case of ASCII letters is ignored.
 [[nodiscard]] bool same_name(std::string_view a, std::string_view b);
 
 struct HttpResponse {
   unsigned status = 200;
   HttpHeaders headers;
   std::string body;
-  // Appends the next part after `body`, for answers that are too long to be made at once. It is
-  // called between turns of the reactor, as fast as the client reads, until it has made the last.
+  // If set, this function appends the next part of a body that is too long to be produced at once.
+  // The parts follow `body`. It is called between turns of the reactor, as fast as the client
+  // reads, until it returns HttpPart::Last or HttpPart::Broken.
   std::function<HttpPart(std::string& text)> rest;
-  // Set if other clients get the same parts: returns the one that `rest` has just appended.
+  // Set if several clients receive the same parts, so that each part is compressed only once.
+  // Returns the shared form of the part that `rest` has just appended.
   std::function<std::shared_ptr<GzipPart>()> shared_part;
-  bool silent = false;  // Nothing is sent, for a client that reads no answers.
+  // If true, no response is sent at all. This is for clients that never read responses.
+  bool silent = false;
 };
 
 [[nodiscard]] HttpResponse json_response(std::string body);
-// An error status with the reason as text.
+// Returns a response with the error `status`, and with `why` as its plain-text body.
 [[nodiscard]] HttpResponse refused(unsigned status, const std::string& why);
 
 }  // namespace meseta

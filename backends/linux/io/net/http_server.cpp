@@ -26,13 +26,14 @@ constexpr Duration kAcceptPause = milliseconds(100);
 constexpr std::chrono::milliseconds kBindPause(10);
 constexpr int kBindPauses = 200;
 
-// The kernel probes a silent client, and closes the connection if its computer is gone.
+// Enables TCP keepalive, so that the kernel probes a silent client and closes the connection if the
+// client's machine is gone.
 void probe(int socket) {
   const auto set = [&](int level, int name, int value) {
     setsockopt(socket, level, name, &value, sizeof value);
   };
   set(SOL_SOCKET, SO_KEEPALIVE, 1);
-  set(IPPROTO_TCP, TCP_KEEPIDLE, 60);  // Seconds.
+  set(IPPROTO_TCP, TCP_KEEPIDLE, 60);  // The idle time and the interval are in seconds.
   set(IPPROTO_TCP, TCP_KEEPINTVL, 15);
   set(IPPROTO_TCP, TCP_KEEPCNT, 4);
 }
@@ -69,7 +70,8 @@ struct HttpServer::Listener {
       const auto go_on = [this, &acceptor, tls] {
         if (acceptor.is_open()) accept(acceptor, tls);
       };
-      // With too many open files an immediate retry would fail, too.
+      // After an error, accepting pauses briefly. If too many files are open, an immediate retry
+      // would also fail.
       if (error == asio::error::no_descriptors ||
           error == boost::system::errc::too_many_files_open_in_system)
         service.shared->reached(ServerLimit::Files);
@@ -81,7 +83,7 @@ struct HttpServer::Listener {
   }
 
   void serve(Socket::Native accepted, const std::shared_ptr<const Tls>& tls) {
-    // It counts until it is destroyed, also after an upgrade.
+    // The pool counts the connection until its socket is destroyed, even after an upgrade.
     const std::shared_ptr<ConnectionPool> pool(service.shared, &service.shared->connections);
     const std::shared_ptr<Socket> socket(
         new Socket(std::move(accepted), tls),
@@ -92,7 +94,7 @@ struct HttpServer::Listener {
   Reactor& reactor;
   Acceptor<asio::ip::tcp> at_port;
   Acceptor<asio::local::stream_protocol> at_file;
-  std::string file;  // Empty: none.
+  std::string file;  // The path of the Unix domain socket. Empty if the server has none.
   HttpService service;
 };
 
@@ -115,7 +117,8 @@ Result<std::uint16_t> HttpServer::listen(const std::string& ip, std::uint16_t po
   if (!acceptor.is_open()) acceptor.open(endpoint.protocol(), error);
   if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) acceptor.bind(endpoint, error);
-  // A killed process may have left a child that holds the port until its exec.
+  // Retry for a while, because a killed process may have left a child that holds the port until it
+  // calls exec.
   for (int i = 0; error == asio::error::address_in_use && i < kBindPauses; ++i) {
     std::this_thread::sleep_for(kBindPause);
     acceptor.bind(endpoint, error);

@@ -2,10 +2,11 @@
 //
 //     head of a request  -->  admission  -->  body  -->  handler  -->  answer
 //
-// The requests of a connection are handled one at a time. If a handler answers 202 at once, and the
-// next request for the same path has arrived, that one is handled before the reactor does anything
-// else, and their answers are sent together (held_answers.hpp). A connection stays open until its
-// client closes it, or until there are too many (connection_pool.hpp).
+// The requests of a connection are handled one at a time. If a handler answers 202 immediately and
+// the next request for the same path has already arrived, that request is handled before the
+// reactor does anything else, and the responses are sent together (see held_answers.hpp). A
+// connection stays open until its client closes it, or until the server has too many connections
+// (see connection_pool.hpp).
 #pragma once
 
 #include <cstddef>
@@ -30,36 +31,48 @@ class HttpServer {
  public:
   using Handler = std::function<void(const HttpRequest&, const std::shared_ptr<HttpExchange>&)>;
 
-  // Whether the body of a request is read.
+  // The decision whether and how the body of a request is read. It is made when the head has
+  // arrived.
   struct Admission {
-    std::optional<HttpResponse> refusal;  // The answer, if it is not.
-    std::size_t body = 64U << 20U;        // Bytes that it can have.
-    // The handler is called without the body, and receives it in parts. A body in chunks then has
-    // no limit.
+    // If set, the request is refused with this response, and the handler is not called.
+    std::optional<HttpResponse> refusal;
+    std::size_t body = 64U << 20U;  // The maximum size of the request body in bytes.
+    // If true, the handler is called before the body is read, and receives the body in parts. A
+    // body with chunked encoding then has no size limit.
     bool streamed = false;
-    // The client need not wait for the answer, and success does not show that it is known. Its next
-    // request is handled with this one whatever its path is, and also if it has disconnected.
+    // True if the client may not wait for the response, and a successful response does not prove
+    // that the client is known. The client's next request is batched with this request whatever its
+    // path is, and is handled even if the client has disconnected.
     bool one_way = false;
     // Called in place of the handler if the body cannot be read. May be empty.
     std::function<void(const HttpRequest&, const HttpResponse& failure)> unread;
   };
-  // Calls `decided` once, now or later. `head` has no body yet. It exists until then, and its
-  // principal can be set.
+  // Decides on the admission of a request, and calls `decided` exactly once, either immediately or
+  // later. `head` is the request without its body. It stays valid until `decided` is called, and
+  // the function may set its principal.
   using Admit = std::function<void(HttpRequest& head, std::function<void(Admission)> decided)>;
 
   struct Limits {
-    std::size_t header = 64U << 10U;  // Bytes of a request's first line and headers.
-    std::size_t unsent = 64U << 20U;  // Bytes of a stream. With more the client is disconnected.
-    Duration part = seconds(30);      // For a client to send or read one part of a message.
-    Duration whole = minutes(5);      // For a client to read an answer of one part.
+    // The maximum size of a request's first line and headers, in bytes.
+    std::size_t header = 64U << 10U;
+    // The maximum number of bytes of a stream that may wait to be sent. Above it, the client is
+    // disconnected.
+    std::size_t unsent = 64U << 20U;
+    // The time that a client has to send or read one part of a message.
+    Duration part = seconds(30);
+    // The time that a client has to read a response that consists of a single part.
+    Duration whole = minutes(5);
     std::size_t connections = 20'000;
-    // Bytes of all requests that are being received, while they are short and after that.
+    // The limits on the total bytes of all requests that are still being received. A request counts
+    // as short until it exceeds 64 KiB, and as long after that.
     std::size_t short_requests = 64U << 20U;
     std::size_t long_requests = 256U << 20U;
-    std::size_t held_answers_max = 256;  // Then they are sent, and other connections are served.
+    // When a connection has this many unsent 202 responses, they are sent, and other connections
+    // get their turn.
+    std::size_t held_answers_max = 256;
   };
 
-  // Without `admit` all requests are admitted.
+  // If `admit` is empty, all requests are admitted.
   HttpServer(Reactor& reactor, Handler handler, Limits limits, Admit admit = {});
   HttpServer(Reactor& reactor, Handler handler)
       : HttpServer(reactor, std::move(handler), Limits()) {}
@@ -67,24 +80,29 @@ class HttpServer {
   HttpServer(const HttpServer&) = delete;
   HttpServer& operator=(const HttpServer&) = delete;
 
-  // Returns the port, which the kernel chooses for port 0. Without `tls` connections are plain.
+  // Starts listening at `ip` and `port`, and returns the port. If `port` is 0, the kernel chooses
+  // it. If `tls` is null, connections are not encrypted.
   [[nodiscard]] Result<std::uint16_t> listen(const std::string& ip, std::uint16_t port,
                                              const std::shared_ptr<const Tls>& tls = nullptr);
-  // Also listens at a Unix domain socket, without TLS. The server removes its file at the end.
+  // Also listens at the Unix domain socket `path`, without TLS. The destructor removes the socket
+  // file.
   [[nodiscard]] Result<void> listen_at(const std::string& path);
-  // Takes over a port without TLS, and the clients that wait there. `other` can have another
-  // reactor.
+  // Takes over the listening port of `other`, including the clients that wait to be accepted, and
+  // serves it without TLS. `other` may use a different reactor.
   void take_port(HttpServer& other);
-  // New clients are refused, until the next listen() or take_port(). Connections stay.
+  // Closes the listening port, so that new clients are refused until the next listen() or
+  // take_port(). Existing connections stay open.
   void close_port();
-  // Listens on all addresses of the loopback network, at a port that the kernel chooses. Before
-  // Linux 5.7 only root can do that, and others get 127.0.0.1 alone.
+  // Listens on all loopback addresses, and returns the port that the kernel has chosen. Before
+  // Linux 5.7, this needs root, and for other users the server listens only on 127.0.0.1.
   [[nodiscard]] Result<std::uint16_t> listen_on_loopback();
 
-  // `reached` is called each time that a client is closed, refused or kept waiting by a limit.
+  // Sets a function that is called whenever a limit causes a client to be disconnected, refused or
+  // delayed.
   void on_limit(std::function<void(ServerLimit)> reached);
-  // Whether there is room for one more stream or upgrade. If not, the caller refuses the request.
-  // connection_pool.hpp explains the arguments.
+  // These two functions return true if the connection limit allows one more stream or upgraded
+  // connection. Otherwise the caller must refuse the request. ConnectionPool explains the
+  // arguments.
   [[nodiscard]] bool admits_session(std::size_t observers, bool replaces);
   [[nodiscard]] bool admits_observer(std::size_t coming);
   [[nodiscard]] std::size_t connections() const;

@@ -9,7 +9,8 @@ namespace meseta {
 
 namespace {
 
-// As browsers write it: without a path, and without the usual port.
+// Returns the origin of `url` as browsers write it: without the path, and without the scheme's
+// default port.
 std::string_view origin_in(std::string_view url) {
   url = url.substr(0, url.find('/', std::string_view("https://").size()));
   const std::string_view usual = url.starts_with("https:") ? ":443" : ":80";
@@ -17,7 +18,8 @@ std::string_view origin_in(std::string_view url) {
   return url;
 }
 
-// No server of names can make these point elsewhere.
+// Returns true if `host` is an IP address or a localhost name, which no DNS server can redirect to
+// another address.
 bool is_fixed_host(std::string_view host) {
   return host.find_first_not_of("0123456789.") == std::string_view::npos || host.starts_with('[') ||
          same_name(host, "localhost") || host.ends_with(".localhost");

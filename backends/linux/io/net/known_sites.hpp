@@ -1,9 +1,9 @@
-// KnownSites is the names by which a browser may reach a daemon, and the web pages that may read
-// it.
+// KnownSites lists the host names by which a browser may reach a daemon, and the web pages that may
+// read the daemon's responses.
 //
-// A page of any site can make a browser send requests to loopback. It can read the answers in two
-// ways: it lets its own name resolve to the daemon's address (DNS rebinding), or it loads a page
-// with `jsonp` as a script.
+// A page from any site can make a browser send requests to a loopback address. This class blocks
+// the two ways in which such a page could read the responses: making its own host name resolve to
+// the daemon's address (DNS rebinding), and loading a `jsonp` response as a script.
 #pragma once
 
 #include <optional>
@@ -16,15 +16,19 @@
 namespace meseta {
 
 struct KnownSites {
-  // Names for the Host header, besides IP addresses and localhost. `*`: all.
+  // The names that are allowed in the Host header, in addition to IP addresses and localhost. `*`
+  // allows all names.
   std::vector<std::string> hosts;
-  // Origins such as `http://tools:8080`, besides the target of a request. `*`: all.
+  // The origins of allowed web pages, such as `http://tools:8080`. Pages from the request's own
+  // host are always allowed. `*` allows all origins.
   std::vector<std::string> origins;
 
-  // Adds the pages of the daemon at `scheme://host:port`. Names of loopback stand for each other.
+  // Allows the web pages of the daemon at `scheme://host:port`. If `host` is localhost or
+  // 127.0.0.1, both names are allowed.
   void add_daemon(const std::string& scheme, const std::string& host, const std::string& port);
 
-  // Whether the page that has caused the request is known. A page can hide where it is from.
+  // Returns true if the Referer header of `request` names an allowed web page. Note that a page can
+  // suppress this header.
   [[nodiscard]] bool knows_page(const HttpRequest& request) const;
   [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& request) const;
 };

@@ -1,5 +1,5 @@
-// A probe is a request that asks a master whether it leads. It changes nothing and needs no right,
-// so it can go to several masters at once. It never blocks.
+// A probe is a request that asks a master whether it is the leader. It changes nothing and needs no
+// permission, so it can be sent to several masters at once. Sending a probe never blocks.
 #pragma once
 
 #include <functional>
@@ -17,29 +17,35 @@ namespace meseta {
 
 class ClientConnection;
 
-// The time that the likely leader has to answer, before the others are asked.
+// How long the likely leader has to answer before the other masters are also probed.
 inline constexpr Duration kLeaderHeadStart = milliseconds(250);
 
 struct MasterProbe {
   std::string address;
   Caller caller;
-  std::string query;  // By which an agent names itself. Empty for others.
-  Duration timeout;   // From the connection to the answer.
+  // Query parameters with which an agent identifies itself. Empty for other clients.
+  std::string query;
+  // The time limit from the moment the connection is established until the answer arrives.
+  Duration timeout;
   bool keeps_connection = false;
-  std::shared_ptr<ClientConnection> connection = {};  // Of an earlier answer. Null: a new one.
+  // The connection from an earlier ProbeAnswer, to be reused. If null, a new connection is made.
+  std::shared_ptr<ClientConnection> connection = {};
 };
 
 struct ProbeAnswer {
-  unsigned status = 0;   // 0: there is no answer.
-  std::string redirect;  // The HOST:PORT of the leader, if a standby knows it.
-  std::string why;       // The error of the network, or the first line of the answer.
-  std::shared_ptr<ClientConnection> connection = {};  // If it was to be kept, and is still open.
+  unsigned status = 0;  // The HTTP status of the answer, or 0 if there was no answer.
+  // The HOST:PORT of the leader, if the master is a standby that knows it. Otherwise empty.
+  std::string redirect;
+  std::string why;  // The network error, or the first line of the answer.
+  // The connection, if MasterProbe::keeps_connection was set and it is still open. Otherwise null.
+  std::shared_ptr<ClientConnection> connection = {};
 
-  // A leader of an earlier release knows no probes, and refuses them as malformed.
+  // Returns true if the master is the leader. Status 400 also counts, because a leader of an
+  // earlier release does not know probes and refuses them as malformed.
   [[nodiscard]] bool leads() const { return status == 204 || status == 400; }
 };
 
-// Calls `done` once, later.
+// Sends the probe, and later calls `done` exactly once with the answer.
 void probe_master(boost::asio::io_context& io, const MasterProbe& probe,
                   std::function<void(const ProbeAnswer&)> done);
 

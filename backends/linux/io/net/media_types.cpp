@@ -17,14 +17,16 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(begin, text.find_last_not_of(" \t") - begin + 1);
 }
 
-// Removes the part up to `end` from the text, and returns it without spaces around it.
+// Removes everything up to and including the first `end` from `text`. Returns the part before
+// `end`, without surrounding spaces.
 std::string_view take_until(char end, std::string_view& text) {
   const std::string_view part = text.substr(0, text.find(end));
   text.remove_prefix(std::min(text.size(), part.size() + 1));
   return trimmed(part);
 }
 
-// Whether the parameters of a media range have a weight of 0: the client does not accept it.
+// Returns true if the parameters of a media range include the weight `q=0`, which means that the
+// client does not accept the range.
 bool excludes(std::string_view parameters) {
   while (!parameters.empty()) {
     const std::string_view parameter = take_until(';', parameters);
@@ -34,7 +36,8 @@ bool excludes(std::string_view parameters) {
   return false;
 }
 
-// Whether an Accept header allows the type. The most specific range that matches it decides.
+// Returns true if the Accept header allows `type`. The most specific media range that matches the
+// type decides.
 bool allows(std::string_view accept, std::string_view type) {
   std::size_t specific = 0;
   bool allowed = false;
@@ -61,7 +64,8 @@ std::string_view media_type(api::Encoding encoding) {
 tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request,
                                                       const std::string& header) {
   std::string_view rest = request.header(header);
-  const std::string_view type = take_until(';', rest);  // Both types have no parameters.
+  // Parameters after the `;` are ignored, because neither supported type has any.
+  const std::string_view type = take_until(';', rest);
   if (same_name(type, kJson)) return api::Encoding::Json;
   if (same_name(type, kProtobuf)) return api::Encoding::Protobuf;
   if (type.empty())

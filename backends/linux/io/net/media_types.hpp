@@ -1,4 +1,5 @@
-// A media type is the encoding in which a client of the v1 APIs writes, or wants its answer.
+// These functions handle the media types of the v1 APIs. A media type says whether a request or its
+// response is encoded in JSON or in protobuf.
 #pragma once
 
 #include <optional>
@@ -12,22 +13,25 @@ namespace meseta {
 
 [[nodiscard]] std::string_view media_type(api::Encoding encoding);
 
-// The encoding of the request's body. An error is the answer to the client.
+// Returns the encoding that `header` gives for the request's body. An error holds the response to
+// send to the client.
 [[nodiscard]] tl::expected<api::Encoding, HttpResponse> encoding_of(
     const HttpRequest& request, const std::string& header = "Content-Type");
 
-// The encoding for an Accept header; JSON if it accepts both, nothing if it accepts neither.
+// Returns the encoding that an Accept header allows: JSON if it allows both encodings, and nothing
+// if it allows neither.
 [[nodiscard]] std::optional<api::Encoding> accepted(std::string_view accept);
 
 struct CallEncodings {
   api::Encoding call;
   api::Encoding answer;
 };
-// Of a call of the operator API, which must be a POST. An error is the answer to the client.
+// Returns the encodings of an operator API call and of its response. The request must be a POST. An
+// error holds the response to send to the client.
 [[nodiscard]] tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request);
 
 [[nodiscard]] HttpResponse encoded_response(std::string body, api::Encoding encoding);
-// Status 405. `allowed`: as in `GET, PUT`.
+// Returns a response with status 405. `allowed` lists the permitted methods, as in `GET, PUT`.
 [[nodiscard]] HttpResponse wrong_method(const HttpRequest& request, const std::string& allowed);
 
 }  // namespace meseta

@@ -1,6 +1,7 @@
-// ModuleAuthenticator asks a module which client has sent a request.
+// ModuleAuthenticator asks an authentication module to identify the client that has sent a request.
 //
-// It does so in the background, for each request: only the module knows how long an answer is true.
+// The module is called in the background for every request. Results are not cached, because only
+// the module knows how long they stay valid.
 #pragma once
 
 #include <cstddef>
@@ -14,14 +15,15 @@ namespace meseta {
 
 class ModuleAuthenticator {
  public:
-  // Requests that wait for the module. Further ones are refused.
+  // The maximum number of requests that may wait for the module. Further requests are refused.
   static constexpr std::size_t kWaitingMax = 256;
 
-  // It must outlive the run of the reactor. Without a module no client is identified.
+  // The authenticator must stay alive as long as the reactor runs. If the module is null, no client
+  // is identified.
   ModuleAuthenticator(Reactor& reactor, std::shared_ptr<const HttpAuthenticator> its)
       : reactor_(reactor), module_(std::move(its)) {}
 
-  // Calls `identified` once, now or later.
+  // Authenticates `request`, and calls `identified` exactly once, either immediately or later.
   void identify(const HttpRequest& request, Authenticator::Identified identified);
 
  private:

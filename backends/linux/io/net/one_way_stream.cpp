@@ -34,7 +34,8 @@ void OneWayStream::connected() {
   error_code ignored;
   socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
   socket_->probe_peer();
-  // The kernel does not probe while it has data for the peer.
+  // The kernel sends no keepalive probes while it has data for the peer, so unacknowledged data
+  // needs its own timeout.
   const int unacknowledged_ms_max = 120'000;
   setsockopt(socket_->native().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT,
              &unacknowledged_ms_max, sizeof unacknowledged_ms_max);
@@ -65,7 +66,8 @@ void OneWayStream::write_next() {
   if (ended_) return;
   busy_ = !unsent_.empty();
   if (!busy_) {
-    // The peer closes first. An answer to a closed socket would reset it, with what is on its way.
+    // Let the peer close first. If the peer sent data to a closed socket, the connection would be
+    // reset, and data in transit would be lost.
     if (closing_) options_.tls ? socket_->close() : socket_->end_sending();
     return;
   }

@@ -1,4 +1,4 @@
-// A plain query is one text to a TCP server, which answers and then closes the connection.
+// A plain query sends one text to a TCP server, which answers and then closes the connection.
 #pragma once
 
 #include <string>
@@ -7,7 +7,8 @@
 
 namespace meseta {
 
-// The first 4 KiB of the answer. Empty if there is none in time. It blocks.
+// Sends `question` to `address` and returns up to 4 KiB of the answer. Returns an empty string on
+// an error or a timeout. This call blocks.
 [[nodiscard]] std::string plain_query(const std::string& address, const std::string& question,
                                       Duration timeout);
 

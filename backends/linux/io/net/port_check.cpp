@@ -15,7 +15,8 @@ namespace meseta {
 
 namespace {
 
-constexpr AnswerLimits kCheckLimits{.body_bytes_max = 8U << 20U};  // Hardly any is read.
+// The body limit can be generous, because only the start of a body is ever read.
+constexpr AnswerLimits kCheckLimits{.body_bytes_max = 8U << 20U};
 constexpr std::size_t kErrorBodyBytesMax = 1'024;
 constexpr std::chrono::milliseconds kErrorBodyWait{100};
 

@@ -19,7 +19,8 @@ class ProbeRace {
     return Instant::clock::now() + std::chrono::nanoseconds(span.ns);
   }
 
-  // A master that has been probed keeps its pace.
+  // Adds a master to the race, to be probed no later than `due`. If the master has already been
+  // probed, its schedule does not change.
   void enter(const std::string& address, Instant due) {
     for (std::size_t i = 0; i < masters_.size(); ++i) {
       if (masters_[i].address != address) continue;
@@ -65,7 +66,9 @@ class ProbeRace {
 
   boost::asio::io_context io_;
   std::vector<ProbedMaster> masters_;
-  std::vector<Instant> due_;  // When each is probed next.
+  // The time of the next probe for each element of `masters_`, or kAsked while a probe is in
+  // progress.
+  std::vector<Instant> due_;
 };
 
 }  // namespace

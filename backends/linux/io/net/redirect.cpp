@@ -21,7 +21,8 @@ HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& l
   if (leader.empty()) return refused(503, no_leader_text(why_none));
   HttpResponse response = refused(307, "This master is not the leader");
   std::string place = "//" + leader;
-  // Text that is not a path would change the host.
+  // Append the path only if it begins with a slash. Any other text would change the host of the
+  // URL.
   if (request.path.starts_with('/') && !without_master(request.path).starts_with("/redirect")) {
     place += request.path;
     if (!request.query.empty()) place += "?" + request.query;

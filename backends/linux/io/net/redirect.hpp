@@ -1,7 +1,8 @@
-// A redirect is how a standby master answers requests that only the leader can answer.
+// A standby master answers with a redirect when it receives a request that only the leader can
+// answer.
 //
-// It is 307 to the same path on the leader, or 503 if no leader is known.
-// The Location has no scheme, so the client keeps the one that it has used.
+// The response has status 307 and points to the same path on the leader, or has status 503 if no
+// leader is known. The Location header has no scheme, so the client keeps using its current scheme.
 #pragma once
 
 #include <string>
@@ -12,7 +13,8 @@ namespace meseta {
 
 [[nodiscard]] std::string no_leader_text(const std::string& why);
 
-// `leader`: HOST:PORT; empty: unknown.
+// Returns a redirect to `leader`, which is HOST:PORT. If `leader` is empty, returns status 503 with
+// `why_none` as the reason.
 [[nodiscard]] HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader,
                                               const std::string& why_none = "");
 

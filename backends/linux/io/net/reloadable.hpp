@@ -1,4 +1,5 @@
-// Reloadable is a value that was read from files, and can be read again while threads use it.
+// Reloadable holds a value that was read from files. The value can be reloaded while other threads
+// use it.
 #pragma once
 
 #include <functional>
@@ -29,7 +30,8 @@ class Reloadable {
     return value_;
   }
 
-  // It waits for the disk. After an error the value is as before.
+  // Reads the files again and replaces the value. Blocks on disk I/O. After an error, the old value
+  // is kept.
   [[nodiscard]] Result<void> reload() {
     auto read = read_(*get());
     if (!read) return tl::unexpected(read.error());

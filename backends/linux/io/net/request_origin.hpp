@@ -1,7 +1,7 @@
-// The origin of a request is the web page that has made a browser send it.
+// These functions check the origin of a request, which is the web page that made a browser send it.
 //
-// A browser sends forms and loads images for any page, even from localhost and with a remembered
-// credential. Other clients name no origin.
+// The check is needed because any page can make a browser submit forms and load images, even from
+// localhost and with a stored credential. Clients other than browsers send no origin.
 #pragma once
 
 #include <string>
@@ -12,7 +12,8 @@
 namespace meseta {
 
 [[nodiscard]] inline bool is_from_other_site(const HttpRequest& request) {
-  // Browsers send this only over TLS and to localhost.
+  // Browsers send Sec-Fetch-Site only over TLS or to localhost, so the Origin header is checked as
+  // well.
   const std::string_view site = request.header("Sec-Fetch-Site");
   if (!site.empty() && site != "same-origin" && site != "none") return true;
   const std::string_view origin = request.header("Origin");

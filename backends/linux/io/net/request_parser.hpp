@@ -1,7 +1,8 @@
 // RequestParser turns the bytes of one request into an HttpRequest.
 //
-// Beast checks the syntax. Its own message is not used: that would copy each header once more, and
-// take the memory for the announced length of a body at once, which no limit counts.
+// Boost.Beast checks the syntax, but its message class is not used. That class would copy each
+// header once more. It would also allocate the whole announced length of a body at once, and no
+// limit would count that memory.
 #pragma once
 
 #include <boost/beast/http/basic_parser.hpp>
@@ -14,10 +15,11 @@ namespace meseta {
 
 class RequestParser final : public boost::beast::http::basic_parser<true> {
  public:
-  // What has been parsed. Trailers are left out.
+  // Returns the request as far as it has been parsed. HTTP trailers are omitted.
   [[nodiscard]] HttpRequest& request() { return request_; }
   [[nodiscard]] const HttpRequest& request() const { return request_; }
-  // Whether the client knows chunks and interim responses, which HTTP/1.0 does not have.
+  // Returns true if the client supports chunked encoding and interim responses, which HTTP/1.0
+  // lacks.
   [[nodiscard]] bool speaks_http_1_1() const { return !request_.http_1_0; }
 
  private:

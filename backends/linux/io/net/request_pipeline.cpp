@@ -49,15 +49,19 @@ class RequestPipeline::Line {
     if (interrupted_) ready = refuse("closed");
     if (!*ready) socket.cut();
     TRY(*ready);
-    boost::system::error_code ignored;  // A socket file has no delay.
+    // Setting TCP_NODELAY fails on a Unix domain socket, which does not need it.
+    boost::system::error_code ignored;
     socket.native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-    socket.probe_peer();  // Else a firewall forgets the connection while it is idle.
+    // Keepalive probes keep a firewall from dropping the connection while it is idle.
+    socket.probe_peer();
     return {};
   }
 
-  // Ends early if an answer closes the connection. Then the server has read no later request.
+  // Sends the requests and appends their responses to `answers`. Returns early if a response closes
+  // the connection, in which case the server has not read any later request.
   Result<void> exchange(std::span<const std::string> bodies, std::vector<HttpResponse>& answers) {
-    bool written = false;  // If that fails, reading does, too.
+    // The result of the write is ignored, because if the write fails, reading fails too.
+    bool written = false;
     connection_->send_each(host_header(options_.address), options_.request, bodies,
                            [&](const Result<void>&) { written = true; });
     answers_ = &answers;
@@ -82,7 +86,8 @@ class RequestPipeline::Line {
     });
   }
 
-  // Whether another answer follows.
+  // Records the response that has just been read, or its error. Returns true if another response
+  // should be read.
   bool take(const Result<void>& body) {
     if (!body || !connection_->whole()) {
       cut(body ? refuse("an answer is too long") : body);
@@ -105,7 +110,8 @@ class RequestPipeline::Line {
   boost::asio::executor_work_guard<Socket::executor_type> never_stops_{io_.get_executor()};
   std::shared_ptr<ClientConnection> connection_;
   std::atomic<bool> interrupted_ = false;
-  std::vector<HttpResponse>* answers_ = nullptr;  // These three belong to exchange().
+  // `answers_`, `missing_` and `read_` hold the state of the current exchange().
+  std::vector<HttpResponse>* answers_ = nullptr;
   std::size_t missing_ = 0;
   std::optional<Result<void>> read_;
 };

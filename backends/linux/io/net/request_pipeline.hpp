@@ -1,7 +1,8 @@
-// A RequestPipeline is a lasting connection for requests that differ only in their bodies.
+// A RequestPipeline is a persistent HTTP connection for requests that differ only in their bodies.
 //
-// It writes many at once, and reads their answers meanwhile. If the server has closed the
-// connection since the last time, it opens another. It follows no redirects.
+// It writes many requests at once, and reads their responses while it is still writing. If the
+// server has closed the connection since the previous batch, a new connection is opened. Redirects
+// are not followed.
 #pragma once
 
 #include <memory>
@@ -20,13 +21,18 @@ class RequestPipeline {
   struct Options {
     std::string address;
     Caller caller;
-    HttpRequest request;  // Without a body.
-    Duration timeout;     // For each answer.
+    HttpRequest request;  // The method, path and headers of all requests, without a body.
+    Duration timeout;     // The time limit for each response.
   };
   struct Outcome {
-    std::vector<HttpResponse> answers;  // To the first requests, without headers.
-    std::string error;                  // Empty also if the last answer has closed the connection.
-    bool others_sent = false;           // The server may have handled those without an answer.
+    // The responses that arrived, in request order and without headers. There may be fewer
+    // responses than requests.
+    std::vector<HttpResponse> answers;
+    // The error that ended the batch. Empty on success, and also if the server closed the
+    // connection with its last response.
+    std::string error;
+    // True if the server may have handled the requests that got no response.
+    bool others_sent = false;
   };
 
   explicit RequestPipeline(Options options);
@@ -34,9 +40,10 @@ class RequestPipeline {
   RequestPipeline(const RequestPipeline&) = delete;
   RequestPipeline& operator=(const RequestPipeline&) = delete;
 
-  // Blocks.
+  // Sends one request for each element of `bodies`. Blocks until all responses have arrived or the
+  // connection has ended.
   [[nodiscard]] Outcome ask(std::span<const std::string> bodies);
-  // Makes ask() fail, present or later. Only this is thread-safe.
+  // Makes any current or future call of ask() fail. This is the only thread-safe member function.
   void interrupt();
 
  private:

@@ -17,9 +17,11 @@ using boost::system::error_code;
 
 namespace {
 
-constexpr std::size_t kHeadPart = 1U << 10U;   // Bytes that are read at once. Each idle connection
-constexpr std::size_t kLongPart = 64U << 10U;  // has a buffer of the first size.
-constexpr std::size_t kShortMax = 64U << 10U;  // Bytes of a short request.
+// The smallest read size, which is also the buffer size of each idle connection.
+constexpr std::size_t kHeadPart = 1U << 10U;
+constexpr std::size_t kLongPart = 64U << 10U;  // The largest read size.
+// A request of up to this many bytes counts as short.
+constexpr std::size_t kShortMax = 64U << 10U;
 
 HttpResponse too_long(std::size_t bytes_max) {
   return refused(413, "The request is too large: expected a body of at most " +
@@ -36,7 +38,7 @@ HttpResponse too_long_head(std::size_t bytes_max) {
 void RequestReader::read_head(Done done) {
   parser_.emplace();
   parser_->header_limit(static_cast<std::uint32_t>(limits_.header));
-  parser_->body_limit(boost::none);  // read_body() sets it.
+  parser_->body_limit(boost::none);  // read_body() sets the body limit later.
   body_max_.reset();
   in_parts_ = false;
   share_.drop();
@@ -88,14 +90,16 @@ void RequestReader::parse(Done done) {
   error_code error;
   while (!is_read() && !error) {
     std::string_view text = unparsed();
-    while (!parser_->got_some() && text.starts_with("\r\n")) {  // RFC 9112, 2.2.
+    // Skip empty lines before the request line (RFC 9112, 2.2).
+    while (!parser_->got_some() && text.starts_with("\r\n")) {
       buffer_.consume(2);
       text.remove_prefix(2);
     }
     if (text.empty() || (!parser_->got_some() && text == "\r")) break;
     buffer_.consume(parser_->put(buffer_.data(), error));
   }
-  if (parser_->is_done()) share_.drop();  // The request will be handled at once.
+  // Release the counted bytes, because a complete request is handled immediately.
+  if (parser_->is_done()) share_.drop();
   if (is_read()) return done({});
   if (error == http::error::header_limit || buffer_.size() > limits_.header) {
     return done(too_long_head(limits_.header));
@@ -123,7 +127,7 @@ bool RequestReader::count_bytes() {
 }
 
 void RequestReader::read(Done done) {
-  // Between requests the client can take its time.
+  // The deadline applies only once a request has begun. Between requests, the client may stay idle.
   const bool begun = parser_->got_some() || buffer_.size() > 0;
   if (!in_parts_ && begun) socket_->expires_after(limits_.part);
   const std::size_t free = buffer_.capacity() - buffer_.size();

@@ -1,6 +1,7 @@
-// RequestReader reads the requests of a connection: first the head, then the body if it is wanted.
+// RequestReader reads the requests of a connection. It reads the head of a request first, and the
+// body only when asked to.
 //
-// What has arrived of a request counts towards limits that all connections share.
+// The bytes of an incomplete request count towards limits that all connections share.
 #pragma once
 
 #include <boost/beast/core/flat_buffer.hpp>
@@ -18,7 +19,7 @@ namespace meseta {
 
 class Socket;
 
-// Limits of all connections of a server together.
+// The limits that apply to all connections of a server together.
 struct SharedLimits {
   explicit SharedLimits(const HttpServer::Limits& limits)
       : connections(limits.connections, [this] { reached(ServerLimit::Connections); }),
@@ -33,41 +34,48 @@ struct SharedLimits {
 
 class RequestReader {
  public:
-  // `failure` is the answer to a bad request; its status is 0 if the client has disconnected.
+  // Called when a read is done. `failure` is empty on success. Otherwise it is the response to send
+  // for a bad request, or has the status 0 if the client has disconnected.
   using Done = std::function<void(std::optional<HttpResponse> failure)>;
 
-  // The limits must outlive it.
+  // `shared` and `limits` must outlive the reader.
   RequestReader(std::shared_ptr<Socket> socket, SharedLimits& shared,
                 const HttpServer::Limits& limits)
       : socket_(std::move(socket)), shared_(shared), limits_(limits) {}
 
-  // `done` keeps the reader alive. It may be called at once.
+  // Reads the head of the next request. `done` must keep the reader alive, and may be called before
+  // this function returns.
   void read_head(Done done);
   void read_body(std::size_t bytes_max, Done done);
-  // Reads until request() has a part of the body, or is complete. The caller sets the deadline.
+  // Reads until request() holds some bytes of the body, or the request is complete. The caller must
+  // set the socket's deadline.
   void read_part(Done done);
 
-  // What has been read of the request.
+  // Returns the request as far as it has been read.
   [[nodiscard]] HttpRequest& request() { return parser_->request(); }
   [[nodiscard]] const RequestParser& parser() const { return *parser_; }
-  // Whether there is nothing more of this request to read.
+  // Returns true if the whole request has been read.
   [[nodiscard]] bool complete() const { return parser_->is_done(); }
-  // What the headers say; 0 if they do not.
+  // Returns the body length from the Content-Length header, or 0 if there is no such header.
   [[nodiscard]] std::uint64_t body_length() const { return parser_->content_length().value_or(0); }
-  // Whether the client sends the body only after a response with the status 100 (RFC 9110, 10.1.1).
+  // Returns true if the client waits for a response with status 100 before it sends the body (RFC
+  // 9110, 10.1.1).
   [[nodiscard]] bool awaits_continue();
-  // Whether read_body() will not have to wait.
+  // Returns true if the whole body has arrived, so that read_body() will not have to wait.
   [[nodiscard]] bool has_body() const;
-  // Whether the whole head of the next request has arrived, with the method and path of this one.
+  // Returns true if the whole head of the next request has arrived and has the same method and path
+  // as the current request. If `any_path` is true, the path may differ.
   [[nodiscard]] bool has_similar_head(bool any_path) const;
-  // Whether short requests are read even if other connections have used up the shared limit.
+  // If `privileged` is true, short requests are read even when other connections have used up the
+  // shared byte limit.
   void set_privileged(bool privileged) { privileged_ = privileged; }
 
  private:
   [[nodiscard]] std::string_view unparsed() const;
   void parse(Done done);
   void read(Done done);
-  // Counts what has arrived. False if there is too much.
+  // Counts the received bytes of the current request against the shared limit. Returns false if
+  // they exceed it.
   [[nodiscard]] bool count_bytes();
 
   std::shared_ptr<Socket> socket_;
@@ -75,9 +83,12 @@ class RequestReader {
   const HttpServer::Limits& limits_;
   boost::beast::flat_buffer buffer_;
   std::optional<RequestParser> parser_{std::in_place};
-  std::size_t last_read_ = 0;  // Bytes. The buffer grows only for a client that fills it.
+  // The size of the last read in bytes. It determines the size of the next read, so the buffer
+  // grows only for a client that fills it.
+  std::size_t last_read_ = 0;
   ByteBudget::Share share_;
-  std::optional<std::size_t> body_max_;  // Set while the body is being read.
+  // The maximum size of the body. Empty until reading of the body begins.
+  std::optional<std::size_t> body_max_;
   bool in_parts_ = false;
   bool privileged_ = false;
 };

@@ -14,10 +14,13 @@ namespace {
 
 struct Method {
   std::string_view prefix;
-  std::size_t size;  // Characters after the last `$`. 0: crypt(3) does not know the method.
+  // The number of characters after the last `$` of a hash, or 0 if crypt(3) does not support the
+  // method.
+  std::size_t size;
 };
 
-// See crypt(5), and for others what htpasswd and web frameworks write.
+// The known hash methods. They are those of crypt(5), and unsupported methods that htpasswd and web
+// frameworks use.
 constexpr std::array kMethods{
     Method{"$y$", 43},       Method{"$gy$", 43},    Method{"$7$", 43},      Method{"$2a$", 53},
     Method{"$2b$", 53},      Method{"$2x$", 53},    Method{"$2y$", 53},     Method{"$6$", 86},
@@ -54,7 +57,8 @@ bool same_secret(std::string_view a, std::string_view b) {
 bool matches_hash(const std::string& given, const std::string& hash) {
   const auto work = std::make_unique<crypt_data>();
   const char* const made = crypt_r(given.c_str(), hash.c_str(), work.get());
-  // crypt(3) reads the password only up to a zero.
+  // crypt(3) reads a password only up to the first zero byte, so a password that contains such a
+  // byte is rejected.
   return made != nullptr && same_secret(made, hash) && given.find('\0') == std::string::npos;
 }
 

@@ -1,5 +1,5 @@
-// Secrets are compared here, either with a password or with its hash as crypt(3) stores it, such as
-// `$6$SALT$HASH`.
+// These functions compare a secret with a stored password, or with a password hash in the format of
+// crypt(3), such as `$6$SALT$HASH`.
 #pragma once
 
 #include <string>
@@ -9,14 +9,15 @@
 
 namespace meseta {
 
-// Whether `secret` is a hash. Another text that begins with `$` is a password. An error if it is
-// a hash that cannot be verified.
+// Returns true if `secret` is a hash, and false if it is a plain password. A text that begins with
+// `$` but not with the prefix of a known hash method is a password. Returns an error for a hash
+// that cannot be verified.
 [[nodiscard]] Result<bool> is_secret_hash(const std::string& secret);
 
-// Whether both are the same. The time does not tell where they differ.
+// Returns true if `a` and `b` are equal. The running time does not reveal where they differ.
 [[nodiscard]] bool same_secret(std::string_view a, std::string_view b);
 
-// Whether it is the hash of `given`. This takes milliseconds.
+// Returns true if `hash` is the hash of the password `given`. This takes milliseconds.
 [[nodiscard]] bool matches_hash(const std::string& given, const std::string& hash);
 
 }  // namespace meseta

@@ -35,7 +35,8 @@ bool is_tls_error(error_code error, std::initializer_list<int> reasons) {
                    ERR_GET_REASON(static_cast<unsigned long>(error.value()))) != reasons.end();
 }
 
-// Asio opens sockets without this, and a child process would keep the connection alive.
+// Sets FD_CLOEXEC, which Asio does not do. Without it, a child process would keep the connection
+// alive.
 void close_on_exec(Socket::Native& socket) {
   if (socket.is_open()) fcntl(socket.native_handle(), F_SETFD, FD_CLOEXEC);
 }
@@ -124,7 +125,8 @@ void Socket::connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready 
                           error_code error, const Protocol::endpoint&) {
                         self->connection_refused_ = error == asio::error::connection_refused;
                         if (error) return ready(refuse(self->reason_of(error)));
-                        close_on_exec(self->socket_);  // Each endpoint has a new descriptor.
+                        // Asio opens a new descriptor for each endpoint that it tries.
+                        close_on_exec(self->socket_);
                         if (!self->tls_stream_) return ready({});
                         self->verify_host();
                         self->handshake(true, ready);
@@ -138,14 +140,16 @@ void Socket::verify_host() {
     SSL_set1_host(native, name.c_str());
   } else if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(native), host_.c_str()) != 1) {
     SSL_set1_host(native, host_.c_str());
-    SSL_set_tlsext_host_name(native, host_.c_str());  // The server may have a certificate per host.
+    // Send the host name (SNI), because the server may have a different certificate for each name.
+    SSL_set_tlsext_host_name(native, host_.c_str());
   }
   if (tls_->options().verify_server) SSL_set_verify(native, SSL_VERIFY_PEER, nullptr);
 }
 
 void Socket::accept(Ready ready) {
   if (!tls_stream_) return ready({});
-  // Clients give up in the queue of a busy server. With their handshakes it would stay busy.
+  // Skip the handshake if the client gave up while it waited in the accept queue. Otherwise such
+  // useless handshakes would keep a busy server busy.
   if (disconnected()) return ready(refuse("the client has disconnected"));
   if (tls_->options().require_client) {
     SSL_set_verify(tls_stream_->native_handle(), SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
@@ -185,7 +189,9 @@ Socket::Ends Socket::ends() {
   if (error) return {};
   if (own.data()->sa_family == AF_UNIX) return {.local = true, .socket_file = true};
   Protocol::endpoint peer = socket_.remote_endpoint(error);
-  if (error) {  // The peer has reset the connection, but what it has sent can still be read.
+  // The peer has reset the connection, but the data that it sent can still be read, so its address
+  // is still needed.
+  if (error) {
     peer = own;
     auto size = static_cast<socklen_t>(peer.size());
     if (getsockopt(socket_.native_handle(), SOL_SOCKET, SO_PEERNAME, peer.data(), &size) != 0)
@@ -198,7 +204,8 @@ Socket::Ends Socket::ends() {
     return known.address();
   };
   const asio::ip::address address = address_of(peer);
-  // The kernel uses the address of the destination also for the client, unless that chose another.
+  // A client on this machine gets the destination address as its source address, unless it chose
+  // another address itself.
   const bool local = address.is_loopback() || address == address_of(own);
   if (!address.is_v4()) return {.local = local};
   return {.local = local,
@@ -209,7 +216,7 @@ Socket::Ends Socket::ends() {
 void Socket::close() {
   if (std::exchange(closing_, true)) return;
   if (!secure() || SSL_is_init_finished(tls_stream_->native_handle()) == 0) return cut();
-  // With TLS the peer would take a missing shutdown message for lost data.
+  // Send the TLS shutdown message, because without it the peer would assume that data was lost.
   shutdown_timer_.expires_after(span_of(kShutdownMax));
   shutdown_timer_.async_wait([self = shared_from_this()](error_code) { self->cut(); });
   tls_stream_->shut_down(

@@ -1,7 +1,8 @@
-// Socket is a connection over TCP, TLS or a Unix domain socket, for the algorithms of Asio and
-// Beast.
+// Socket is a connection over TCP, TLS or a Unix domain socket. It can be used as a stream with the
+// algorithms of Boost.Asio and Boost.Beast.
 //
-// Only its source knows which of them it is, so the algorithms are compiled once for all.
+// The kind of connection is hidden in socket.cpp, so those algorithms are compiled only once for
+// all three kinds.
 #pragma once
 
 #include <array>
@@ -29,52 +30,66 @@ class TlsStream;
 class Socket : public std::enable_shared_from_this<Socket> {
  public:
   using Protocol = boost::asio::generic::stream_protocol;
-  // Faster than the polymorphic default.
+  // The concrete executor type is faster than Asio's polymorphic default.
   using executor_type = boost::asio::io_context::executor_type;
   using Native = boost::asio::basic_stream_socket<Protocol, executor_type>;
   using Clock = std::chrono::steady_clock;
   using Done = std::function<void(boost::system::error_code, std::size_t)>;
   using Ready = std::function<void(Result<void>)>;
 
-  // Without `tls` the connection is plain.
+  // If `tls` is null, the connection is not encrypted.
   Socket(Native socket, std::shared_ptr<const Tls> tls);
   ~Socket();
   Socket(const Socket&) = delete;
   Socket& operator=(const Socket&) = delete;
 
-  // One of these comes first. Both do the TLS handshake: connect() as the client, after it has
-  // connected to `address` (address.hpp), and accept() as the server. A socket file has no TLS.
+  // Either connect() or accept() must be called before any other operation. connect() connects to
+  // `address` (see address.hpp) and does the TLS handshake as the client. accept() does the
+  // handshake as the server. A Unix domain socket never uses TLS.
   void connect(const std::string& address, Ready ready);
   void accept(Ready ready);
-  // As connect(), but the socket is opened at once, and so in the caller's network namespace.
+  // Works like connect() for the loopback address. The socket is opened before this call returns,
+  // so it belongs to the calling thread's current network namespace.
   void connect_to_loopback(bool ipv6, std::uint16_t port, Ready ready);
-  // The same for any address, in the byte order of this computer.
+  // Works like connect() for the IPv4 address `ip`, which is in host byte order. The socket is
+  // opened before this call returns, so it belongs to the calling thread's current network
+  // namespace.
   void connect_to_ipv4(std::uint32_t ip, std::uint16_t port, Ready ready);
 
-  // Sets the deadline of all operations; then the socket is closed. This is cheap: the timer is not
-  // set again for a later deadline, but checks it when it goes off.
+  // Sets the deadline for all operations. When it passes, the socket is closed. The call is cheap,
+  // because a later deadline does not reset the timer. Instead, the timer checks the current
+  // deadline when it fires.
   void expires_after(Duration span);
   void expires_never() { deadline_ = Clock::time_point::max(); }
-  // Operations fail when the peer's computer has not answered for two minutes.
+  // Enables TCP keepalive, so that operations fail once the peer's machine has not answered for two
+  // minutes.
   void probe_peer();
-  // The text for the error of an operation, which may be due to the deadline.
+  // Returns the message for the `error` of an operation. It is "timed out" if the deadline has
+  // closed the socket.
   [[nodiscard]] std::string reason_of(boost::system::error_code error) const;
-  // Of the operation that has failed. Only a refused connection and the deadline have a kind.
+  // Returns the kind of the error of the failed operation: TimedOut after the deadline,
+  // ConnectionRefused for a refused connection, and Other for everything else.
   [[nodiscard]] ErrorKind error_kind() const;
-  void close();  // Data that was written is still sent. Pending operations fail.
-  void cut();    // Closes it at once.
-  // The peer sees the end of the data, but can still send. With TLS this does nothing.
+  // Closes the connection gracefully. Data that was already written is still sent, but pending
+  // operations fail.
+  void close();
+  void cut();  // Closes the connection immediately, without a TLS shutdown.
+  // Shuts down the sending direction, so that the peer sees the end of the data but can still send.
+  // With TLS, this does nothing.
   void end_sending();
-  // Whether the client has sent an HTTP request instead of a TLS handshake. The connection is plain
-  // then, and the beginning of the request is lost.
+  // Returns true if the client sent a plain HTTP request instead of a TLS handshake. The connection
+  // then continues without TLS, and the beginning of that request is lost.
   [[nodiscard]] bool peer_speaks_http() const { return peer_speaks_http_; }
-  // Whether the peer has closed the connection. There may still be data to read.
+  // Returns true if the connection has been closed. Data that the peer sent earlier may still be
+  // readable.
   [[nodiscard]] bool disconnected();
 
   struct Ends {
-    bool local = false;  // The peer is on this computer.
+    bool local = false;  // True if the peer is on this machine.
     bool socket_file = false;
-    std::uint32_t own_ip = 0;  // IPv4, in the byte order of this computer. 0: it has none.
+    // The IPv4 addresses of the two ends, in host byte order. They are 0 if the connection does not
+    // use IPv4.
+    std::uint32_t own_ip = 0;
     std::uint32_t peer_ip = 0;
   };
   [[nodiscard]] Ends ends();
@@ -94,7 +109,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
   }
 
  private:
-  // The operation uses the first ones of more. Each header is one, and a short answer must fit.
+  // The buffers of one read or write. If the caller passes more than 16, the operation uses only
+  // the first 16. Each HTTP header takes one buffer, and a short response must fit in one write.
   template <class Buffer>
   using Parts = std::array<Buffer, 16>;
 
@@ -110,7 +126,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
     return parts;
   }
 
-  // Handlers of Asio can only be moved, but std::function copies.
+  // Moves `handler` into a shared pointer, because Asio handlers are move-only but std::function
+  // must be copyable.
   template <class Handler>
   static Done shared(Handler&& handler) {
     auto kept = std::make_shared<std::decay_t<Handler>>(std::forward<Handler>(handler));
@@ -120,7 +137,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
   }
 
   void connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready ready);
-  void verify_host();  // The server's certificate must be for this host.
+  // Configures TLS to check that the server's certificate is for the expected host.
+  void verify_host();
   void handshake(bool client, Ready ready);
   void read_some(const Parts<boost::asio::mutable_buffer>& parts, Done done);
   void write_some(const Parts<boost::asio::const_buffer>& parts, Done done);
@@ -132,7 +150,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
 
   Native socket_;
   std::shared_ptr<const Tls> tls_;
-  std::unique_ptr<TlsStream> tls_stream_;  // With TLS.
+  std::unique_ptr<TlsStream> tls_stream_;  // The TLS layer. Null for a connection without TLS.
   boost::asio::ip::basic_resolver<boost::asio::ip::tcp, executor_type> resolver_;
   Timer shutdown_timer_;
   Timer deadline_timer_;

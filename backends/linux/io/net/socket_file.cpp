@@ -38,7 +38,8 @@ int bind_patiently(int socket, const std::string& path) {
   for (int pauses = kServedPauses;; --pauses) {
     remove_dead_socket(path);
     const int bound = with_path(bind, socket, path);
-    // A killed process may have left a child that holds the socket until its exec.
+    // Retry for a while, because a killed process may have left a child that holds the socket until
+    // it calls exec.
     if (bound == 0 || errno != EADDRINUSE || !is_socket(path) || pauses == 0) return bound;
     std::this_thread::sleep_for(kServedPause);
   }
@@ -58,7 +59,7 @@ bool is_socket_path(std::string_view path) {
 
 Result<int> listen_at(const std::string& path) {
   const int socket = new_socket();
-  // The file gets the mode that the socket has.
+  // Set the mode before bind(), because the new file inherits the mode of the socket.
   if (socket >= 0 && fchmod(socket, S_IRUSR | S_IWUSR) == 0 && bind_patiently(socket, path) == 0 &&
       listen(socket, SOMAXCONN) == 0) {
     return socket;

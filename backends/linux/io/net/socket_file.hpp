@@ -1,10 +1,10 @@
-// A socket file is the file of a Unix domain socket, at which a server listens. Access is
-// controlled by the file's owner and mode.
+// A socket file is the file of a Unix domain socket on which a server listens. Its owner and mode
+// control who may connect. What listen_at() does depends on what it finds at the path:
 //
-//     no file                     is created with mode 0600: only its owner may connect
-//     a socket without a server   is replaced: its process was killed
-//     a socket with a server      is an error
-//     any other file              is an error, and is never removed
+//     no file                     It creates the socket with mode 0600, for its owner only.
+//     a socket without a server   It replaces the socket, whose process must have been killed.
+//     a socket with a server      It returns an error.
+//     any other file              It returns an error, and never removes the file.
 #pragma once
 
 #include <cstddef>
@@ -15,12 +15,14 @@
 
 namespace meseta {
 
-inline constexpr std::size_t kSocketPathMax = 107;  // Bytes; sun_path of unix(7).
+// The maximum length of a socket path in bytes (see sun_path in unix(7)).
+inline constexpr std::size_t kSocketPathMax = 107;
 
-// Whether the path is absolute and not too long.
+// Returns true if `path` is absolute and short enough for a Unix domain socket.
 [[nodiscard]] bool is_socket_path(std::string_view path);
 
-// Returns a descriptor that listens at `path`. Waits up to two seconds for a server that is ending.
+// Returns a descriptor that listens at `path`. If another server still listens there, waits up to
+// two seconds for it to exit.
 [[nodiscard]] Result<int> listen_at(const std::string& path);
 
 // Removes the socket file if no server listens there.

@@ -52,7 +52,8 @@ Result<void> read_authorities(const Tls::Options& options, ssl::context& context
   if (!options.authorities.empty()) {
     context.load_verify_file(options.authorities, error);
   } else if (options.verify_server || options.require_client) {
-    // The system has many, so they are loaded only if needed.
+    // The system has many certificate authorities, so they are loaded only if something is
+    // verified.
     context.set_default_verify_paths(error);
   }
   if (error) return bad_pem_file(options.authorities, error);
@@ -78,8 +79,8 @@ Tls::Validity validity_of_chain(SSL_CTX* context) {
   return all;
 }
 
-// OpenSSL completes a certificate without a chain from the authorities. Else it would do that in
-// each handshake, and verify the signatures.
+// If the certificate has no chain, builds the chain from the certificate authorities once.
+// Otherwise OpenSSL would build it, and verify its signatures, in every handshake.
 void complete_chain_once(SSL_CTX* context) {
   STACK_OF(X509)* chain = nullptr;
   SSL_CTX_get0_chain_certs(context, &chain);
@@ -104,7 +105,8 @@ std::string Tls::Validity::fault() const {
 }
 
 Result<std::shared_ptr<const Tls>> Tls::load(const Options& options) {
-  // The threads of a subscription can still use OpenSSL while the program ends.
+  // Disable OpenSSL's cleanup at exit, because the threads of a subscription may still use OpenSSL
+  // while the program exits.
   OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
   auto first = read(options, nullptr);
   TRY(first);
@@ -120,10 +122,15 @@ Result<Tls::Loaded> Tls::read(const Options& options, const Loaded* in_force) {
   Loaded loaded;
   SSL_CTX* const native = loaded.context->native_handle();
   SSL_CTX_set_min_proto_version(native, TLS1_2_VERSION);
-  SSL_CTX_set_num_tickets(native, 1);  // To resume a session. Each costs both sides time.
-  // Clients that have shown a certificate can resume their session only with this.
+  // Issue only one session ticket. That is enough to resume a session, and each ticket costs both
+  // sides time.
+  SSL_CTX_set_num_tickets(native, 1);
+  // Clients that have presented a certificate can resume their session only if a session id context
+  // is set.
   SSL_CTX_set_session_id_context(native, reinterpret_cast<const unsigned char*>("meseta"), 6);
-  if (in_force != nullptr) {  // OpenSSL would ask the terminal for the password of a key.
+  // During a reload, keep OpenSSL from prompting on the terminal for the password of an encrypted
+  // key.
+  if (in_force != nullptr) {
     SSL_CTX_set_default_passwd_cb(native, [](char*, int, int, void*) { return 0; });
   }
   if (!options.certificate.empty() || !options.key.empty()) {

@@ -26,7 +26,8 @@ bool socket_is_not_ready() { return errno == EAGAIN || errno == EINTR; }
 
 }  // namespace
 
-// That of OpenSSL raises SIGPIPE, and keeps the number of a descriptor after it was closed.
+// Returns a custom BIO method for the socket. OpenSSL's own socket BIO is not used, because it
+// raises SIGPIPE and keeps using a descriptor number after the descriptor was closed.
 const BIO_METHOD* TlsStream::socket_method() {
   static const BIO_METHOD* const kMethod = [] {
     BIO_METHOD* const made = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "meseta");
@@ -79,7 +80,8 @@ TlsStream::TlsStream(Socket::Native& socket, SSL_CTX* context)
   SSL_set_bio(ssl_.get(), bio, bio);
   SSL_set_mode(ssl_.get(), SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER |
                                SSL_MODE_RELEASE_BUFFERS);
-  SSL_set_read_ahead(ssl_.get(), 1);  // Else each record takes two calls of the kernel.
+  // Without read-ahead, each TLS record would need two system calls.
+  SSL_set_read_ahead(ssl_.get(), 1);
 }
 
 template <class Step>
@@ -121,7 +123,8 @@ void TlsStream::read_some(asio::mutable_buffer room, Socket::Done done) {
       std::move(done));
 }
 
-// Short parts are joined, as each write is a record and a packet of its own.
+// Short buffers are joined before they are written, because each write becomes a separate TLS
+// record and packet.
 void TlsStream::write_some(std::span<const asio::const_buffer> parts, Socket::Done done) {
   const asio::const_buffer first = parts.front();
   std::string joined;

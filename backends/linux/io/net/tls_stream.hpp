@@ -1,10 +1,11 @@
-// A TlsStream is TLS on a socket. It holds no buffer while it waits.
+// A TlsStream runs TLS on top of a socket. It holds no buffer while it is idle.
 //
-// OpenSSL reads and writes the socket itself. The stream of Asio passes all bytes through four
-// buffers, which cost 70 kB for each connection, and a master has one for each agent.
+// OpenSSL reads from and writes to the socket directly. Asio's own TLS stream is not used, because
+// it passes all bytes through four buffers. They cost 70 kB per connection, and a master has a
+// connection for each agent.
 //
-// One read and one write can be under way at a time. `done` is never called from within a function,
-// and must keep the stream and the socket alive.
+// One read and one write can be in progress at the same time. A `done` callback is never called
+// from within a member function, and must keep the stream and the socket alive.
 #pragma once
 
 #include <openssl/ssl.h>
@@ -21,7 +22,7 @@ namespace meseta {
 
 class TlsStream {
  public:
-  // The stream keeps what it needs of `context`.
+  // The stream takes its own reference to `context`, so the caller need not keep the context alive.
   TlsStream(Socket::Native& socket, SSL_CTX* context);
   TlsStream(const TlsStream&) = delete;
   TlsStream& operator=(const TlsStream&) = delete;
@@ -29,10 +30,12 @@ class TlsStream {
   [[nodiscard]] SSL* native_handle() { return ssl_.get(); }
 
   void handshake(bool client, Socket::Done done);
-  // The error is `eof` after the peer's shutdown, and `stream_truncated` at an end without one.
+  // Reads some bytes. The error is `eof` if the peer has sent a TLS shutdown, and
+  // `stream_truncated` if the connection ended without a shutdown.
   void read_some(boost::asio::mutable_buffer room, Socket::Done done);
   void write_some(std::span<const boost::asio::const_buffer> parts, Socket::Done done);
-  void shut_down(Socket::Done done);  // Waits for the peer's shutdown.
+  // Sends a TLS shutdown, and calls `done` once the peer's shutdown has arrived.
+  void shut_down(Socket::Done done);
 
  private:
   static const BIO_METHOD* socket_method();
@@ -46,7 +49,8 @@ class TlsStream {
 
   Socket::Native& socket_;
   std::unique_ptr<SSL, decltype(&SSL_free)> ssl_;
-  boost::system::error_code failure_;  // Of the socket.
+  // The latest error from reading or writing the underlying socket.
+  boost::system::error_code failure_;
 };
 
 }  // namespace meseta
