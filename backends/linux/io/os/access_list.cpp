@@ -15,7 +15,8 @@ namespace {
 template <class Pointer>
 using AclOwner = std::unique_ptr<std::remove_pointer_t<Pointer>, decltype(&acl_free)>;
 
-// The functions of libacl that take a path would follow a link.
+// Opens `folder` unless it is a symbolic link. The libacl functions that take a path are avoided,
+// because they would follow a link.
 Descriptor open_unless_link(const std::string& folder) {
   return Descriptor(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
 }

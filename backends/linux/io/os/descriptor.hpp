@@ -1,4 +1,4 @@
-// Descriptor is an open file that is closed when this object is destroyed.
+// Descriptor owns a file descriptor, and closes it in its destructor.
 #pragma once
 
 #include <unistd.h>
@@ -19,9 +19,10 @@ class Descriptor {
     if (number_ >= 0) close(number_);
   }
 
-  // Negative if the file could not be opened; errno is the reason.
+  // Returns the file descriptor. It is negative if the file could not be opened, and errno then
+  // holds the reason.
   [[nodiscard]] int get() const { return number_; }
-  // The caller closes it from now on.
+  // Returns the file descriptor and gives up ownership of it. The caller must close it.
   [[nodiscard]] int release() { return std::exchange(number_, -1); }
 
  private:

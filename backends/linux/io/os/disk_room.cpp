@@ -32,7 +32,8 @@ double DiskRoom::used() const {
 std::string_view DiskRoom::lack() const {
   constexpr std::uint64_t kFreeBytesMin = 64U << 20U;
   constexpr std::uint64_t kFreeInodesMin = 1'000;
-  constexpr std::uint64_t kParts = 50;  // Of a small disk one of these is enough.
+  // On a small disk, it is enough if 1/50 of the bytes and of the inodes is free.
+  constexpr std::uint64_t kParts = 50;
   if (bytes_free < std::min(kFreeBytesMin, bytes / kParts)) return "space";
   return inodes_free < std::min(kFreeInodesMin, inodes / kParts) ? "inodes" : "";
 }

@@ -1,4 +1,4 @@
-// DiskRoom is the size of a disk, and what is free of it for other users than root.
+// DiskRoom holds the size of a file system, and how much of it is free for users other than root.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +10,21 @@ namespace meseta {
 struct DiskRoom {
   std::uint64_t bytes = 0;
   std::uint64_t bytes_free = 0;
-  std::uint64_t inodes = 0;  // 0 if the file system makes them as they are needed.
+  // The total number of inodes, or 0 if the file system allocates inodes on demand.
+  std::uint64_t inodes = 0;
   std::uint64_t inodes_free = 0;
 
-  // Of the disk with this folder. All is 0 if there is no such folder.
+  // Returns the values for the file system that contains `folder`. All values are 0 if the folder
+  // does not exist.
   [[nodiscard]] static DiskRoom of(const std::string& folder);
-  // The same for the disk with this open file.
+  // Returns the values for the file system that contains the open file `file`. All values are 0 on
+  // an error.
   [[nodiscard]] static DiskRoom of(int file);
 
-  // The used part of the bytes or of the inodes, whichever is larger: 0 to 1.
+  // Returns the used fraction of the bytes or of the inodes, whichever is larger, from 0 to 1.
   [[nodiscard]] double used() const;
-  // "space" or "inodes", if so little of it is free that a task may not start. Otherwise empty.
+  // Returns "space" or "inodes" if so little of that resource is free that a task might fail to
+  // start. Otherwise returns an empty string.
   [[nodiscard]] std::string_view lack() const;
   [[nodiscard]] bool full() const { return !lack().empty(); }
 };

@@ -1,5 +1,5 @@
-// A durable file is a small file that is replaced as a whole: after a crash it is either old or
-// new.
+// A durable file is a small file that is replaced atomically. After a crash, it has either the old
+// or the new content.
 #pragma once
 
 #include <string>
@@ -8,7 +8,8 @@
 
 namespace meseta {
 
-// Creates the file with mode 0600. Only one writer at a time.
+// Atomically replaces the file at `path` with `text`, and syncs it to disk. The file gets mode
+// 0600. Only one writer may write a path at a time.
 [[nodiscard]] Result<void> write_durably(const std::string& path, const std::string& text);
 [[nodiscard]] Result<void> rename_durably(const std::string& from, const std::string& to);
 

@@ -18,7 +18,7 @@ std::atomic<const char*> armed_point = nullptr;
 void fault_point(std::string_view name) {
   const char* const armed = armed_point;
   if (armed == nullptr) return;
-  // Tests go through the list, so a name that is missing there would be untested.
+  // Tests iterate over these lists, so a name that is missing from them would never be tested.
   CHECK(std::count(std::begin(kMountFaultPoints), std::end(kMountFaultPoints), name) +
             std::count(std::begin(kArchiveFaultPoints), std::end(kArchiveFaultPoints), name) +
             std::count(std::begin(kTransferFaultPoints), std::end(kTransferFaultPoints), name) +

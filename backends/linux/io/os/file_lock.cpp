@@ -16,7 +16,8 @@ namespace {
 constexpr std::chrono::milliseconds kPause(10);
 constexpr int kPauses = 200;
 
-// A descriptor that holds the lock. If it is negative, `errno` is the reason.
+// Locks the file and returns the descriptor that holds the lock. On failure, returns a negative
+// value and sets `errno`.
 int locked(const std::string& path, bool patient) {
   const int file = open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file < 0) return file;
@@ -68,7 +69,8 @@ Result<FileLock> lock_work(const std::string& folder) {
 
 bool is_locked(const std::string& path) {
   const int file = open(path.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW);
-  if (file < 0) return errno == EMFILE || errno == ENFILE;  // Unknown, so assume the worst.
+  // If no descriptor is available, the state is unknown, so assume that the file is locked.
+  if (file < 0) return errno == EMFILE || errno == ENFILE;
   const bool held = flock(file, LOCK_EX | LOCK_NB) != 0;
   close(file);
   return held;

@@ -1,4 +1,4 @@
-// A file lock (flock(2)) tells a process whether another process is still running.
+// A file lock (flock(2)) lets a process find out whether another process is still running.
 #pragma once
 
 #include <memory>
@@ -8,26 +8,27 @@
 
 namespace meseta {
 
-// Returns a descriptor that holds the lock, also in processes that inherit it. Creates the file if
-// necessary. An error if another process holds the lock, or if the file cannot be opened.
+// Locks the file at `path`, creating it if necessary, and returns the descriptor that holds the
+// lock. Processes that inherit the descriptor also hold the lock. Returns an error if another
+// process holds the lock, or if the file cannot be opened.
 [[nodiscard]] Result<int> lock_file(const std::string& path);
 
-// The same, but waits up to two seconds for another process to release the lock. A killed process
-// may have left a child that holds it until its exec, and an init holds it while it looks for its
-// agent.
+// Works like lock_file(), but waits up to two seconds for another process to release the lock. The
+// wait covers brief holders: a child of a killed process holds the lock until it calls exec, and a
+// meseta-init holds the lock while it checks whether its agent runs.
 [[nodiscard]] Result<int> await_lock(const std::string& path);
 
-// The lock is held as long as this exists.
+// A handle to a file lock. The lock is held as long as any copy of the handle exists.
 using FileLock = std::shared_ptr<const int>;
 
-// Null if another process holds the lock. With `patient` it first waits up to two seconds. An error
-// if the file cannot be opened.
+// Locks the file at `path`. Returns null if another process holds the lock, after waiting up to two
+// seconds if `patient` is true. Returns an error if the file cannot be opened.
 [[nodiscard]] Result<FileLock> try_lock(const std::string& path, bool patient = false);
 
 // Takes the lock of a work folder, which only one daemon may use at a time.
 [[nodiscard]] Result<FileLock> lock_work(const std::string& folder);
 
-// Whether any process holds the lock.
+// Returns true if any process holds the lock on `path`.
 [[nodiscard]] bool is_locked(const std::string& path);
 
 }  // namespace meseta

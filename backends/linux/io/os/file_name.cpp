@@ -12,7 +12,8 @@ std::string encoded_file_name(std::string_view name) {
   if (encoded.size() <= kFileNameMax) return encoded;
   Digest digest;
   digest.fold_bytes(name.data(), name.size());
-  // `%.` is in no other name.
+  // Percent-encoding never produces `%.`, so a shortened name cannot collide with a name that was
+  // not shortened.
   return encoded.substr(0, kBeginning) + "%." + digest.hex();
 }
 

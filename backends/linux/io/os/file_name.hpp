@@ -1,4 +1,5 @@
-// encoded_file_name() makes a file's name of any name that a client chose, however long it is.
+// encoded_file_name() turns any name that a client has chosen, however long, into a valid file
+// name.
 #pragma once
 
 #include <string>
@@ -6,8 +7,8 @@
 
 namespace meseta {
 
-// The percent-encoded name. If that is too long for a file, the digest of the name replaces its
-// end.
+// Returns `name` percent-encoded. If the result is too long for a file name, its end is replaced by
+// a digest of `name`.
 [[nodiscard]] std::string encoded_file_name(std::string_view name);
 
 }  // namespace meseta

@@ -22,22 +22,25 @@ namespace {
 
 using OpenFolder = std::unique_ptr<DIR, int (*)(DIR*)>;
 
-// Fails for a mount point in `above`, whose files belong to somebody else.
+// Opens `name` in the folder `above` without following a link. Fails if `name` is a mount point,
+// because the files there belong to someone else.
 Descriptor open_own(int above, const char* name, int flags) {
-  // The root itself may be anywhere.
+  // The root of the tree, which is opened with AT_FDCWD, may be on any mount.
   return open_within(above, name, flags | O_NOFOLLOW, above == AT_FDCWD ? 0 : RESOLVE_NO_XDEV);
 }
 
-// Null if it is not a folder, not accessible, or a mount point in `above`.
+// Opens the folder `name` in `above`. Returns null if it is not a folder, is not accessible, or is
+// a mount point.
 OpenFolder open_folder(int above, const char* name) {
   Descriptor file = open_own(above, name, O_RDONLY | O_DIRECTORY);
   return {file.get() < 0 ? nullptr : fdopendir(file.release()), closedir};
 }
 
-// One folder of the path from the root to the present one.
+// One folder on the path from the root to the folder that is currently being visited.
 struct Level {
   struct stat about {};
-  std::vector<std::string> folders;  // Still to be visited, from the last to the first.
+  // The subfolders that remain to be visited. They are taken from the back.
+  std::vector<std::string> folders;
 };
 
 Level enter(DIR* folder, const TreeVisitor& visitor) {
@@ -67,7 +70,8 @@ bool is_that_of(DIR* folder, const Level& level) {
          about.st_dev == level.about.st_dev;
 }
 
-// The deepest folder of the path that is still in its place. Cuts the path there.
+// Walks down `way` from the root, and returns the deepest folder that has not been moved. Truncates
+// `way` after that folder.
 OpenFolder find_back(const std::string& root, std::vector<Level>& way) {
   OpenFolder here = open_folder(AT_FDCWD, root.c_str());
   for (std::size_t i = 1; here && i < way.size(); ++i) {
@@ -86,14 +90,14 @@ void visit_below(const std::string& root, const TreeVisitor& visitor) {
   if (!here) return;
   std::vector<Level> way{enter(here.get(), visitor)};
   for (;;) {
-    if (!way.back().folders.empty()) {  // Down.
+    if (!way.back().folders.empty()) {  // Descend into the next subfolder.
       OpenFolder next = open_folder(dirfd(here.get()), way.back().folders.back().c_str());
       if (next) {
         here = std::move(next);
         way.push_back(enter(here.get(), visitor));
         continue;
       }
-    } else {  // Up.
+    } else {  // All subfolders are done, so return to the parent folder.
       way.pop_back();
       if (way.empty()) return;
       here = open_folder(dirfd(here.get()), "..");
@@ -112,11 +116,11 @@ std::string path_of_open(const Descriptor& file) {
 void clear_attributes(int folder, const char* name) {
   const Descriptor found = open_own(folder, name, O_PATH);
   struct stat about {};
-  // To open a device can have effects.
+  // Only regular files and folders are opened, because opening a device can have side effects.
   if (fstat(found.get(), &about) != 0 || !(S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)))
     return;
-  if (S_ISREG(about.st_mode) && about.st_nlink > 1)
-    return;  // Another name can be outside the tree.
+  // Leave a file with several hard links alone, because another link may be outside the tree.
+  if (S_ISREG(about.st_mode) && about.st_nlink > 1) return;
   const Descriptor file(open(path_of_open(found).c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
   unsigned attributes = 0;
   if (ioctl(file.get(), FS_IOC_GETFLAGS, &attributes) != 0) return;
@@ -124,8 +128,9 @@ void clear_attributes(int folder, const char* name) {
   ioctl(file.get(), FS_IOC_SETFLAGS, &attributes);
 }
 
-// It is made private first. Otherwise the mounts below it would also leave the place from which
-// they were bound.
+// Unmounts the mount at `name`. The mount is made private first. Otherwise the unmount would
+// propagate, and the mounts below it would also disappear from the place from which they were
+// bind-mounted.
 bool detach_mount(int folder, const char* name) {
   const Descriptor point(openat(folder, name, O_PATH | O_NOFOLLOW | O_CLOEXEC));
   const std::string path = path_of_open(point);
@@ -133,10 +138,11 @@ bool detach_mount(int folder, const char* name) {
          umount2(path.c_str(), MNT_DETACH) == 0;
 }
 
-// One walk that removes a tree.
+// The state of one pass over a tree that is being removed.
 struct TreeRemoval {
   int error = 0;
-  bool uncovered = false;  // A mount is gone, and what it has hidden is still there.
+  // True if a mount was detached, so that the files that it covered need another pass.
+  bool uncovered = false;
 
   void remove(int folder, const char* name, int flags) {
     if (unlinkat(folder, name, flags) == 0) return;

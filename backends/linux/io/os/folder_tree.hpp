@@ -1,9 +1,11 @@
-// A folder tree is all that a task has left in a folder. It can be hostile.
+// These functions visit and remove the files that a task has left in a folder. They assume that the
+// task may be hostile.
 //
-// It can be deeper than the longest path or the limit of open files, and another task of the same
-// user can move its folders during the visit. So only a few folders are open at a time, and `..` is
-// followed only if it leads back to where the visit came from; otherwise the visit starts again at
-// the root. Links are not followed, and mounted file systems are not entered.
+// The tree can be deeper than the maximum path length or the limit on open files, and another task
+// of the same user can move its folders during the visit. So only a few folders are open at a time,
+// and `..` is followed only if it leads back to the folder from which the visit came. Otherwise the
+// visit finds its way back from the root. Symbolic links are not followed, and mounted file systems
+// are not entered.
 #pragma once
 
 #include <sys/stat.h>
@@ -13,25 +15,29 @@
 
 namespace meseta {
 
-// `folder` is the descriptor of the folder that contains the file `name`.
+// The callbacks of visit_tree(). In each callback, `folder` is the descriptor of the folder that
+// contains the file `name`.
 struct TreeVisitor {
   std::function<void(int folder, const char* name, const struct stat& about)> found;
-  // Called for a folder, after all files below it.
+  // Called for a folder after everything below it has been visited.
   std::function<void(int folder, const char* name)> left = [](int, const char*) {};
-  // Called instead of both for a folder that is on another device.
+  // Called instead of `found` and `left` for a folder that is on another device.
   std::function<void(int folder, const char* name)> mounted = [](int, const char*) {};
 };
 
-// `root` is found first and left last.
+// Visits `root` and everything below it. The first call is `found` for `root`. If `root` is a
+// folder, the last call is `left` for `root`.
 void visit_tree(const std::string& root, const TreeVisitor& visitor);
 
-// Removes all but the files that `keeps` accepts and the folders above them. It overrides modes and
-// the attributes of chattr(1), and detaches mounted file systems, as far as this user may.
-// Returns the `errno` of the first file that could not be removed, or 0.
+// Removes the tree at `root`, except for the files for which `keeps` returns true and the folders
+// that contain them. As far as this user is permitted, it overrides file modes and chattr(1)
+// attributes, and detaches mounted file systems. Returns the `errno` of the first file that could
+// not be removed, or 0.
 int remove_tree(const std::string& root,
                 const std::function<bool(const struct stat& about)>& keeps = nullptr);
 
-// Calls `visit` with the path of each entry of a folder. It needs no memory for each of them.
+// Calls `visit` with the path of each entry of `folder`. Memory use does not grow with the number
+// of entries.
 void for_each_entry(const std::string& folder,
                     const std::function<void(const std::string&)>& visit);
 

@@ -15,7 +15,8 @@ bool accepts_gzip(std::string_view header) {
     std::erase(item, ' ');
     const std::string_view name = std::string_view(item).substr(0, item.find(';'));
     if (name != "gzip" && name != "*") continue;
-    // A weight of 0, also as 0.000, means that the client does not accept it.
+    // A weight of 0, which may also be written as 0.000, means that the client does not accept
+    // gzip.
     const std::size_t weight = item.find(";q=");
     return weight == std::string::npos ||
            item.find_first_of("123456789", weight) != std::string::npos;
@@ -28,8 +29,8 @@ Gzip::Gzip()
         deflateEnd(stream);
         delete stream;
       }) {
-  constexpr int kGzip = 15 + 16;  // The largest window, in the gzip format.
-  constexpr int kMemory = 8;      // The default of zlib.
+  constexpr int kGzip = 15 + 16;  // 15 selects the largest window, and 16 the gzip format.
+  constexpr int kMemory = 8;      // zlib's default memory level.
   CHECK(deflateInit2(stream_.get(), Z_BEST_SPEED, Z_DEFLATED, kGzip, kMemory, Z_DEFAULT_STRATEGY) ==
         Z_OK);
 }

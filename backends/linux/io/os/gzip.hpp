@@ -1,4 +1,4 @@
-// Gzip compresses answers for clients that accept it.
+// Gzip compresses HTTP responses for clients that accept the gzip encoding.
 #pragma once
 
 #include <atomic>
@@ -12,29 +12,32 @@ struct z_stream_s;
 
 namespace meseta {
 
-// Reads an `Accept-Encoding` header, such as `gzip, deflate;q=0.5`.
+// Returns true if an `Accept-Encoding` header, such as `gzip, deflate;q=0.5`, allows gzip.
 [[nodiscard]] bool accepts_gzip(std::string_view header);
 
-// Compresses one text in parts. It prefers speed to size.
+// Compresses one text that is passed in parts. It is tuned for speed rather than for small output.
 class Gzip {
  public:
   Gzip();
 
-  // Returns the compressed bytes that are ready, which may be none. The last part returns the rest.
+  // Compresses `part`, and returns the compressed bytes that are ready so far, which may be none.
+  // If `last` is true, returns all remaining bytes.
   [[nodiscard]] std::string add(const std::string& part, bool last);
 
  private:
   std::unique_ptr<z_stream_s, void (*)(z_stream_s*)> stream_;
 };
 
-// A part of a text that several clients get. It is compressed once, for the first of them. Each
-// client must ask for all parts of the text, in order. Thread-safe.
+// GzipPart is one part of a text that several clients receive. The part is compressed only once,
+// for the first client that asks. Each client must ask for all parts of the text, in order. The
+// class is thread-safe.
 class GzipPart {
  public:
   explicit GzipPart(std::shared_ptr<Gzip> whole) : whole_(std::move(whole)) {}
 
   [[nodiscard]] const std::string& compressed(const std::string& part, bool last);
-  [[nodiscard]] bool ready() const { return ready_; }  // Then compressed() returns at once.
+  // Returns true if the part is already compressed, so that compressed() returns immediately.
+  [[nodiscard]] bool ready() const { return ready_; }
 
  private:
   std::shared_ptr<Gzip> whole_;

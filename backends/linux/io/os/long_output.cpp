@@ -14,9 +14,11 @@ namespace meseta {
 namespace {
 
 constexpr const char* kStart = "user.meseta.start";
-constexpr std::int64_t kStartMax = std::int64_t{1} << 62;  // The file's owner can set any number.
+// The stored offset is clamped to this value, because the file's owner can set it to any number.
+constexpr std::int64_t kStartMax = std::int64_t{1} << 62;
 
-// `123`, or `123+` while bytes are being removed.
+// Stores `start` in the file's extended attribute, as `123`, or as `123+` while bytes are being
+// removed.
 void set_start(int file, const OutputStart& start) {
   const std::string text = std::to_string(start.offset) + (start.moving ? "+" : "");
   fsetxattr(file, kStart, text.data(), text.size(), 0);
@@ -40,7 +42,8 @@ void shorten(int file, std::int64_t bytes_max) {
   if (fstat(file, &about) != 0 || about.st_size <= bytes_max) return;
   const std::int64_t gone = (about.st_size - bytes_max / 2) / about.st_blksize * about.st_blksize;
   const std::int64_t start = output_start(file).offset;
-  // Otherwise the next call would write these blocks, and block the task meanwhile.
+  // Flush the remaining blocks first. Otherwise fallocate() would write them, and would block the
+  // task while it does so.
   sync_file_range(file, gone, 0, SYNC_FILE_RANGE_WRITE_AND_WAIT);
   set_start(file, {.offset = start, .moving = true});
   const bool moved = fallocate(file, FALLOC_FL_COLLAPSE_RANGE, 0, gone) == 0;

@@ -1,15 +1,16 @@
-// A long output is a `stdout` or `stderr` of a task that is kept from filling the disk.
+// These functions keep the `stdout` or `stderr` file of a task from filling the disk.
 //
-// When the file grows too long, its beginning is removed while the task goes on writing. The rest
-// stays complete, and the task writes directly to the file:
+// When the file grows too long, its beginning is removed while the task continues to write. The
+// task writes directly to the file, and nothing after the removed part is lost:
 //
 //     | removed |  the file  |  what is written next
 //     0       start          end                         offsets, as readers count them
 //
-// Readers count from the first byte that the task has written. The file stores how many bytes were
-// removed (in the attribute `user.meseta.start`), so they can follow it all the time.
+// Readers count offsets from the first byte that the task ever wrote. The extended attribute
+// `user.meseta.start` stores how many bytes were removed, so readers can keep following the file
+// while it is shortened.
 //
-// Part of meseta-init: standard library only.
+// This code is part of meseta-init, so it may use only the standard library.
 #pragma once
 
 #include <cstdint>
@@ -17,15 +18,18 @@
 namespace meseta {
 
 struct OutputStart {
-  std::int64_t offset = 0;  // Of the first byte in the file, in bytes.
-  bool moving = false;      // Bytes are being removed: data read now can come from another offset.
+  // The number of bytes that were removed, which is the readers' offset of the file's first byte.
+  std::int64_t offset = 0;
+  // True while bytes are being removed. Data that is read during that time may come from a
+  // different offset.
+  bool moving = false;
   friend bool operator==(const OutputStart&, const OutputStart&) = default;
 };
 [[nodiscard]] OutputStart output_start(int file);
 
-// If the file is longer than `bytes_max`, removes all but half of that, in whole blocks of the
-// disk. ext4 and XFS can do this. On other file systems the beginning becomes zeros that use no
-// space.
+// If the file is longer than `bytes_max`, removes whole disk blocks from its beginning until about
+// half of `bytes_max` is left. This works on ext4 and XFS. On other file systems, the beginning
+// becomes a hole of zeros that uses no disk space.
 void shorten(int file, std::int64_t bytes_max);
 
 }  // namespace meseta

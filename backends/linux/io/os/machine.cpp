@@ -23,7 +23,8 @@ constexpr std::uint64_t kMegabyte = 1U << 20U;
 constexpr std::uint64_t kPortMin = 31'000;
 constexpr std::uint64_t kPorts = 1'000;
 
-// What remains for agents.
+// Returns the megabytes that agents may use: `megabytes` minus the system's `reserve`, but at least
+// half of `megabytes`.
 std::uint64_t without(std::uint64_t megabytes, std::uint64_t reserve) {
   return megabytes > 2 * reserve ? megabytes - reserve : megabytes / 2;
 }

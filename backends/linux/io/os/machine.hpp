@@ -1,4 +1,5 @@
-// A machine is the computer that a daemon runs on.
+// These functions describe the machine on which a daemon runs: its resources, names, addresses and
+// limits.
 #pragma once
 
 #include <cstddef>
@@ -10,27 +11,28 @@
 
 namespace meseta {
 
-// The resources of one of `agents` agents that share this computer equally: all CPUs, the memory
-// except 1 GB, the free disk space of `work` except 5 GB, and the ports 31000 to 32000. With less
-// than 2 GB of memory or 10 GB of disk it is half of that.
+// Returns the resources of one agent when `agents` agents share this machine. The agents get equal
+// shares of all CPUs, of the memory minus 1 GB, and of the free disk space of `work` minus 5 GB.
+// With less than 2 GB of memory or 10 GB of free disk space, they share half of it instead. Each
+// agent gets the ports 31000 to 32000.
 [[nodiscard]] Resources machine_resources(const std::string& work, std::uint32_t agents);
 
 [[nodiscard]] std::string machine_hostname();
-// Returns what `hostname --fqdn` prints. It can wait for a name server.
+// Returns the name that `hostname --fqdn` prints. The call may block on a DNS lookup.
 [[nodiscard]] std::string full_hostname();
 
-// The address at which others reach a server that listens on `ip`. For 0.0.0.0 (all addresses) it
-// is the first address that is not a loopback address.
+// Returns the address at which other machines reach a server that listens on `ip`. For 0.0.0.0 (all
+// addresses), this is the machine's first non-loopback address, or 127.0.0.1 if it has none.
 [[nodiscard]] std::string reachable_ip(const std::string& ip);
-// All its IPv4 addresses, in its byte order.
+// Returns all IPv4 addresses of this machine, in host byte order.
 [[nodiscard]] std::vector<std::uint32_t> machine_ips();
-// Returns true if the address is a loopback address, or if a link of this machine has it.
+// Returns true if `ip` is a loopback address, or belongs to a network interface of this machine.
 [[nodiscard]] bool is_own_ip(const std::string& ip);
 // Returns the address from which this machine would reach the host, or an empty text if it has no
 // route. Nothing is sent to the host.
 [[nodiscard]] std::string ip_towards(const std::string& host);
 
-// Raises the limit of open files and sockets of this process to its maximum.
+// Raises this process's limit on open files and sockets to the hard limit.
 void raise_file_limit();
 [[nodiscard]] std::size_t file_limit();
 

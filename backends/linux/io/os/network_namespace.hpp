@@ -1,4 +1,5 @@
-// NetworkNamespace is an open network namespace: links, routes, sockets and settings of its own.
+// NetworkNamespace is an open handle to a Linux network namespace, which has its own interfaces,
+// routes, sockets and settings.
 //
 // Each thread is in one namespace. A socket stays in the namespace in which it was opened. The
 // kernel removes a namespace when no thread, socket, descriptor or mount refers to it.
@@ -17,24 +18,28 @@ namespace meseta {
 class NetworkNamespace {
  public:
   [[nodiscard]] static Result<NetworkNamespace> open(const std::string& path);
-  [[nodiscard]] static Result<NetworkNamespace> current();  // Of this thread.
-  // It has nothing but a loopback link, which is down.
+  // Opens the namespace that the calling thread is in.
+  [[nodiscard]] static Result<NetworkNamespace> current();
+  // Creates a new namespace. It contains only a loopback interface, which is down.
   [[nodiscard]] static Result<NetworkNamespace> make();
 
-  // Does `work`, which returns a Result, with this thread in the namespace.
+  // Runs `work`, which returns a Result, with the calling thread in this namespace. Afterwards the
+  // thread returns to its previous namespace.
   template <class Work>
   auto run(const Work& work) const -> decltype(work()) {
     const auto home = current();
     TRY(home);
     TRY(enter());
     auto result = work();
-    CHECK(home->enter().has_value());  // The thread's next work would be done in a wrong place.
+    // A failure to return is fatal, because the thread would do its later work in the wrong
+    // namespace.
+    CHECK(home->enter().has_value());
     return result;
   }
-  // This thread stays in the namespace.
+  // Moves the calling thread into this namespace, and leaves it there.
   [[nodiscard]] Result<void> enter() const;
 
-  // Mounts the namespace on a new file, so that it outlives this process.
+  // Bind-mounts the namespace on a new file at `path`, so that the namespace outlives this process.
   [[nodiscard]] Result<void> keep_at(const std::string& path) const;
   [[nodiscard]] int descriptor() const { return file_.get(); }
 
@@ -44,8 +49,10 @@ class NetworkNamespace {
   Descriptor file_;
 };
 
-// Settings of this thread's namespace. `name` is below /proc/sys/net, as `ipv4/ip_forward`. To
-// find one, the kernel looks at that of every namespace, so a container should need few of them.
+// These functions read and write a setting of the calling thread's network namespace. `name` is a
+// path below /proc/sys/net, such as `ipv4/ip_forward`. To look up a setting, the kernel searches
+// through the entries of all namespaces, so setting up a container should touch only a few
+// settings.
 [[nodiscard]] std::optional<std::string> network_setting(const std::string& name);
 [[nodiscard]] Result<void> set_network_setting(const std::string& name, const std::string& value);
 

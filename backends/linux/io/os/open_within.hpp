@@ -1,6 +1,8 @@
-// open_within opens a path that somebody else controls, without letting it lead where it must not.
+// open_within() opens a path that an untrusted party controls, and restricts where that path may
+// lead.
 //
-// It is the only caller of openat2(2). It is inline, because the helper programs link no library.
+// It is the only caller of openat2(2). It is inline, because the helper programs do not link any of
+// the project's libraries.
 #pragma once
 
 #include <fcntl.h>
@@ -16,19 +18,22 @@
 
 namespace meseta {
 
-// These values of `resolve` follow no link. The first also stays below the folder, and the second
-// in its mount.
+// Values for the `resolve` argument of open_within(). Both forbid symbolic links.
+// kBelowWithoutLinks also keeps the path below the folder, and kInMountWithoutLinks keeps it on the
+// folder's mount.
 inline constexpr std::uint64_t kBelowWithoutLinks = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS;
 inline constexpr std::uint64_t kInMountWithoutLinks = RESOLVE_NO_XDEV | RESOLVE_NO_SYMLINKS;
 
-// `resolve` has the RESOLVE_ flags that limit the path. A file that is created gets the mode 0600.
-// If the descriptor is negative, errno has the reason.
+// Opens `path` relative to `folder`. `resolve` holds the RESOLVE_ flags that restrict the path. A
+// newly created file gets mode 0600. On failure, the descriptor is negative and errno holds the
+// reason.
 [[nodiscard]] inline Descriptor open_within(int folder, const std::string& path, int flags,
                                             std::uint64_t resolve) {
   const open_how how{.flags = static_cast<unsigned>(flags | O_CLOEXEC),
                      .mode = (flags & O_CREAT) != 0 ? 0600U : 0U,
                      .resolve = resolve};
-  // The kernel gives up at a `..` if anything on the machine is mounted or renamed meanwhile.
+  // Retry on EAGAIN. The kernel returns it for a path with `..` if anything on the machine is
+  // mounted or renamed during the lookup.
   for (int attempts = 100;; --attempts) {
     const auto file =
         static_cast<int>(syscall(SYS_openat2, folder, path.c_str(), &how, sizeof how));

@@ -20,7 +20,8 @@ TimeMark mark_at(int index, std::int64_t place) {
   return pread(index, &mark, sizeof mark, place * kMarkBytes) == kMarkBytes ? mark : TimeMark();
 }
 
-// The place of the first mark that is not `early`. Removed marks are early.
+// Returns the position in the index of the first mark for which `early` is false, by binary search.
+// Removed marks count as early.
 template <class Early>
 std::int64_t first_mark_unless(int index, const Early& early) {
   std::int64_t low = 0;
@@ -36,7 +37,8 @@ std::int64_t first_mark_unless(int index, const Early& early) {
   return low;
 }
 
-// Marks change their places when the index is shortened.
+// Calls `read`, and repeats the call if the index was shortened meanwhile, because shortening moves
+// the marks within the file.
 template <class Read>
 auto read_steadily(int index, const Read& read) {
   constexpr int kAttemptsMax = 5;
@@ -59,7 +61,9 @@ TimedRange read_times(int index, std::int64_t begin, std::int64_t end) {
     if (mark.time <= 0) continue;
     if (range.marks.empty()) range.marks.push_back({begin, mark.time});
     if (mark.offset >= end) return range;
-    if (mark.offset == range.marks.back().offset) range.marks.pop_back();  // Its bytes were lost.
+    // Two marks have the same offset if the bytes of the earlier mark were lost. Keep only the
+    // later mark.
+    if (mark.offset == range.marks.back().offset) range.marks.pop_back();
     if (range.marks.empty() || mark.offset > range.marks.back().offset) range.marks.push_back(mark);
   }
   if (stored.size() == kMarksReadMax && range.marks.size() > 1) {
@@ -76,7 +80,8 @@ void TimesWriter::note(std::size_t bytes) {
   timespec clock{};
   clock_gettime(CLOCK_REALTIME, &clock);
   const std::int64_t now = clock.tv_sec * 1'000'000'000 + clock.tv_nsec;
-  if (std::llabs(now - latest_.time) >= kTimeGrain) mark(now);  // A clock can be set back.
+  // The absolute difference is used, because the clock can be set back.
+  if (std::llabs(now - latest_.time) >= kTimeGrain) mark(now);
   if (size_ >= 0) size_ += static_cast<std::int64_t>(bytes);
 }
 
@@ -89,7 +94,8 @@ void TimesWriter::mark(std::int64_t now) {
   }
   if (size_ < 0) return;
   const TimeMark next{start_ + size_, now};
-  // The task has emptied its file, for example by `> stdout`.
+  // If the offset has decreased, the task has truncated its output, for example with `> stdout`, so
+  // the old marks are discarded.
   if (next.offset < latest_.offset) static_cast<void>(ftruncate(index_, 0));
   if (write(index_, &next, sizeof next) == kMarkBytes) latest_ = next;
 }

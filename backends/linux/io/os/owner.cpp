@@ -23,7 +23,8 @@ struct Account {
   Account(const Account&) = delete;
   Account& operator=(const Account&) = delete;
 
-  // Whether the database could not be read. The other errors also mean an unknown user.
+  // Returns true if the user database could not be read. Any error that is not listed here means
+  // that the user is unknown.
   [[nodiscard]] bool failed() const {
     return known == nullptr && (error == EMFILE || error == ENFILE || error == ENOMEM ||
                                 error == EIO || error == EINTR || error == ERANGE);
@@ -31,7 +32,7 @@ struct Account {
 
   std::array<char, 65'536> texts{};
   passwd entry{};
-  passwd* known = nullptr;  // Null if the user is unknown.
+  passwd* known = nullptr;  // Points to `entry` if the user was found. Otherwise null.
   int error = 0;
 };
 
@@ -45,7 +46,7 @@ Result<std::optional<Owner>> owner_of(const std::string& user) {
   }
   const passwd* const known = account.known;
   if (known == nullptr && user == own_user())
-    return std::nullopt;  // It has no name, only a number.
+    return std::nullopt;  // The user of this process has no name, and `user` is its number.
   if (known == nullptr) return refuse("unknown user on this agent: '" + user + "'");
   if (known->pw_uid == geteuid()) return std::nullopt;
   if (geteuid() != 0)

@@ -1,4 +1,5 @@
-// Owner is the user, the group and the other groups that a task's processes and files belong to.
+// Owner holds the user, the primary group and the supplementary groups to which a task's processes
+// and files belong.
 #pragma once
 
 #include <optional>
@@ -15,20 +16,21 @@ struct Owner {
   std::vector<unsigned> groups;
 };
 
-// None if `user` is empty or the user of this process. An error if the user is unknown, or is
-// another one and this process is not root. Can block, since a remote directory service may be
-// asked.
+// Looks up the owner for tasks that run as `user`. Returns nothing if `user` is empty or is the
+// user of this process. Returns an error if the user is unknown, or if it is a different user and
+// this process is not root. The call can block, because it may query a remote directory service.
 [[nodiscard]] Result<std::optional<Owner>> owner_of(const std::string& user);
 
-// False also if the users cannot be read. Can block, as owner_of().
+// Returns true if `user` does not exist. Returns false if the user exists or the user database
+// cannot be read. The call can block, because it may query a remote directory service.
 [[nodiscard]] bool is_unknown_user(const std::string& user);
 
-// The name of the user; the number if it has no name.
+// Returns the name of the user `uid`, or the number as text if the user has no name.
 [[nodiscard]] std::string user_name(unsigned uid);
-// The user of this process.
+// Returns the name of this process's effective user.
 [[nodiscard]] std::string own_user();
 
-// `uid:gid:group,...`, or `-`.
+// Formats `owner` as `uid:gid:group,...`, or as `-` if there is no owner.
 [[nodiscard]] std::string to_string(const std::optional<Owner>& owner);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// Percent-encoding (RFC 3986) makes names from clients safe for folders and for queries.
+// Percent-encoding (RFC 3986) makes names from clients safe to use as folder names and in URL
+// queries.
 #pragma once
 
 #include <string>
@@ -6,12 +7,13 @@
 
 namespace meseta {
 
-// Encodes bytes that have a meaning in a path or a query, and a leading dot, as %XX. So the result
-// is the name of one file, and never `.` or `..`. Letters, digits, `-_.` and `also_plain` stay.
+// Returns `name` with each byte encoded as %XX, except for letters, digits, `-_.` and the
+// characters in `also_plain`. A leading dot is encoded too. So the result is a single file name,
+// and is never `.` or `..`.
 [[nodiscard]] std::string percent_encoded(std::string_view name,
                                           std::string_view also_plain = ",:=@");
 
-// Decodes a value of a query, where `+` is a space.
+// Decodes the value of a query parameter. A `+` is decoded as a space.
 [[nodiscard]] std::string percent_decoded(std::string_view value);
 
 }  // namespace meseta

@@ -1,6 +1,7 @@
-// pointers() is a list of texts as exec(3) and posix_spawn(3) take it.
+// pointers() converts a list of strings to the array of pointers that exec(3) and posix_spawn(3)
+// take.
 //
-// Part of meseta-init: standard library only.
+// This code is part of meseta-init, so it may use only the standard library.
 #pragma once
 
 #include <string>
@@ -8,7 +9,8 @@
 
 namespace meseta {
 
-// Valid as long as the texts do not change. Ends with a null pointer.
+// Returns a pointer to each string, followed by a null pointer. The pointers stay valid as long as
+// `texts` does not change.
 [[nodiscard]] inline std::vector<char*> pointers(std::vector<std::string>& texts) {
   std::vector<char*> pointers;
   pointers.reserve(texts.size() + 1);

@@ -11,7 +11,8 @@
 namespace meseta {
 
 std::optional<ProcessStat> parse_process_stat(std::string_view stat) {
-  // The fields after the name, counted from 3 as in proc(5).
+  // The range of fields to parse, numbered as in proc(5). Field 3 is the first field after the
+  // name.
   constexpr std::size_t kFirst = 3;
   constexpr std::size_t kLast = 24;
   const std::size_t name_end = stat.rfind(") ");
@@ -22,7 +23,8 @@ std::optional<ProcessStat> parse_process_stat(std::string_view stat) {
   for (std::size_t i = kFirst; i <= kLast; ++i) {
     const std::size_t end = stat.find(' ');
     if (end == std::string_view::npos) return std::nullopt;
-    std::from_chars(stat.data(), stat.data() + end, fields[i]);  // Letters and negatives remain 0.
+    // A field that holds a letter or a negative number stays 0.
+    std::from_chars(stat.data(), stat.data() + end, fields[i]);
     stat.remove_prefix(end + 1);
   }
   return ProcessStat{.state = state,
@@ -43,7 +45,8 @@ std::map<int, ProcessStat> read_processes() {
     const auto end = std::from_chars(name.data(), name.data() + name.size(), pid);
     if (end.ec != std::errc() || *end.ptr != '\0') continue;
     const auto process = parse_process_stat(read_file(entry.path() / "stat").value_or(""));
-    if (process) all.emplace(pid, *process);  // Else it has ended meanwhile.
+    // If the file cannot be parsed, the process has exited in the meantime.
+    if (process) all.emplace(pid, *process);
   }
   return all;
 }

@@ -1,4 +1,4 @@
-// The processes of this computer, as /proc shows them.
+// These functions read information about the processes of this machine from /proc.
 #pragma once
 
 #include <cstdint>
@@ -9,20 +9,21 @@
 namespace meseta {
 
 struct ProcessStat {
-  char state = '\0';  // As in ps(1): a process with `Z` has ended.
+  char state = '\0';  // The process state, as in ps(1). `Z` means that the process has exited.
   int parent = 0;
   int session = 0;
-  // CPU time, including that of children that have ended.
+  // The CPU time in user mode and in kernel mode, in clock ticks, including the time of children
+  // that have exited.
   std::uint64_t user_ticks = 0;
   std::uint64_t system_ticks = 0;
   std::uint64_t threads = 0;
   std::uint64_t resident_pages = 0;
 };
 
-// Reads /proc/PID/stat. The name of a program can have any characters.
+// Parses the content of /proc/PID/stat. The program name in it may contain any characters.
 [[nodiscard]] std::optional<ProcessStat> parse_process_stat(std::string_view stat);
 
-// All processes by their ids.
+// Returns all processes, keyed by process id.
 [[nodiscard]] std::map<int, ProcessStat> read_processes();
 
 }  // namespace meseta

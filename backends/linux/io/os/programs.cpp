@@ -55,7 +55,9 @@ Result<int> fork_program(std::vector<std::string> words, int input, int output,
   if (is_user && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent && setsid() > 0 &&
       sigprocmask(SIG_SETMASK, &none, nullptr) == 0 && dup2(input, STDIN_FILENO) >= 0 &&
       dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0) {
-    close_range(STDERR_FILENO + 1, UINT_MAX, 0);  // A program can stay, as wireguard-go does.
+    // Close all other descriptors, because a program can keep running in the background, as
+    // wireguard-go does.
+    close_range(STDERR_FILENO + 1, UINT_MAX, 0);
     execve(arguments.front(), arguments.data(), environment.data());
     std::perror(arguments.front());
   }

@@ -1,6 +1,8 @@
-// Programs are the processes that set up and look after a machine: daemons, and tools.
+// These functions start the programs that set up and maintain a machine, such as daemons and system
+// tools.
 //
-// They get no variable that sets a flag, and end when this process does.
+// Such a program inherits no environment variable that could set a flag (MESETA_*, MESOS_*,
+// LIBPROCESS_* or ETCD_*), and is killed when this process exits.
 #pragma once
 
 #include <optional>
@@ -12,22 +14,28 @@
 namespace meseta {
 
 [[nodiscard]] std::string own_program();
-// Its path. Empty: it is not installed.
+// Returns the path of the program `name` in PATH, or an empty string if it is not found.
 [[nodiscard]] std::string installed_program(const std::string& name);
-// The same, also in the folders for root's programs, which a PATH often lacks.
+// Works like installed_program(), but also searches /usr/sbin, which PATH often lacks, and
+// /usr/bin.
 [[nodiscard]] std::string system_program(const std::string& name);
 
-// In a session of its own, so that Ctrl-C does not reach it. Returns the process id.
+// Starts a program whose output is appended to `log_file`, and returns its process id. The program
+// runs in its own session, so that Ctrl-C does not reach it.
 [[nodiscard]] Result<int> start_program(const std::vector<std::string>& words,
                                         const std::string& log_file);
 
 struct ProgramRun {
   std::vector<std::string> words;
   std::string input = {};
-  std::string user = {};           // Empty: the own one.
-  bool tells_cause_first = false;  // An error has the first line of its output, not the last.
+  // The user to run the program as. If empty, it runs as the user of this process.
+  std::string user = {};
+  // If true, a failure is reported with the first line of the program's output instead of the last
+  // line.
+  bool tells_cause_first = false;
 };
-// Returns its output. Unless the status is 0, an error has the last line of that.
+// Runs a program to completion, and returns its stdout and stderr combined. If the exit status is
+// not 0, returns an error whose message is one line of that output, by default the last.
 [[nodiscard]] Result<std::string> run_program(const ProgramRun& run);
 
 [[nodiscard]] std::string last_line_of(std::string text);

@@ -9,7 +9,8 @@
 
 namespace meseta {
 
-// Without streams, which cost more than the kernel does: statistics read thousands of files.
+// This function avoids iostreams, which cost more than the system calls do. That matters because
+// collecting statistics reads thousands of files.
 std::optional<std::string> read_file(const std::string& path) {
   const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (file.get() < 0) return std::nullopt;

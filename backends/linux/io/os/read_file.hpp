@@ -1,4 +1,4 @@
-// read_file() is for small files, such as those of /proc and /sys.
+// read_file() reads a small file into a string, such as a file in /proc or /sys.
 #pragma once
 
 #include <optional>
@@ -6,7 +6,7 @@
 
 namespace meseta {
 
-// The whole text; none if the file cannot be opened.
+// Returns the whole content of the file, or nothing if the file cannot be opened.
 [[nodiscard]] std::optional<std::string> read_file(const std::string& path);
 
 }  // namespace meseta

@@ -1,4 +1,5 @@
-// A secret is a name that cannot be guessed: 128 random bits of the kernel, written as a UUID.
+// new_secret() returns a string that cannot be guessed: 128 random bits from the kernel, formatted
+// like a UUID.
 #pragma once
 
 #include <string>

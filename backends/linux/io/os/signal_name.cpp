@@ -8,7 +8,8 @@ namespace meseta {
 
 namespace {
 
-// Without `SIG`.
+// Returns true if `name`, given in upper case and without the `SIG` prefix, denotes the signal
+// `number`.
 bool names_signal(const std::string& name, int number) {
   if (name == std::to_string(number)) return true;
   if (const char* const usual = sigabbrev_np(number)) return name == usual;
@@ -25,7 +26,8 @@ std::optional<int> signal_named(std::string name) {
   for (char& letter : name)
     letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
   if (name.starts_with("SIG")) name.erase(0, 3);
-  if (name == "IO") return SIGIO;  // The C library calls it POLL.
+  // SIGIO is a special case, because the C library knows it only by the name POLL.
+  if (name == "IO") return SIGIO;
   for (int number = 1; number <= SIGRTMAX; ++number) {
     if (names_signal(name, number)) return number;
   }

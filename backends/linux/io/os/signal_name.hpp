@@ -1,6 +1,7 @@
-// A signal name is a signal as kill(1) and images have it: `SIGQUIT`, `quit`, `3` or `SIGRTMIN+3`.
+// signal_named() parses a signal name as kill(1) and container images write it, such as `SIGQUIT`,
+// `quit`, `3` or `SIGRTMIN+3`.
 //
-// Part of meseta-init: standard library only.
+// This code is part of meseta-init, so it may use only the standard library.
 #pragma once
 
 #include <optional>

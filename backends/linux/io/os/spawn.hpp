@@ -1,6 +1,7 @@
-// Spawn starts a meseta-init in a new session, with the signals blocked that it waits for.
+// Spawn starts a meseta-init process in a new session. The process starts with the signals that it
+// waits for (SIGCHLD, SIGTERM and SIGQUIT) blocked.
 //
-// Its stdin is /dev/null. The caller adds its other descriptors to actions().
+// The process's stdin is /dev/null. The caller sets up its other descriptors through actions().
 #pragma once
 
 #include <spawn.h>
@@ -20,10 +21,12 @@ class Spawn {
   Spawn& operator=(const Spawn&) = delete;
 
   [[nodiscard]] posix_spawn_file_actions_t* actions() { return &actions_; }
-  // For other programs than an init: no signal is blocked or ignored.
+  // Makes the process start with no signal blocked or ignored. Call it for any program other than
+  // meseta-init.
   void use_default_signals();
 
-  // The first argument is the path of the program. Returns the process id.
+  // Starts the process and returns its id. The first element of `arguments` is the path of the
+  // program.
   [[nodiscard]] Result<int> run(std::vector<std::string> arguments,
                                 std::vector<std::string> variables);
 

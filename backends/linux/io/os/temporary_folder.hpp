@@ -1,5 +1,5 @@
-// TemporaryFolder: the folder of a cluster that ends with its command. The destructor removes it
-// and all its content.
+// TemporaryFolder is the folder for a cluster that lives only as long as one command. The
+// destructor removes the folder and everything in it.
 #pragma once
 
 #include <memory>
@@ -12,8 +12,8 @@ namespace meseta {
 
 class TemporaryFolder {
  public:
-  // In TMPDIR. Only this user can list it, but tasks of other users can reach their sandboxes in
-  // it.
+  // Creates a new folder in TMPDIR. Only the current user can list it, but tasks of other users can
+  // still reach their sandboxes inside it.
   [[nodiscard]] static Result<std::unique_ptr<TemporaryFolder>> make(
       const std::string& prefix = "meseta-");
   ~TemporaryFolder();

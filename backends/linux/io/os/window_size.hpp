@@ -1,6 +1,7 @@
-// A window size is the rows and columns of a terminal, as an agent tells them to an init.
+// These functions pass the size of a terminal, in rows and columns, from an agent to a meseta-init
+// process.
 //
-// Part of meseta-init: standard library only.
+// This code is part of meseta-init, so it may use only the standard library.
 #pragma once
 
 #include <sys/ioctl.h>
@@ -12,7 +13,7 @@
 
 namespace meseta {
 
-// `24,80`
+// Formats a terminal size as ROWS,COLUMNS, such as `24,80`.
 [[nodiscard]] inline std::string window_size_text(unsigned rows, unsigned columns) {
   return std::to_string(rows) + "," + std::to_string(columns);
 }
@@ -24,7 +25,8 @@ namespace meseta {
   return size;
 }
 
-// The next one from a pipe. At its end `pipe` becomes -1, which poll(2) ignores.
+// Reads the next terminal size from `pipe`. At the end of the pipe, returns nothing and sets `pipe`
+// to -1, which poll(2) ignores.
 [[nodiscard]] inline std::optional<winsize> read_window_size(int& pipe) {
   winsize size{};
   if (read(pipe, &size, sizeof size) == sizeof size) return size;
