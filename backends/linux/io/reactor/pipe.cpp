@@ -7,7 +7,7 @@
 
 namespace meseta {
 
-// Shared with the operation, which can outlive the Pipe.
+// The state of a Pipe. It is shared with the pending operation, which can outlive the Pipe.
 struct Pipe::End {
   explicit End(boost::asio::io_context& io) : descriptor(io) {}
 
@@ -16,7 +16,7 @@ struct Pipe::End {
 };
 
 Pipe::Pipe(Reactor& reactor, Descriptor end) : end_(std::make_shared<End>(reactor.io())) {
-  boost::system::error_code error;  // Then each operation fails.
+  boost::system::error_code error;  // If assign() fails, every later operation fails.
   end_->descriptor.assign(end.get(), error);
   if (!error) static_cast<void>(end.release());
 }

@@ -1,6 +1,7 @@
 // Pipe is one end of a pipe, which the reactor's thread reads or writes without blocking.
 //
-// It has one operation at a time. When it is destroyed, it is closed and the operation fails.
+// Only one operation may be pending at a time. Destroying the Pipe closes its descriptor, and makes
+// the pending operation fail.
 #pragma once
 
 #include <functional>
@@ -20,9 +21,9 @@ class Pipe {
   Pipe(const Pipe&) = delete;
   Pipe& operator=(const Pipe&) = delete;
 
-  // Calls `done` with the next data. None: the pipe has ended.
+  // Calls `done` with the next data that arrives, or with no value if the pipe was closed.
   void read(std::function<void(std::optional<std::string>)> done);
-  // Calls `done` when all is written, or when nothing more can be.
+  // Writes `data`, and calls `done` when all of it has been written or the write has failed.
   void write(std::string data, std::function<void()> done);
 
  private:

@@ -23,20 +23,28 @@ namespace asio = boost::asio;
 
 namespace {
 
-constexpr int kEventsMax = 10'000;  // Of one turn; then sockets are served.
+// The base limit on the events of one turn. When it is reached, the turn ends so that sockets are
+// served.
+constexpr int kEventsMax = 10'000;
 
-constexpr std::size_t kThreads = 8;  // Of a queue without order. They wait for disks.
+// The number of threads of each background queue that runs jobs in parallel. These threads mostly
+// wait for disks.
+constexpr std::size_t kThreads = 8;
 
-constexpr Duration kStepsWaitMax = milliseconds(1);  // Then steps run although more is due.
-constexpr Duration kBusyMax = milliseconds(8);       // A longer wait earns them no more time.
+// After waiting this long, the steps of between_turns() run even though other work is due.
+constexpr Duration kStepsWaitMax = milliseconds(1);
+// Steps get a quarter of the time that they have waited for other work, but at most this much
+// waiting is counted.
+constexpr Duration kBusyMax = milliseconds(8);
 
 constexpr Duration kDescriptorPause = milliseconds(100);
 
 using Pollable = asio::posix::stream_descriptor;
 
-// epoll can report a process that still runs: a descriptor closed here may still be open in a child
-// that has not called exec yet, and its events then go to the descriptor with its number. Poll
-// again.
+// Calls `exited` when the pidfd `process` reports that its process has exited. Each wake-up is
+// confirmed with poll(), because epoll can report a process that is still running. That happens
+// when a descriptor that was closed here is still open in a child that has not called exec yet. Its
+// events then go to the new descriptor with the same number.
 void await_exit(const std::shared_ptr<Pollable>& process, std::function<void()> exited) {
   process->async_wait(Pollable::wait_read, [process, exited = std::move(exited)](
                                                const boost::system::error_code& error) mutable {
@@ -55,11 +63,12 @@ struct Reactor::Asio {
   using Threads = std::optional<asio::thread_pool>;
 
   ~Asio() {
-    if (disk_usage) disk_usage->stop();  // Their results are not needed.
+    // Drop the queued disk usage jobs, because their results are no longer needed.
+    if (disk_usage) disk_usage->stop();
     for (Threads* const threads : {&store, &disk_usage, &ordered, &general}) {
       if (*threads) (*threads)->join();
     }
-    logins.reset();  // Stops and joins its threads.
+    logins.reset();  // Destroying a thread pool stops and joins its threads.
     removals.reset();
   }
   static asio::thread_pool& started(Threads& threads, std::size_t count) {
@@ -88,14 +97,15 @@ struct Reactor::Asio {
   Threads disk_usage;
   Threads general;
   Threads ordered;
-  Threads logins;  // Few daemons need them.
+  Threads logins;  // Started on first use, because few daemons need these threads.
   Threads removals;
   asio::steady_timer alarm{io};
-  std::int64_t turns_asked = 0;  // Since the last spin.
+  std::int64_t turns_asked = 0;  // The number of turn() calls since the last turn.
 };
 
 Reactor::Reactor() : asio_(std::make_unique<Asio>()), clock_([this](Time at) { wake(at); }) {
-  // Later the tasks may have taken all processes that the machine allows.
+  // Start the threads right away, because later the tasks may have used up the machine's limit on
+  // processes.
   for (const BackgroundQueue queue : {BackgroundQueue::Store, BackgroundQueue::DiskUsage,
                                       BackgroundQueue::General, BackgroundQueue::Ordered}) {
     asio_->threads_of(queue);
@@ -132,7 +142,8 @@ void Reactor::spin() {
 }
 
 void Reactor::handle_events() {
-  // Each call that has arrived makes the turn longer. Else many clients could fill the queue.
+  // Each call of turn() since the last turn raises the limit on events. Otherwise many clients
+  // could add events faster than the turns handle them.
   constexpr std::int64_t kEventsPerCall = 8;
   const std::int64_t most = kEventsMax + kEventsPerCall * std::exchange(asio_->turns_asked, 0);
   for (std::int64_t events = 0; loop_.step(); ++events) {
@@ -143,8 +154,8 @@ void Reactor::handle_events() {
   }
 }
 
-// Each turn asks for another instant, mostly a later one. An earlier alarm stays, and is set again
-// when it goes off.
+// Schedules a turn for the time `at`. Each turn asks for a new time, usually a later one. So a
+// timer that is set to an earlier time is left alone, and is set again when it fires.
 void Reactor::wake(Time at) {
   wanted_at_ = at;
   if (alarm_at_ && *alarm_at_ <= at) return;
@@ -160,8 +171,9 @@ void Reactor::wake(Time at) {
 
 void Reactor::between_turns(std::function<void()> step) { steps_.push_back(std::move(step)); }
 
-// A call passes through several handlers until it is answered. All of them come first, so that it
-// waits for one step at most.
+// Runs the handlers that are ready, and then the steps of between_turns(). A request passes through
+// several handlers before it is answered. All these handlers run first, so that the request waits
+// for at most one step.
 void Reactor::run_steps() {
   const Time overdue = clock_.now() + kStepsWaitMax;
   bool busy = false;
@@ -182,7 +194,9 @@ void Reactor::run_in_background(BackgroundQueue queue, std::function<void()> wor
   asio::post(asio_->threads_of(queue),
              [this, work = std::move(work), done = std::move(done)]() mutable {
                work();
-               work = nullptr;  // So that `done` is the last to free what both hold.
+               // Destroy `work` first, so that objects that both functions hold are freed with
+               // `done`, on the reactor's thread.
+               work = nullptr;
                asio::post(asio_->io, std::move(done));
              });
 }
@@ -200,7 +214,7 @@ void Reactor::when_exited(int pid, std::function<void()> exited) {
     await_exit(std::make_shared<Pollable>(asio_->io, process), std::move(exited));
   } else if (errno == ESRCH) {
     exited();
-  } else {  // Too many open files.
+  } else {  // Too many files are open, so try again later.
     after(kDescriptorPause, [this, pid, exited = std::move(exited)]() mutable {
       when_exited(pid, std::move(exited));
     });

@@ -1,9 +1,9 @@
 // Reactor is the event loop of a daemon: it runs the engine's loop in real time, together with
 // sockets, processes and timers.
 //
-// All of it runs in one thread, that of run(). A callback may post to the engine's loop, and calls
-// turn() after that. A turn handles all events that are due, and then calls what is registered with
-// after_turns(), such as one write to disk for the whole turn.
+// All callbacks run on the thread that calls run(). A callback may post events to the engine's
+// loop, and must then call turn(). A turn handles the events that are due, and then calls the
+// functions that were registered with after_turns(), such as one disk write for the whole turn.
 #pragma once
 
 #include <cstdint>
@@ -25,15 +25,18 @@ namespace meseta {
 
 class Reactor {
  public:
-  // A loop that its owner runs by another clock, such as that of a simulation.
+  // A Guest is an engine loop that its owner runs on a different clock, such as the clock of a
+  // simulation. The reactor uses it instead of its own loop.
   struct Guest {
     Loop& loop;
     const Clock& clock;
-    std::function<Duration()> turn;  // Returns the real time until the next one is due.
+    // Runs one turn of the loop, and returns the real time until the next turn is due.
+    std::function<Duration()> turn;
   };
 
   Reactor();
-  // It starts threads only when they are needed.
+  // Creates a reactor that runs `guest`. Such a reactor starts its background threads only when
+  // they are first needed.
   explicit Reactor(Guest guest);
   ~Reactor();
   Reactor(const Reactor&) = delete;
@@ -41,33 +44,38 @@ class Reactor {
 
   [[nodiscard]] Loop& loop() { return guest_ ? guest_->loop : loop_; }
   [[nodiscard]] const Clock& clock() const { return clock_; }
-  // The clock of the engine's events. In a daemon it is the real one, as is clock().
+  // Returns the clock of the engine's events. Without a guest, this is the real clock that clock()
+  // returns.
   [[nodiscard]] const Clock& loop_clock() const { return guest_ ? guest_->clock : clock(); }
-  // For `net` alone.
+  // Returns the Asio context. It is meant only for low-level I/O code, such as the classes in
+  // io/net.
   [[nodiscard]] boost::asio::io_context& io();
 
   // Schedules a turn of the engine's loop. Call it after posting to the loop.
   void turn();
-  // Calls `work` before the events of each turn are handled.
+  // Registers `work` to be called in every turn, before the events are handled.
   void before_turns(std::function<void()> work) { before_turns_.push_back(std::move(work)); }
-  // Calls `work` after each turn. It may post to the loop, and calls turn() then.
+  // Registers `work` to be called after every turn. If `work` posts to the loop, it must call
+  // turn().
   void after_turns(std::function<void()> work) { after_turns_.push_back(std::move(work)); }
 
-  // For one step of a long job that needs this thread. Steps run one at a time, in order, when
-  // nothing else is due. If something is always due, they get a fifth of the time.
+  // Schedules one step of a long job that must run on the reactor's thread. Steps run one at a
+  // time, in order, when nothing else is due. If other work is always due, steps still get a fifth
+  // of the time.
   void between_turns(std::function<void()> step);
 
-  // Each queue has threads of its own, so that no queue waits for another: writes of the store do
-  // not wait behind thousands of launches.
+  // The queues for background work. Each queue has its own threads, so that no queue waits for
+  // another. For example, store writes do not wait behind thousands of task launches.
   enum class BackgroundQueue : std::uint8_t {
     General,
     Store,
-    DiskUsage,  // One at a time, so that walks through sandboxes leave the disk to others.
-    Ordered,    // One at a time, in order.
-    Logins,     // Any client can fill it.
-    Removals,   // Of the data of volumes, which can take hours.
+    // Runs one job at a time, so that measuring sandboxes leaves disk bandwidth for other work.
+    DiskUsage,
+    Ordered,   // Runs one job at a time, in order of submission.
+    Logins,    // For authentication. It is separate because any client can fill it.
+    Removals,  // For removing the data of volumes, which can take hours.
   };
-  // Runs `work` in a thread of the queue, then `done` in this one.
+  // Runs `work` on a thread of `queue`, and afterwards runs `done` on the reactor's thread.
   void run_in_background(BackgroundQueue queue, std::function<void()> work,
                          std::function<void()> done);
 
@@ -75,17 +83,19 @@ class Reactor {
   void post(std::function<void()> work);
   // Calls `work` once, after `span`.
   void after(Duration span, std::function<void()> work);
-  // Calls `exited` once, when the process has ended; at once if it does not exist.
+  // Calls `exited` once, when the process `pid` has exited. If the process does not exist, `exited`
+  // is called immediately.
   void when_exited(int pid, std::function<void()> exited);
-  // Calls `read` once with the first data from the pipe; with nothing if the pipe is closed. Takes
-  // ownership of the descriptor.
+  // Calls `read` once with the first data that arrives on `pipe`, or with an empty string if the
+  // pipe is closed first. Takes ownership of the descriptor.
   void read_once(int pipe, std::function<void(std::string_view)> read);
-  // On SIGINT or SIGTERM calls `stop` once, instead of ending the process.
+  // Makes the next SIGINT or SIGTERM call `stop` instead of terminating the process. `stop` is
+  // called only once.
   void when_signaled(std::function<void()> stop);
 
-  void run();  // Until stop().
+  void run();  // Runs the event loop until stop() is called.
   void run_for(Duration span);
-  void stop();  // Any thread may call it.
+  void stop();  // Makes run() return. Any thread may call it.
 
  private:
   struct Asio;
@@ -102,10 +112,11 @@ class Reactor {
   std::optional<Guest> guest_;
   std::vector<std::function<void()>> before_turns_;
   std::vector<std::function<void()>> after_turns_;
-  std::deque<std::function<void()>> steps_;  // Of between_turns().
+  std::deque<std::function<void()>> steps_;  // The pending steps from between_turns().
   bool turning_ = false;
-  Time wanted_at_;                // When the loop wants its next turn.
-  std::optional<Time> alarm_at_;  // When the alarm goes off, if it is set.
+  Time wanted_at_;  // The time at which the loop wants its next turn.
+  // The time at which the wake-up timer fires. Empty if the timer is not set.
+  std::optional<Time> alarm_at_;
 };
 
 }  // namespace meseta

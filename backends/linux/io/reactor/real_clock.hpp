@@ -1,6 +1,7 @@
-// RealClock is the time of the wall clock when the process began, plus the time since then.
+// RealClock reports the wall-clock time at which it was created, plus the monotonic time that has
+// passed since then.
 //
-// So it does not jump when the wall clock is set. All nodes of the process share it.
+// So it does not jump when the system's wall clock is changed. All nodes in the process share it.
 #pragma once
 
 #include <functional>
@@ -11,8 +12,8 @@ namespace meseta {
 
 class RealClock final : public Clock {
  public:
-  // `wake` is called with each instant that the loop asks for. The clock begins at `not_before` if
-  // the wall clock is behind that.
+  // `wake` is called with each time at which the loop asks to be woken. If the wall clock is
+  // earlier than `not_before`, this clock starts at `not_before`.
   explicit RealClock(std::function<void(Time)> wake, Time not_before = {});
 
   [[nodiscard]] Time now() const override;
@@ -22,7 +23,7 @@ class RealClock final : public Clock {
 
  private:
   std::function<void(Time)> wake_;
-  Duration offset_;  // From the monotonic clock.
+  Duration offset_;  // The difference between this clock and the system's monotonic clock.
 };
 
 }  // namespace meseta
