@@ -80,7 +80,8 @@ Result<void> write_backup(const std::string& path, const RegistryContent& conten
   std::string bytes = backup_head(content) + registry_bytes(content);
   bytes += backup_end(bytes);
   if (bytes.size() > kBackupBytesMax) return refuse(path + ": the registry is larger than 1GB");
-  const std::string own = path + "." + new_secret();  // Two backups may run at once.
+  // The temporary name is unique, because two backups may run at the same time.
+  const std::string own = path + "." + new_secret();
   const auto written =
       write_durably(own, bytes).and_then([&] { return rename_durably(own, path); });
   if (written) return {};

@@ -58,7 +58,7 @@ void BatchingStore::begin(NodeId id, Node& node,
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Store, [append] { (*append)(); },
       [this, id, transaction, number = node.transaction] {
-        // The node may have left, and joined again.
+        // Ignore the result if the node has left in the meantime, even if it has joined again.
         const auto its = nodes_.find(id);
         if (its != nodes_.end() && its->second.transaction == number) written(id, transaction);
       });
@@ -81,7 +81,7 @@ void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>&
   node.obstacle.clear();
   if (stored) ++node.writes;
   report(id, transaction->tickets, stored.has_value());
-  if (!stored) {  // Later records are refused, too, so that the log has no gaps.
+  if (!stored) {  // The queued records are refused too, so that the log has no gaps.
     failed_(node.log->path(), stored.error().message);
     report(id, std::exchange(node.tickets, {}), false);
     node.records.clear();
@@ -102,7 +102,8 @@ void BatchingStore::report(NodeId id, const std::vector<std::uint64_t>& tickets,
   }
 }
 
-// Nothing waits for records of the previous epoch.
+// Queued records of the previous epoch are dropped without a report, because nothing waits for
+// them.
 void BatchingStore::elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader) {
   Node& node = nodes_.at(master);
   node.epoch = epoch;

@@ -1,7 +1,9 @@
-// BatchingStore is the store of a daemon: a RecordSink per node, written in the background.
+// BatchingStore implements the engine's Store in a daemon. It has one RecordSink for each node (a
+// master or an agent), and writes to it in the background.
 //
-// Records that a node persists during a sync become the next transaction. So a hundred updates cost
-// one sync, and no node waits for the disk of another.
+// The records that a node persists while its previous transaction is being synced are batched into
+// its next transaction. So a hundred updates cost one sync, and no node waits for the disk of
+// another node.
 #pragma once
 
 #include <cstdint>
@@ -21,21 +23,25 @@ class BatchingStore final : public Store {
  public:
   explicit BatchingStore(Reactor& reactor);
 
-  // The node writes to this log from now on. Several masters can share one.
+  // Makes `node` write its records to `log` from now on. Several masters can share one log.
   void join(NodeId node, std::shared_ptr<RecordSink> log);
-  // No write of the node fails from now on: it is repeated each second, and later records wait.
+  // From now on, a failed write of `node` is not reported to the node. Instead, it is retried every
+  // second, and later records wait behind it.
   void insist(NodeId node) { nodes_.at(node).insists = true; }
-  // Why the records of such a node wait. Empty if they do not.
+  // Returns the error of the write that is being retried for `node` (see insist()), or an empty
+  // string if no write is being retried.
   [[nodiscard]] const std::string& obstacle(NodeId node) const { return nodes_.at(node).obstacle; }
-  // How many of its transactions were stored since it has joined.
+  // Returns the number of transactions of `node` that have been stored since it joined.
   [[nodiscard]] std::uint64_t writes(NodeId node) const { return nodes_.at(node).writes; }
-  // Abandons the present write, or waits for it. Later records of the node are refused.
+  // Removes `node`. Abandons its current write if the log supports that, and otherwise waits for
+  // the write. Later records of the node are refused.
   void leave(NodeId node);
-  // The master writes in this epoch from now on. What it has written counts only if it is still the
-  // leader after that, so `is_still_leader` is asked then. Null: nobody can replace it.
+  // Makes `master` write in `epoch` from now on. A write counts as stored only if the master is
+  // still the leader afterwards, so `is_still_leader` is called after each write. It may be null if
+  // no other master can take over.
   void elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader = nullptr);
   void on_step_down(std::function<void(NodeId)> resigned) { resigned_ = std::move(resigned); }
-  // Called with the path of a log that could not be written, and the reason.
+  // A callback that receives the path of a log that could not be written, and the reason.
   using Failed = std::function<void(const std::string& path, const std::string& why)>;
   void on_failure(Failed failed) { failed_ = std::move(failed); }
 
@@ -46,11 +52,14 @@ class BatchingStore final : public Store {
   struct Node {
     std::shared_ptr<RecordSink> log;
     Epoch epoch;
-    std::function<bool()> is_still_leader;  // Null for other nodes.
-    std::vector<std::string> records;       // Of the next transaction.
-    std::vector<std::uint64_t> tickets;     // One for each of these records.
-    std::future<Result<void>> writing;      // The present transaction. Not valid if there is none.
-    std::uint64_t transaction = 0;          // Its number.
+    // Set only for a leading master that another master can replace. Otherwise null.
+    std::function<bool()> is_still_leader;
+    std::vector<std::string> records;    // The encoded records of the next transaction.
+    std::vector<std::uint64_t> tickets;  // The ticket of each element of `records`.
+    // The result of the transaction that is being written. The future is not valid if no write is
+    // in progress.
+    std::future<Result<void>> writing;
+    std::uint64_t transaction = 0;  // The number of the node's most recently started transaction.
     bool insists = false;
     std::string obstacle;
     std::uint64_t writes = 0;
@@ -71,7 +80,7 @@ class BatchingStore final : public Store {
   Failed failed_ = [](const std::string&, const std::string&) {};
   std::map<NodeId, Node> nodes_;
   std::uint64_t transactions_ = 0;
-  std::vector<NodeId> waiting_;  // Nodes with records to write, in order.
+  std::vector<NodeId> waiting_;  // The nodes that have new records to write, in order of arrival.
 };
 
 }  // namespace meseta

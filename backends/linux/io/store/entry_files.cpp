@@ -53,7 +53,8 @@ EntryFiles::EntryFiles(std::string folder)
     : folder_(std::move(folder)), own_(folder_ + "/" + kPreparedEntries + new_secret()) {}
 
 EntryFiles::~EntryFiles() {
-  std::error_code ignored;  // The next leader tries again.
+  // If the removal fails, the next leader removes the folder in cancel_all().
+  std::error_code ignored;
   if (!prepared_.empty()) std::filesystem::remove_all(own_, ignored);
 }
 

@@ -1,11 +1,12 @@
-// EntryFiles is one change of `acls.saved` and `whitelist.saved`, the files in which masters of
-// earlier releases keep these two entries of the registry.
+// EntryFiles makes one change to the files `acls.saved` and `whitelist.saved`. Masters of earlier
+// releases keep these two registry entries in these files.
 //
-//     a leader         prepare() --> checks that it still leads --> publish()
-//     the next one     deposes it --> cancel_all() --> reads
+//     a leader           prepare() --> checks that it still leads --> publish()
+//     the next leader    deposes the old leader --> cancel_all() --> reads the files
 //
-// A change is prepared in a folder of its own, and published by renames from or into that folder.
-// So a leader that hangs after its check can publish nothing once the next one has removed it.
+// Each change is prepared in its own folder, and is published by renaming files out of or into that
+// folder. cancel_all() removes all such folders. So a leader that hangs after its check cannot
+// publish anything once the next leader has taken over.
 #pragma once
 
 #include <array>
@@ -23,7 +24,7 @@ class EntryFiles {
   static constexpr std::array kNames{"acls", "whitelist"};
 
   [[nodiscard]] static bool has_file(const std::string& name);
-  // None: the file does not exist.
+  // Returns the content of the file for the entry `name`, or nothing if the file does not exist.
   [[nodiscard]] static Result<std::optional<std::string>> read(const std::string& folder,
                                                                const std::string& name);
   [[nodiscard]] static Result<void> cancel_all(const std::string& folder);
@@ -33,7 +34,8 @@ class EntryFiles {
   EntryFiles& operator=(const EntryFiles&) = delete;
   ~EntryFiles();
 
-  // It passes over other entries, and over files that are right already.
+  // Writes the new files for `changes` into this change's folder. Skips entries that are not kept
+  // in files, and files that already have the right content.
   [[nodiscard]] Result<void> prepare(std::span<const EntryChange> changes);
   [[nodiscard]] Result<void> publish() const;
 

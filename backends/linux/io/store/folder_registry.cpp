@@ -20,10 +20,12 @@ namespace meseta {
 
 namespace {
 
-constexpr const char* kMovedContent = "/registry.moved";  // A backup from the time of the move.
+// A backup of the registry from the time at which it was moved to another store.
+constexpr const char* kMovedContent = "/registry.moved";
 constexpr const char* kUnfinishedMark = "/registry.unfinished";
 
-// The latest epoch of a master that knows entries. Earlier releases raise only `epoch`.
+// The counter that holds the epoch of the latest leader that stores entries in the database.
+// Masters of earlier releases raise only the counter `epoch`.
 constexpr const char* kEntriesEpoch = "entries_epoch";
 constexpr const char* kCompactedBytes = "compacted_bytes";
 
@@ -53,21 +55,25 @@ std::vector<EntryChange> entry_files_of(const RegistryEntries& entries) {
   return files;
 }
 
-// See store_guard.hpp. Empty: no master of this folder has used another store.
+// Returns the URL of the ZooKeeper or etcd store that a master with this work folder has used (see
+// store_guard.hpp), or an empty string if there is none.
 std::string joined_store(const std::string& folder) {
   const std::string line = read_file(folder + "/store").value_or("");
   return line.substr(0, line.find('\n'));
 }
 
-// The database may be empty, and a master would lead without the saved ACLs.
+// Returns an error if a restore or copy into `folder` was interrupted. The database may then be
+// empty, and a master would lead without the saved ACLs.
 Result<void> check_replacement_finished(const std::string& folder) {
   if (access((folder + kUnfinishedMark).c_str(), F_OK) != 0) return {};
   return refuse(folder + kUnfinishedMark +
                 ": `meseta registry restore` or `copy` has not finished; repeat it with --replace");
 }
 
-// Masters find the latest copy of the database by the locks, which an archive may have left out.
-// A successor makes its lock before its copy, so they are looked for in the other order.
+// Returns an error if the folder has a newer copy of the database but not its lock file. Masters
+// find the latest copy by the lock files, which an archive of the folder may have omitted. A
+// successor creates its lock before its copy, so this function looks for the copy first and for the
+// lock second.
 Result<void> check_no_lock_is_lost(const FolderRegistry::Options& options) {
   const std::uint32_t last = last_registry_number(options.folder);
   if (last <= options.replaced || read_file(options.next_lock) ||
@@ -85,7 +91,7 @@ Result<Value> of_database(const std::string& path, Result<Value> result) {
   return result;
 }
 
-// `log` is the database at `path`, or a copy of it.
+// Reads the whole registry from `log`, which is the database at `path` or a copy of that database.
 Result<RegistryContent> folder_content(const RecordLog& log, const std::string& path) {
   auto counters = of_database(path, log.counters());
   TRY(counters);
@@ -104,7 +110,9 @@ Result<RegistryContent> folder_content(const RecordLog& log, const std::string& 
                          *std::move(entries)};
 }
 
-// SQLite writes beside a database that it reads, and a leader may have locked it.
+// Reads the registry from a temporary copy of the database at `path`. The original is not opened,
+// because SQLite creates files beside a database that it reads, and because a leader may have
+// locked it.
 Result<RegistryContent> content_of_copy(const std::string& path) {
   std::error_code error;
   std::string scratch = std::filesystem::temp_directory_path(error) / "meseta-registry-XXXXXX";
@@ -133,7 +141,8 @@ Result<void> FolderRegistry::open(RecordLogOptions options) {
   return {};
 }
 
-// Otherwise the cluster would get a second leader, with old settings or none.
+// Returns an error if the registry has moved to another store. Using this folder would then give
+// the cluster a second leader, with old settings or none.
 Result<void> FolderRegistry::check_still_here() const {
   const std::string& folder = options_.folder;
   if (const std::string to = registry_moved_to(folder); !to.empty()) {
@@ -146,7 +155,8 @@ Result<void> FolderRegistry::check_still_here() const {
                 "/store");
 }
 
-// A write that was made before this check is in the successor's copy.
+// Returns an error if another master has begun to take over. If this check succeeds, all earlier
+// writes will be in any successor's copy of the database.
 Result<void> FolderRegistry::check_no_successor() const {
   if (access(options_.next_lock.c_str(), F_OK) != 0) return {};
   return refuse("another master has taken over");
@@ -184,7 +194,8 @@ Result<RegistryContent> FolderRegistry::claim(const Claimant& claimant) {
   return content;
 }
 
-// The files are prepared first, so that a full disk refuses the whole change.
+// Applies `edit` to the database and `files` to the entry files. The files are prepared first, so
+// that a full disk makes the whole change fail.
 Result<void> FolderRegistry::write(const RecordLog::Edit& edit,
                                    std::span<const EntryChange> files) {
   EntryFiles change(options_.folder);
@@ -201,7 +212,8 @@ Result<void> FolderRegistry::append(std::span<const std::string> records, Epoch 
   TRY(check_no_successor());
   for (const std::string& record : records) record_bytes_ += std::ssize(record);
   if (record_bytes_ >= 2 * compacted_bytes_ + options_.growth_bytes_min) {
-    static_cast<void>(compact());  // If the disk has no room, all records stay until the next time.
+    // If compaction fails, as on a full disk, all records stay until the next compaction.
+    static_cast<void>(compact());
     compacted_bytes_ = record_bytes_;
   }
   return {};
@@ -278,7 +290,8 @@ Result<void> FolderRegistry::replace(const RegistryContent& content) {
   for (const char* const outdated : {"/store", kMovedContent})
     ::unlink((folder + outdated).c_str());
   if (::unlink(unfinished.c_str()) != 0) return refuse(unfinished + ": " + strerror(errno));
-  return write_identity(folder, identity);  // It also syncs the folder.
+  // Writing the identity also syncs the folder, which makes the removals durable.
+  return write_identity(folder, identity);
 }
 
 Result<void> FolderRegistry::mark_moved(const std::string& to, Epoch epoch) {

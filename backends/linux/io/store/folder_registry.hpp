@@ -1,8 +1,9 @@
-// FolderRegistry is the registry in the work folder of the masters: a SQLite database.
+// FolderRegistry stores the registry as a SQLite database in the masters' work folder.
 //
-// Masters of earlier releases can take turns with this one. They know two of the entries, as files
-// (entry_files.hpp). Such an entry counts in the database from its first put() until one of those
-// masters leads, and its file is a copy. At other times the file counts.
+// Masters of earlier releases can take turns as leader with masters of this release. They know only
+// two of the registry's entries, and keep them in files (see entry_files.hpp). For such an entry,
+// the database is authoritative from the entry's first put() until a master of an earlier release
+// leads, and the file is only a copy. At all other times, the file is authoritative.
 #pragma once
 
 #include <atomic>
@@ -23,11 +24,15 @@ class FolderRegistry final : public RegistryStore {
  public:
   struct Options {
     std::string folder;
-    std::uint32_t replaced = 0;  // See registry_file.hpp.
-    std::string next_lock;  // The file that a master makes before it takes a copy of the database.
+    // The number of leaders that were replaced while they hung. It selects the database file (see
+    // registry_file.hpp).
+    std::uint32_t replaced = 0;
+    // The path of the lock file that this master's successor creates before it copies the database.
+    std::string next_lock;
     RecordLogOptions log;
     Registry::Options limits;
-    // It is compacted when it has grown by this and by its own size.
+    // The records are compacted when they reach twice their size after the last compaction, plus
+    // this many bytes.
     std::int64_t growth_bytes_min = 1 << 20;
   };
 
@@ -54,7 +59,7 @@ class FolderRegistry final : public RegistryStore {
 
   const Options options_;
   std::string path_ = options_.folder;
-  std::unique_ptr<RecordLog> log_;  // Null before the claim.
+  std::unique_ptr<RecordLog> log_;  // The open database. Null before claim() has been called.
   std::uint32_t encoding_ = kEncoding;
   Epoch epoch_;
 

@@ -11,8 +11,9 @@ namespace meseta {
 
 namespace {
 
-// Released schedulers have no mark, so it goes by their settings. Marathon has the same timeout,
-// but names its host and its web page.
+// Returns true if `info` describes the framework of a state folder. Schedulers of existing releases
+// send no explicit marker, so the framework is recognized by its settings. Marathon uses the same
+// failover timeout, but it also sets a hostname and a web UI URL.
 bool is_of_state_folder(const FrameworkInfo& info) {
   if (info.failover_timeout != services::kFailoverTimeout || !info.checkpoint ||
       !info.partition_aware || !info.capabilities.region_aware) {
@@ -28,7 +29,8 @@ Ref<FrameworkInfo> held_if_of_folder(const Ref<FrameworkInfo>& info) {
   if (!info || !is_of_state_folder(*info)) return info;
   FrameworkInfo held = *info;
   held.failover_timeout = kHeldFailoverTimeout;
-  held.drain_delay = milliseconds(1);  // Without one, a master cuts the timeout to a year.
+  // Without a drain delay, a master would cap the failover timeout at one year.
+  held.drain_delay = milliseconds(1);
   return make_ref(std::move(held));
 }
 

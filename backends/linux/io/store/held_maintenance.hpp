@@ -1,7 +1,8 @@
-// Held maintenance is what becomes of the drains and downed machines of a backup.
+// hold_maintenance() suspends the agent drains and the down machines that are recorded in a backup.
 //
-// An operator may have undone them since, and then they would kill tasks that are wanted. So a
-// drain becomes a deactivation, and a machine that is down is only scheduled.
+// An operator may have cancelled them after the backup was made, and restoring them would then kill
+// tasks that should keep running. So a drain becomes a deactivation, and a machine that was down is
+// only scheduled for maintenance.
 #pragma once
 
 #include <string>
@@ -12,8 +13,9 @@
 namespace meseta {
 
 struct HeldMaintenance {
-  std::vector<std::string> drains;    // Hostnames.
-  std::vector<std::string> machines;  // Hostnames or addresses.
+  std::vector<std::string> drains;  // The hostnames of the agents whose drains were suspended.
+  // The hostnames or IP addresses of the machines that were down.
+  std::vector<std::string> machines;
 };
 
 HeldMaintenance hold_maintenance(std::vector<Record>& records);

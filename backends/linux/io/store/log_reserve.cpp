@@ -24,7 +24,8 @@ LogReserve::LogReserve(const std::string& database, std::uint64_t bytes)
 
 bool LogReserve::use_if_full() const {
   if (bytes_ == 0 || !DiskRoom::of(folder_).full()) return false;
-  // After a crash the log is still there, with its records and its space.
+  // Never replace an existing log. After a crash, the log is still there with its records and its
+  // reserved space.
   renameat2(AT_FDCWD, (folder_ + kSpareLog).c_str(), AT_FDCWD, log_path_.c_str(), RENAME_NOREPLACE);
   return true;
 }
@@ -32,7 +33,8 @@ bool LogReserve::use_if_full() const {
 void LogReserve::renew() {
   if (bytes_ == 0) return;
   constexpr int kWrite = O_WRONLY | O_CLOEXEC | O_NOFOLLOW;
-  // SQLite has no locks on this file, which closing another descriptor would release.
+  // Closing a descriptor releases the process's POSIX locks on the file. Opening a second
+  // descriptor is safe here, because SQLite holds no locks on its log file.
   if (log_.get() < 0) log_ = Descriptor(open(log_path_.c_str(), kWrite));
   if (!allocate(log_) || has_spare_) return;
   has_spare_ = allocate(Descriptor(open((folder_ + kSpareLog).c_str(), kWrite | O_CREAT, 0600)));

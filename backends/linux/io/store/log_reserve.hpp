@@ -1,13 +1,13 @@
-// LogReserve is disk space that a database keeps for its write-ahead log, so that it can be written
-// and opened while the disk is full.
+// LogReserve preallocates disk space for the write-ahead log of a SQLite database, so that the
+// database can still be opened and written when the disk is full.
 //
-//     FILE-wal   | written | allocated behind the end |    for this process
-//     reserve    | allocated behind the end |              becomes FILE-wal of the next process
+//     FILE-wal   | written | allocated beyond the end |    used by this process
+//     reserve    | allocated beyond the end |              becomes FILE-wal of the next process
 //
-// The space is never given back in order to use it: whatever fills the disk would take it first.
-// SQLite removes its log when it closes the database, which is why there is a second file.
+// The space is never freed before it is used, because whatever is filling the disk would take it
+// first. The second file is needed because SQLite removes its log when it closes the database.
 //
-// A file system without fallocate(2) has no reserve.
+// On a file system without fallocate(2), no space is reserved.
 #pragma once
 
 #include <cstdint>
@@ -19,17 +19,21 @@ namespace meseta {
 
 class LogReserve {
  public:
-  // `bytes` is for both files. It is cut to a sixteenth of the disk. With 0 nothing is done.
+  // `bytes` is the total to reserve for both files, and is capped at a sixteenth of the disk. If it
+  // is 0, nothing is reserved.
   LogReserve(const std::string& database, std::uint64_t bytes);
 
-  // Must be called before the database is opened. True: the disk is full, and the log is in place.
+  // If the disk is full, makes the reserve file the database's log, unless a log already exists.
+  // Returns true if space is reserved and the disk is full. Must be called before the database is
+  // opened.
   [[nodiscard]] bool use_if_full() const;
-  // Allocates what is missing, as far as the disk allows. The database must be open.
+  // Refills the reserved space of both files, as far as the disk allows. The database must be open.
   void renew();
 
-  // Of each file.
+  // Returns the number of bytes that are reserved for each of the two files.
   [[nodiscard]] std::int64_t bytes() const { return bytes_; }
-  // The next process would find no reserve.
+  // Returns true if the reserve file is not allocated, so that the next process would find no
+  // reserve.
   [[nodiscard]] bool spent() const { return bytes_ > 0 && !has_spare_; }
 
  private:

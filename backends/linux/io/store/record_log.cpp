@@ -21,20 +21,23 @@ namespace {
 
 constexpr std::int64_t kApplication = 0x4d455354;  // "MEST"
 
-// The version of a database is that of the encoding of its records. The first databases have 1.
+// The `user_version` of a database is the encoding of its records. The oldest databases are an
+// exception: they have version 1, which stands for kOldestEncoding.
 constexpr std::int64_t kFirst = 1;
 
 std::uint32_t encoding_of(std::int64_t version) {
   return version == kFirst ? kOldestEncoding : static_cast<std::uint32_t>(version);
 }
 
-// Marks the database as one of Meseta, with the encoding of its records.
+// Returns the SQL that marks a database as a Meseta database and stores the encoding of its
+// records.
 std::string marks(std::uint32_t encoding) {
   return "PRAGMA application_id=" + std::to_string(kApplication) +
          "; PRAGMA user_version=" + std::to_string(encoding) + ";";
 }
 
-// The longest path that SQLite opens, with the name of its other files.
+// The maximum length of a database path. SQLite's limit of 512 bytes also applies to the names of
+// its auxiliary files, such as `-journal`.
 constexpr std::size_t kPathMax = 512 - std::string_view("-journal").size();
 
 }  // namespace
@@ -50,7 +53,8 @@ void RecordLog::Resetter::operator()(sqlite3_stmt* statement) const {
 
 RecordLog::~RecordLog() {
   statements_.clear();
-  // The log stays, as after a crash: on a full disk the next process could not make one.
+  // If there is no reserve file, keep the write-ahead log, as after a crash. On a full disk, the
+  // next process could not create a new log.
   if (reserve_.spent()) sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_close(database_);
 }
@@ -97,7 +101,8 @@ Result<void> RecordLog::change(Change&& change) {
     rolled_back_for_ = sqlite3_errcode(database_);
     const bool full = rolled_back_for_ == SQLITE_FULL;
     static_cast<void>(run("ROLLBACK"));
-    // After a checkpoint the log is written from its beginning, which needs no new space.
+    // If the disk is full, retry once after a checkpoint. The write-ahead log is then reused from
+    // its beginning, which needs no new space.
     if (!full || !first || sqlite3_wal_checkpoint(database_, nullptr) != SQLITE_OK) return done;
   }
 }
@@ -119,7 +124,7 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open(const std::string& path,
 
 Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
                                                         RecordLogOptions options, bool& damaged) {
-  // Links may lead to the folder, but the file itself must not be one.
+  // The path of the folder may contain symbolic links, but the file itself must not be a link.
   std::error_code error;
   const fs::path folder = fs::canonical(fs::path(path).parent_path(), error);
   const std::string real = error ? path : (folder / fs::path(path).filename()).string();
@@ -128,12 +133,14 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
                   " bytes; expected at most " + std::to_string(kPathMax) +
                   ", with a shorter --work-dir");
   }
-  // Tasks have secrets, so the mode is 0600. SQLite creates its other files with the same mode.
+  // Create the file with mode 0600, because records of tasks contain secrets. SQLite creates its
+  // auxiliary files with the same mode.
   const int made = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (made >= 0) close(made);
   sqlite3* database = nullptr;
-  constexpr int kFlags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOFOLLOW |
-                         SQLITE_OPEN_NOMUTEX;  // `mutex_` is taken once for each transaction.
+  // SQLite's own mutex is not needed, because `mutex_` is held for each transaction.
+  constexpr int kFlags =
+      SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOFOLLOW | SQLITE_OPEN_NOMUTEX;
   const int status = sqlite3_open_v2(real.c_str(), &database, kFlags, nullptr);
   std::unique_ptr<RecordLog> log(new RecordLog(path, database, options));
   if (status != SQLITE_OK) return refuse(path + ": " + log->last_error());
@@ -155,11 +162,12 @@ bool RecordLog::sound() const {
 }
 
 Result<void> RecordLog::prepare() {
-  // Without other processes SQLite needs no file for shared memory.
+  // In exclusive mode, SQLite needs no shared-memory file, which it could not create on a full
+  // disk.
   if (reserve_.use_if_full() || options_.alone) {
     TRY(execute("PRAGMA locking_mode=EXCLUSIVE"));
   }
-  // Syncs the write-ahead log with each transaction.
+  // These settings make SQLite sync the write-ahead log with each transaction.
   if (auto done = execute("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL"); !done) return done;
   const auto application = number("PRAGMA application_id");
   const auto version = number("PRAGMA user_version");
@@ -194,10 +202,12 @@ Result<void> RecordLog::prepare() {
 }
 
 void RecordLog::reserve_room() {
-  static_cast<void>(execute("PRAGMA journal_size_limit=33554432"));  // After large transactions.
+  // Truncate the write-ahead log to 32 MiB after large transactions.
+  static_cast<void>(execute("PRAGMA journal_size_limit=33554432"));
   reserve_.renew();
   if (options_.compact == nullptr || reserve_.bytes() == 0) return;
-  // The file grows in steps. Compacted records stay within one, however long the disk is full.
+  // Make the database file grow in preallocated chunks. The compacted records stay within one
+  // chunk, so writes keep working however long the disk is full.
   constexpr std::int64_t kPageBytes = 4'096;
   auto step = static_cast<int>(reserve_.bytes() / 4 / kPageBytes * kPageBytes);
   sqlite3_int64 size = number("PRAGMA page_count").value_or(1) * kPageBytes;
@@ -205,7 +215,7 @@ void RecordLog::reserve_room() {
   sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_SIZE_HINT, &size);
 }
 
-// Converts what an earlier version wrote.
+// Rewrites all records from the earlier `encoding` to the current encoding.
 Result<void> RecordLog::convert(std::uint32_t encoding) {
   const auto records = read(encoding);
   TRY(records);
@@ -242,7 +252,8 @@ Result<std::vector<Record>> RecordLog::read(std::uint32_t encoding) const {
 }
 
 std::string RecordLog::encoded(const Record& record, std::uint32_t encoding) {
-  constexpr std::size_t kUsualBytes = 200;  // Of a task or an update.
+  // The typical encoded size of the record of a task or a status update.
+  constexpr std::size_t kUsualBytes = 200;
   std::string bytes;
   bytes.reserve(kUsualBytes);
   Encoder(bytes, encoding).encode(record);
@@ -300,7 +311,8 @@ Result<std::vector<Record>> RecordLog::read_compacted() {
   return compact();
 }
 
-// If the disk has no room for the change, all records stay until the next time.
+// Compacts the stored records, and returns the records that remain. If the disk is too full to
+// store the result, the file keeps all records until the next compaction.
 Result<std::vector<Record>> RecordLog::compact() {
   added_bytes_ = 0;
   auto records = read(encoding_);
@@ -376,7 +388,8 @@ Result<void> RecordLog::apply(const Edit& edit, Epoch epoch) {
   return {};
 }
 
-// Free pages are used again, so it only pays for a file that was many times as large.
+// Vacuums the database if more than three quarters of its pages are free. SQLite reuses free pages,
+// so vacuuming is worthwhile only if the file is much larger than its content.
 void RecordLog::shrink() {
   constexpr std::int64_t kFreePagesMin = 1'024;
   const std::int64_t free = number("PRAGMA freelist_count").value_or(0);

@@ -1,12 +1,14 @@
-// RecordLog is a SQLite database with the records of one node, or with the registry of the masters.
+// RecordLog is a SQLite database that holds either the records of one node or the registry of the
+// masters.
 //
 // Records are durable when the call that writes them returns. The database stores the epoch of the
-// latest leader, and refuses writes of an earlier one, also from another process. A registry also
-// has entries, and counters such as the id of its cluster.
+// latest leader, and refuses writes with an earlier epoch, even from another process. A registry
+// also holds named entries, and counters such as the id of its cluster.
 //
-// It is thread-safe.
+// The class is thread-safe.
 //
-// The type of a record is stored as its index in the variant Record, so new types go to its end.
+// The type of a record is stored as its index in the variant Record, so new types must be added at
+// the end of that variant.
 #pragma once
 
 #include <map>
@@ -32,62 +34,67 @@ struct sqlite3_stmt;
 namespace meseta {
 
 struct RecordLogOptions {
-  // Damage is an error. Otherwise damaged records are skipped, and a damaged file gets the ending
-  // `.damaged` and is replaced by an empty one.
+  // If true, any damage is an error. If false, damaged records are skipped, and a damaged file is
+  // renamed with the suffix `.damaged` and replaced by an empty database.
   bool strict = true;
-  // No other process can open the file. This is required if another computer may open it later:
-  // otherwise SQLite coordinates its write-ahead log by shared memory, which only works locally.
+  // If true, the database is locked so that no other process can open it. This is required if
+  // another machine may open the file later. Without the lock, SQLite coordinates its write-ahead
+  // log through shared memory, which works only on one machine.
   bool alone = false;
-  // Converts records of an earlier version. Otherwise new records are written in that version, so
-  // that programs of that version can still open the file.
+  // If true, records in an earlier encoding are converted when the file is opened. If false, new
+  // records are written in the file's existing encoding, so that older programs can still open it.
   bool convert = true;
-  std::uint64_t reserve_bytes = 0;  // See LogReserve.
-  // Returns the records without those that later ones have replaced. It is applied whenever the log
-  // has doubled, in the thread that appends. Null: all records stay.
+  // The disk space to reserve for the write-ahead log (see LogReserve).
+  std::uint64_t reserve_bytes = 0;
+  // A function that returns the given records without the records that later records have
+  // superseded. It is applied on the appending thread whenever the log has doubled in size. If it
+  // is null, all records are kept.
   std::vector<Record> (*compact)(const std::vector<Ref<Record>>&) = nullptr;
 };
 
 class RecordLog final : public RecordSink {
  public:
-  using Counters = std::map<std::string, std::int64_t>;  // One of them is `epoch`.
+  // The counters of the database, by name. They include `epoch`.
+  using Counters = std::map<std::string, std::int64_t>;
   struct Edit {
     const RegistryContent* content =
-        nullptr;  // Replaces all records, their encoding and all entries.
+        nullptr;  // If set, it replaces all records, their encoding and all entries.
     std::span<const EntryChange> entries;
     Counters counters;
   };
 
-  // Creates the file if necessary. An error if it is not a database of Meseta, was written by a
-  // later version, or cannot be written.
+  // Opens the database at `path`, creating it if necessary. Returns an error if the file is not a
+  // Meseta database, was written by a later version, or cannot be written.
   [[nodiscard]] static Result<std::unique_ptr<RecordLog>> open(const std::string& path,
                                                                RecordLogOptions options = {});
   ~RecordLog() override;
   RecordLog(const RecordLog&) = delete;
   RecordLog& operator=(const RecordLog&) = delete;
 
-  // All records, in the order written.
+  // Returns all records, in the order in which they were written.
   [[nodiscard]] Result<std::vector<Record>> read() const;
-  // The same after `compact` of the options.
+  // Compacts the log with RecordLogOptions::compact, and returns the remaining records.
   [[nodiscard]] Result<std::vector<Record>> read_compacted();
   [[nodiscard]] Result<void> append(std::span<const std::string> records,
                                     Epoch epoch = {}) override;
   [[nodiscard]] static std::string encoded(const Record& record,
                                            std::uint32_t encoding = kEncoding);
-  // None: the bytes are damaged.
+  // Decodes one record. Returns nothing if the bytes are damaged.
   [[nodiscard]] static std::optional<Record> decoded(std::string_view bytes,
                                                      std::uint32_t encoding);
   [[nodiscard]] std::uint32_t encoding() const override { return encoding_; }
 
-  // Begins the next epoch, or a later one, and returns it.
+  // Raises the stored epoch by one, or to `at_least` if that is higher, and returns the new epoch.
   [[nodiscard]] Result<Epoch> raise_epoch(Epoch at_least = {});
-  // In one transaction, if this is the latest epoch.
+  // Applies `edit` in one transaction. Fails if `epoch` is not the database's latest epoch.
   [[nodiscard]] Result<void> apply(const Edit& edit, Epoch epoch);
   [[nodiscard]] Result<Counters> counters() const;
   [[nodiscard]] Result<RegistryEntries> entries() const;
   [[nodiscard]] Result<std::int64_t> record_bytes() const;
   [[nodiscard]] const std::string& path() const override { return path_; }
-  [[nodiscard]] bool replaced() const { return replaced_; }  // The file was damaged.
-  // How often this file was opened before.
+  // Returns true if open() found the file damaged and replaced it by an empty database.
+  [[nodiscard]] bool replaced() const { return replaced_; }
+  // Returns how many times the file had been opened before this opening.
   [[nodiscard]] std::uint32_t openings() const { return openings_; }
 
  private:
@@ -106,8 +113,8 @@ class RecordLog final : public RecordSink {
   using Kept = std::unique_ptr<sqlite3_stmt, Finalizer>;
   using Statement = std::unique_ptr<sqlite3_stmt, Resetter>;
 
-  // A statement that is compiled once and reset when the result is destroyed. Null: see
-  // last_error().
+  // Returns the prepared statement for `sql`. It is compiled only once, and is reset when the
+  // returned handle is destroyed. Returns null on an error, which last_error() describes.
   [[nodiscard]] Statement statement(std::string_view sql) const;
   [[nodiscard]] Result<void> run(std::string_view sql);
   [[nodiscard]] static Result<std::unique_ptr<RecordLog>> open_file(const std::string& path,
@@ -138,12 +145,14 @@ class RecordLog final : public RecordSink {
   mutable std::map<std::string, Kept, std::less<>> statements_;
   RecordLogOptions options_;
   LogReserve reserve_;
-  std::size_t kept_bytes_ = 0;   // By the latest compaction,
-  std::size_t added_bytes_ = 0;  // and since then.
+  std::size_t kept_bytes_ = 0;  // The size of the records that the latest compaction kept.
+  // The size of the records that were appended since the latest compaction.
+  std::size_t added_bytes_ = 0;
   std::uint32_t encoding_ = kEncoding;
   std::uint32_t openings_ = 0;
   bool replaced_ = false;
-  std::optional<int> rolled_back_for_;  // The latest error of a transaction.
+  // The SQLite error code that caused the latest rollback, if there was a rollback.
+  std::optional<int> rolled_back_for_;
 };
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// RecordSink is where the records of a node become durable. Its calls block.
+// RecordSink is the interface for storing the records of a node durably. Its calls block.
 #pragma once
 
 #include <cstdint>
@@ -17,14 +17,18 @@ class RecordSink {
   RecordSink& operator=(const RecordSink&) = delete;
   virtual ~RecordSink() = default;
 
-  // Appends all of them or none. They are encoded before, so that only bytes pass between threads.
+  // Appends either all of `records` or none. The caller encodes the records first, so that only
+  // bytes are passed between threads.
   [[nodiscard]] virtual Result<void> append(std::span<const std::string> records,
                                             Epoch epoch = {}) = 0;
-  // Gives up the present write, without blocking. False: the caller must wait for its end.
+  // Abandons the write that is in progress, without blocking. Returns false if the sink cannot do
+  // that, in which case the caller must wait for the write to finish.
   [[nodiscard]] virtual bool abandon() { return false; }
 
-  [[nodiscard]] virtual std::uint32_t encoding() const = 0;   // Of its records.
-  [[nodiscard]] virtual const std::string& path() const = 0;  // For messages.
+  // Returns the encoding in which records must be appended.
+  [[nodiscard]] virtual std::uint32_t encoding() const = 0;
+  // Returns the location of the records, for use in messages.
+  [[nodiscard]] virtual const std::string& path() const = 0;
 };
 
 }  // namespace meseta

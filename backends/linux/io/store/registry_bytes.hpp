@@ -1,8 +1,9 @@
-// The bytes of a registry are its records and the changes of its entries, in the order of writing.
+// These functions serialize a registry as a sequence of records and entry changes, in the order in
+// which they were written. An item is a record (r), puts an entry (p) or deletes an entry (d):
 //
 //     r SIZE record        p SIZE name SIZE value        d SIZE name
 //
-// A SIZE has four bytes, the lowest first.
+// Each SIZE is a four-byte little-endian number.
 #pragma once
 
 #include <span>
@@ -17,7 +18,8 @@ namespace meseta {
 [[nodiscard]] std::string registry_bytes(std::span<const EntryChange> changes);
 [[nodiscard]] std::string registry_bytes(const RegistryContent& content);
 
-// Adds to `content`, whose encoding must be that of the bytes.
+// Parses `bytes` and applies its records and entry changes to `content`. `content.encoding` must be
+// the encoding of the records in `bytes`.
 [[nodiscard]] Result<void> read_registry_bytes(std::string_view bytes, RegistryContent& content);
 
 }  // namespace meseta

@@ -47,7 +47,8 @@ std::set<std::string> registry_files_in(const std::string& folder) {
   return paths;
 }
 
-// It changes whenever SQLite begins the log anew. Without a log the database must not change.
+// Returns a value that changes whenever SQLite restarts the database's write-ahead log. If there is
+// no log, the value changes whenever the database file is modified.
 std::string log_generation(const std::string& database) {
   std::array<char, 32> header{};
   if (std::ifstream(database + "-wal").read(header.data(), header.size())) {
@@ -60,9 +61,10 @@ std::string log_generation(const std::string& database) {
 
 }  // namespace
 
-// SQLite appends pages to the log (`-wal`), and moves them to the database later. So the log has
-// each page that changed while the database was read, unless it was begun anew. The copy of the
-// database comes last: without it the copy does not exist.
+// SQLite appends changed pages to the log (`-wal`), and moves them to the database later. So the
+// log contains every page that changed while the database was being read, unless the log was
+// restarted, in which case the copy is retried. The database file is written last, because the copy
+// counts as existing as soon as that file exists.
 Result<void> copy_database(const std::string& from, const std::string& to) {
   for (int i = 0; i < kAttempts; ++i) {
     const std::string before = log_generation(from);
@@ -112,7 +114,8 @@ std::string registry_moved_to(const std::string& folder) {
   return text.starts_with(kMovedMark) ? text.substr(kMovedMark.size()) : "";
 }
 
-// `registry.db` is sorted last. It gets its mark first, and loses it last.
+// `registry.db` sorts after the numbered files. So it is the first file that this function marks,
+// and the last file that remove_moved_marks() removes.
 Result<void> mark_registry_moved(const std::string& folder, const std::string& to) {
   std::set<std::string> paths = registry_files_in(folder);
   paths.insert(path_of(folder, 0));

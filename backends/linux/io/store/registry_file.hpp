@@ -1,9 +1,9 @@
-// The registry of a cluster's masters is `registry.db`. A leader that was replaced while it hung
-// still has that file open, and could write to it. So its successor uses a copy, `registry-1.db`,
-// and so on: the one with the highest number counts.
+// The masters of a cluster keep their registry in the file `registry.db`. A leader that was
+// replaced while it hung still has that file open, and could write to it. So its successor uses a
+// copy, `registry-1.db`, and so on. The file with the highest number is the current registry.
 //
-// When the registry has moved to another store, each of these files is a line of text that says
-// where to. So masters of earlier releases refuse the folder, too.
+// When the registry has moved to another store, each of these files is replaced by one line of text
+// that names the new location. So masters of earlier releases also refuse to use the folder.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +14,27 @@
 
 namespace meseta {
 
-// The path of the registry after so many leaders were replaced while they hung. Copies the earlier
-// registry if necessary.
+// Returns the path of the registry file to use after `replaced` leaders were replaced while they
+// hung. If that file does not exist yet, it is created as a copy of the latest earlier registry
+// file, if there is one.
 [[nodiscard]] Result<std::string> registry_file(const std::string& folder, std::uint32_t replaced);
 
-// The file that registry_file() would use or copy. None: there is none.
+// Returns the existing file that registry_file() would use or copy, or nothing if there is no such
+// file.
 [[nodiscard]] std::optional<std::string> latest_registry_file(const std::string& folder,
                                                               std::uint32_t replaced);
 
-// The highest number of a registry in the folder.
+// Returns the highest number of any registry file in `folder`. `registry.db` has the number 0.
 [[nodiscard]] std::uint32_t last_registry_number(const std::string& folder);
 
-// Copies a database that another process may have locked and be writing to.
+// Copies a SQLite database, even while another process has locked it and is writing to it.
 [[nodiscard]] Result<void> copy_database(const std::string& from, const std::string& to);
 
-// Whether the folder has a registry that has not moved.
+// Returns true if `folder` has a registry that has not moved to another store.
 [[nodiscard]] bool holds_registry(const std::string& folder);
 
-// Empty if it has not moved.
+// Returns the location to which the registry in `folder` has moved, or an empty string if it has
+// not moved.
 [[nodiscard]] std::string registry_moved_to(const std::string& folder);
 [[nodiscard]] Result<void> mark_registry_moved(const std::string& folder, const std::string& to);
 [[nodiscard]] Result<void> remove_moved_marks(const std::string& folder);

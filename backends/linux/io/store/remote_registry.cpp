@@ -17,10 +17,12 @@ namespace {
 
 constexpr auto kStoreCallPause = std::chrono::milliseconds(50);
 constexpr int kRegistryReadsMax = 5;
-// To load a part takes about as long as to load so many bytes.
+// The fixed cost of a part, expressed in bytes: loading one more part takes about as long as
+// loading this many more bytes.
 constexpr std::size_t kPartWeightBytes = 4U << 10U;
 
-// Names have the order of the numbers.
+// Returns the name of a part. The number is padded with zeros, so that the names sort in numerical
+// order.
 std::string part_name(std::uint64_t number) {
   constexpr std::size_t kDigits = 20;
   const std::string digits = std::to_string(number);
@@ -77,7 +79,8 @@ Result<RegistryContent> RemoteRegistry::load() {
   return content;
 }
 
-// The leader may compact the registry meanwhile, and remove the parts.
+// The leader may compact the registry during the read, and remove the parts that are being read. In
+// that case the read is retried with the new head.
 Result<RegistryContent> RemoteRegistry::read() {
   RemoteRegistry reader(store_, options_);
   TRY(reader.read_head());
@@ -159,7 +162,8 @@ std::size_t RemoteRegistry::weight() const {
   return bytes_ + (head_.end - head_.first) * kPartWeightBytes;
 }
 
-// It loads after the commit: a late write of the leader before is either loaded, or fails.
+// The content is loaded after the claim is committed. So a late write of the previous leader is
+// either included in the content or fails.
 Result<RegistryContent> RemoteRegistry::claim(const Claimant& claimant) {
   TRY(read_head());
   if (!head_.moved_to.empty()) return refuse(moved_registry_text(head_.moved_to));
@@ -185,7 +189,8 @@ Result<RegistryContent> RemoteRegistry::claim(const Claimant& claimant) {
 Result<void> RemoteRegistry::replace(const RegistryContent& content) {
   if (auto known = read_head(); !known && !version_) return known;
   RegistryHead next = head_;
-  // No master takes it for an empty registry if this process ends too early.
+  // Store an invalid checksum, so that no master mistakes the store for an empty registry if this
+  // process exits before it has finished.
   if (!next.identity.id.valid()) next.checksum = 1;
   next.identity.epoch = {std::max(next.identity.epoch, content.identity.epoch).value + 1};
   writable_ = {};
@@ -203,7 +208,8 @@ Result<void> RemoteRegistry::mark_moved(const std::string& to, Epoch epoch) {
   return commit(next);
 }
 
-// The bytes are stored, whatever becomes of the compaction.
+// Appends `bytes`, and compacts the registry if it has grown enough. Once the bytes are stored, the
+// call succeeds even if the compaction fails.
 Result<void> RemoteRegistry::add(const std::string& bytes) {
   const std::lock_guard lock(mutex_);
   TRY(write(bytes, head_));
@@ -219,7 +225,8 @@ Result<void> RemoteRegistry::add(const std::string& bytes) {
   return {};
 }
 
-// The version of the head says more than the epoch.
+// The epoch is not checked, because each commit compares the version of the head, which is a
+// stricter check.
 Result<void> RemoteRegistry::append(std::span<const std::string> records, Epoch /*epoch*/) {
   return add(registry_bytes(records));
 }

@@ -1,15 +1,17 @@
-// RemoteRegistry is a registry in ZooKeeper or etcd: its bytes, cut into numbered parts.
+// RemoteRegistry stores a registry in ZooKeeper or etcd. The serialized registry is split into
+// numbered parts:
 //
 //     parts     15 16 | 17 18 ... 41 | 42 43
 //            replaced | the registry | a write that is not finished
 //                     ^ head.first   ^ head.end
 //
-// A write adds parts, and the commit of the last one moves `end`. A compaction is a write that also
-// moves `first`. Each commit compares the version of the head, which a claim changes: that is the
-// fence, and it needs no clock.
+// A write adds parts, and the commit of its last part advances `head.end`. A compaction is a write
+// that also advances `head.first`. Each commit compares the version of the head, and a claim
+// changes that version. This fences off an old leader without relying on clocks.
 //
-// A commit whose outcome is unknown is sent again. If that meets another version, the text of the
-// head says whether the first was applied. After a failed write all later ones fail.
+// A commit whose outcome is unknown is sent again. If the retry finds a different version, the text
+// of the head shows whether the first attempt was applied. After one write has failed, all later
+// writes fail too.
 #pragma once
 
 #include <atomic>
@@ -30,18 +32,22 @@ namespace meseta {
 class RemoteRegistry final : public RegistryStore {
  public:
   struct Options {
-    std::string place;                // For messages.
-    std::string election_entry;       // The token of the master. Empty for commands.
-    Duration patience = seconds(10);  // So long a call of the store is tried again.
-    bool convert = false;             // Converts records of an earlier encoding.
+    std::string place;  // The location of the registry, for use in messages.
+    // The token of the master's election entry. Empty for commands, which take no part in the
+    // election.
+    std::string election_entry;
+    Duration patience = seconds(10);  // How long a failed call to the store is retried.
+    bool convert = false;  // If true, claim() converts records that have an earlier encoding.
     Registry::Options limits;
-    // It is compacted when it has grown by this and by its own size.
+    // The registry is compacted when it reaches twice its size after the last compaction, plus this
+    // many bytes.
     std::size_t growth_bytes_min = 4U << 20U;
   };
 
   RemoteRegistry(std::shared_ptr<Coordinator> store, Options options);
 
-  // The claim has found no registry, but the claimant knew of one.
+  // Returns true if claim() found no registry in the store, although the master's work folder shows
+  // that the cluster existed before.
   [[nodiscard]] bool was_lost() const { return lost_; }
 
   [[nodiscard]] Result<RegistryContent> claim(const Claimant& claimant) override;

@@ -19,7 +19,7 @@ StoreGuard::StoreGuard(std::string folder, std::string url, ClusterId wanted)
       same_url_(read_file(folder_ + "/store") == url_ + "\n") {}
 
 Result<void> StoreGuard::admit_empty() {
-  // Once, so that the leader steps down.
+  // If the registry has disappeared, fail once, so that the leader steps down.
   if (std::exchange(had_head_, false)) return refuse("the registry is gone");
   if (same_url_) return {};
   if (holds_registry(folder_)) {
@@ -44,13 +44,15 @@ Result<void> StoreGuard::admit(const Coordinator::Head& head) {
   if (!found.id.valid()) return refuse("`meseta registry restore` or `copy` has not finished");
   const ClusterId expected = wanted_.valid() ? wanted_ : known_.id;
   if (expected.valid() && expected != found.id) {
-    if (wanted_.valid() && stored->first == stored->end) return {};  // Its claim sets the id.
+    // The registry is empty, so this master's claim will set the wanted id.
+    if (wanted_.valid() && stored->first == stored->end) return {};
     return refuse("the registry belongs to the cluster " + to_string(found.id) +
                   ", and this master to " + to_string(expected) +
                   "; correct the URL, or set --cluster-id to the one that is meant");
   }
   had_head_ = true;
-  // A full disk does not keep a master from leading. The next call tries again.
+  // Write errors are ignored, so that a full disk does not keep a master from leading. The next
+  // call tries again.
   const ClusterIdentity latest{found.id, std::max(found.epoch, known_.epoch)};
   const bool changed = latest.id != known_.id || latest.epoch != known_.epoch;
   if (!same_url_) same_url_ = write_durably(folder_ + "/store", url_ + "\n").has_value();

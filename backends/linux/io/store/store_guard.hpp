@@ -1,10 +1,11 @@
-// StoreGuard is what a master remembers of ZooKeeper or etcd in its own work folder.
+// StoreGuard checks that a master uses the right ZooKeeper or etcd store. It keeps two files in the
+// master's work folder:
 //
-//     cluster    see cluster_identity.hpp
-//     store      the URL, without its login, at which it has seen the registry of that cluster
+//     cluster    the cluster's id and latest epoch (see cluster_identity.hpp)
+//     store      the URL, without its login, at which the master has seen that cluster's registry
 //
-// So masters keep the id of their cluster if the store loses its data. And a wrong URL neither puts
-// a master into another cluster, nor makes a second leader of its own.
+// With these files, masters keep the id of their cluster if the store loses its data. A wrong URL
+// also cannot put a master into another cluster, or make it a second leader of its own cluster.
 #pragma once
 
 #include <string>
@@ -16,10 +17,11 @@ namespace meseta {
 
 class StoreGuard {
  public:
-  // `wanted` is the id that the operator has set, or unknown.
+  // `wanted` is the cluster id that the operator has set, or an invalid id if none was set.
   StoreGuard(std::string folder, std::string url, ClusterId wanted);
 
-  // An error if the master must not use a store with this head. Remembers the head otherwise.
+  // Returns an error if the master must not use a store that has this `head`. Otherwise records the
+  // store's URL and the cluster's identity in the work folder.
   [[nodiscard]] Result<void> admit(const Coordinator::Head& head);
 
  private:
