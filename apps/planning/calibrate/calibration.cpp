@@ -20,12 +20,14 @@ namespace {
 
 constexpr std::size_t kBurstMax = 250;
 constexpr std::size_t kGuestsMax = 50;
-// A round answers this many bursts of offers. Each offer is of another agent.
+// The number of bursts in which a round accepts or declines offers. Each offer comes from a
+// different agent, so the smallest cluster limits the length of a burst.
 constexpr std::size_t kBurstsOfOffers = 4;
-// Longer than the allocator waits before a run.
+// The time without messages after which the master may be idle. It is longer than the delay before
+// the allocator runs.
 constexpr Duration kQuietTime = milliseconds(12);
 
-// One master, and its cluster.
+// Measures one master, using its own cluster of mock agents and mock frameworks.
 class Calibration {
  public:
   Calibration(std::unique_ptr<MeasuredMaster> master, const CalibrationOptions& options,
@@ -42,7 +44,7 @@ class Calibration {
     return outcome();
   }
 
-  // `counts`: its samples are kept.
+  // Runs one round of all steps. The round's samples are kept only if `counts` is true.
   Result<void> run_round(bool counts) {
     counts_ = counts;
     finish({});
@@ -61,7 +63,7 @@ class Calibration {
     return {};
   }
 
-  // Waits until the master has done all that it was given.
+  // Waits until the master has processed all messages that were sent to it, and is idle.
   void settle() {
     Duration before{-1};
     while (!wires_.error()) {
@@ -73,7 +75,7 @@ class Calibration {
     }
   }
 
-  // Waits for the effect of the messages that were written.
+  // Waits until all calls are answered, `done` (if set) returns true, and the master is idle.
   void finish(const std::function<bool()>& done) {
     const auto answered = [](const MockFramework& one) { return one.answered(); };
     wires_.serve_until("the effect of its calls", [&] {
@@ -84,7 +86,8 @@ class Calibration {
     settled_ = master_->spent();
   }
 
-  // The same, and notes what the master has spent since the last pause.
+  // Waits like finish(), and then records a sample for `step`: the processor time that the master
+  // has spent since it was last idle, divided by `messages`.
   void measure(CostStep step, std::size_t messages, const std::function<bool()>& done = {}) {
     const Duration before = settled_;
     finish(done);
@@ -93,7 +96,8 @@ class Calibration {
         static_cast<double>((settled_ - before).ns) / static_cast<double>(messages));
   }
 
-  // Whether the counter has grown by `more` from now on.
+  // Returns a predicate that becomes true once `counter` has grown by `more` from its present
+  // value.
   static std::function<bool()> grows(const std::size_t& counter, std::size_t more) {
     return [&counter, goal = counter + more] { return counter >= goal; };
   }
@@ -136,7 +140,8 @@ class Calibration {
     return call;
   }
 
-  // All agents are offered to the host, so the guests get nothing before they have a demand.
+  // Subscribes the guest frameworks. The host framework holds the offers of all agents at this
+  // point, so the guests receive no offer before they have declared a demand.
   void subscribe_guests() {
     while (guests_.size() < std::min(burst_, kGuestsMax))
       guests_.emplace_back(wires_, bodies_, MockFramework::Options{});
@@ -189,7 +194,7 @@ class Calibration {
                                           .role = offer.role,
                                           .payload = payload_}));
       }
-      // The agent reports its last task first.
+      // Watch the last task, because a mock agent reports on its last task first.
       watched_.push_back({tasks.back()->name, offer.agent});
       host_.call(launch_on({offer.id}, std::move(tasks)));
     }
@@ -217,7 +222,8 @@ class Calibration {
     finish({});
   }
 
-  // Each agent with tasks sends one update, and the host acknowledges them.
+  // Makes each agent that has tasks send one status update, and makes the host framework
+  // acknowledge the updates. Measures both steps.
   void report_last_tasks(TaskState state) {
     std::size_t sent = 0;
     for (MockAgent& agent : agents_) {
@@ -284,18 +290,21 @@ class Calibration {
 
   std::unique_ptr<MeasuredMaster> master_;
   CostSamples& samples_;
-  const std::size_t burst_;  // A multiple of kManyItems.
+  const std::size_t burst_;  // The number of messages in a burst, a multiple of kManyItems.
   const Ref<Resources> size_ = make_ref(unwrap(parse_resources("cpus:1;mem:1024")));
   const Text payload_{unwrap(api::describe({.name = "task", .command = "sleep 1000"})).info};
   Bodies bodies_;
   MasterWires wires_;
   AgentArrivals arrivals_;
   std::deque<MockAgent> agents_;
-  MockFramework host_{wires_, bodies_, {.suppressed = true}};  // Launches tasks on whole agents.
-  std::deque<MockFramework> guests_;                           // Come and go in each round.
-  std::vector<Reconcile::Claim> watched_;  // One task of each agent that has any.
+  // The permanent framework, which is offered whole agents and launches the tasks.
+  MockFramework host_{wires_, bodies_, {.suppressed = true}};
+  // The temporary frameworks, which subscribe and are torn down in each round.
+  std::deque<MockFramework> guests_;
+  // One task from each agent that has tasks. These tasks are reconciled and killed.
+  std::vector<Reconcile::Claim> watched_;
   std::uint64_t launched_ = 0;
-  Duration settled_;  // What the master had spent at the last pause.
+  Duration settled_;  // The master's total processor time when it was last idle.
   bool counts_ = false;
 };
 
@@ -313,7 +322,7 @@ Result<CostSamples> measure_costs(const CalibrationOptions& options) {
   }
   for (std::uint32_t round = 0; round <= options.rounds; ++round) {
     for (Calibration& cluster : clusters) {
-      // The first round fills tables and caches.
+      // The first round only warms up tables and caches, so its samples are discarded.
       TRY(cluster.run_round(round > 0));
     }
     if (round > 0) options.round_ended(round);

@@ -1,9 +1,11 @@
-// measure_costs() drives real masters with mock agents and frameworks, and notes what they spend.
+// measure_costs() drives real masters with mock agents and frameworks, and measures the processor
+// time that the masters spend on each type of message.
 //
-// Each size of cluster has a master. They take turns, so that changes of the computer's speed hit
-// all sizes alike. A round takes tasks through their life, one type of message at a time: a burst
-// of them, and then a pause until the master sleeps. Bursts have the same length and as many
-// connections at all sizes, so that only the size differs.
+// There is one master for each cluster size. The masters are measured in turn, so that a change in
+// the computer's speed affects all sizes alike. A round takes tasks through their life cycle, one
+// type of message at a time: it sends a burst of messages, and then waits until the master is idle.
+// A burst has the same length and uses the same number of connections at every size, so that only
+// the cluster size differs.
 #pragma once
 
 #include <cstdint>
@@ -18,8 +20,9 @@ namespace meseta::planning {
 inline constexpr std::uint32_t kCalibrationAgentsMin = 40;
 
 struct CalibrationOptions {
-  std::vector<std::uint32_t> sizes;  // Numbers of agents, increasing.
-  std::uint32_t rounds = 1;          // At each size, after a round to warm up.
+  std::vector<std::uint32_t> sizes;  // The number of agents in each cluster, in increasing order.
+  // The number of measured rounds at each size. One warm-up round runs before them.
+  std::uint32_t rounds = 1;
   std::function<void(std::uint32_t round)> round_ended;
   std::function<bool()> interrupted;
 };

@@ -9,9 +9,11 @@ namespace meseta::planning {
 
 namespace {
 
+// A cost counts as growing with the cluster only if it rises by at least this factor from the
+// smallest size to the largest.
 constexpr double kGrowthMin = 1.5;
 
-// Nanoseconds.
+// A cost as a linear function of the number of agents. Both fields are in nanoseconds.
 struct CostLine {
   double base = 0;
   double per_1000_agents = 0;
@@ -88,7 +90,9 @@ class CostFit {
                         .per_1000_agents = rounded_cost(cost.per_1000_agents)});
   }
 
-  // `answer`: the cost of the message that the master sends for each item.
+  // Adds the costs of a message type that carries a list of items, from the steps with `one` item
+  // and with `many` items. `answer` is the cost of the message that the master sends back for each
+  // item. It is subtracted from the cost per item.
   void add_with_items(const char* type, CostStep one, CostStep many, double answer = 0) {
     const double item = std::max(answer, (mean(many) - mean(one)) / (kManyItems - 1));
     const CostLine cost = line(one);

@@ -1,13 +1,15 @@
-// fit_costs() makes a profile of the samples of a calibration.
+// fit_costs() turns the samples of a calibration into a cost profile.
 //
-// The cost of a step at one size is the lower quartile of its samples, as other work on a computer
-// only adds time. A cost grows with the cluster if it is at least 1.5 times as high at the largest
-// size as at the smallest: then it is the line of least squares. Else it is the mean over the
-// sizes. Noise and caches make smaller differences, and a line through those would give far too
-// much for clusters of 100,000 agents.
+// The cost of a step at one cluster size is the lower quartile of its samples, because other work
+// on the computer can only add time. A cost is taken to grow with the cluster if it is at least 1.5
+// times as high at the largest size as at the smallest. Such a cost is fitted with a least-squares
+// line, and any other cost is the mean over all sizes. Noise and caches cause smaller differences,
+// and a line fitted to such a difference would greatly overestimate the cost for clusters of
+// 100,000 agents.
 //
-// The cost of an item is the difference between long and short messages. The messages that a step
-// makes the master send have costs of their own, which are subtracted. No cost is negative.
+// The cost of one item in a message is derived from the difference between long and short messages.
+// The messages that the master sends in response to a step have their own costs, which are
+// subtracted. No cost is negative.
 #pragma once
 
 #include "model/reader/cost_profile.hpp"
@@ -15,7 +17,8 @@
 
 namespace meseta::planning {
 
-// Each step needs a sample. Costs are rounded to 10 ns.
+// Returns the fitted profile, with costs rounded to 10 ns. `samples` must have at least one sample
+// for each CostStep.
 [[nodiscard]] CostProfile fit_costs(const CostSamples& samples);
 
 }  // namespace meseta::planning

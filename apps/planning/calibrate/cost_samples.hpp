@@ -1,5 +1,5 @@
-// CostSamples is what a calibration has measured: processor time of the master for one message, by
-// step and size of the cluster.
+// CostSamples holds the measurements of a calibration: the master's processor time per message, for
+// each step and each cluster size.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,8 @@ namespace meseta::planning {
 // The number of tasks, offers or shapes in the long messages of a calibration.
 inline constexpr std::size_t kManyItems = 10;
 
-// A step is a burst of messages of one kind, with all that the master does because of them.
+// A step of a calibration is a burst of messages of one kind. Its cost includes all work that the
+// master does because of these messages.
 enum class CostStep : std::uint8_t {
   AcceptOne,
   AcceptMany,
@@ -20,25 +21,25 @@ enum class CostStep : std::uint8_t {
   DeclineOne,
   DeclineMany,
   Kill,
-  OfferOfAll,  // One message with offers of all agents, divided by their number.
+  OfferOfAll,  // One message that offers all agents. The time is divided by the number of agents.
   ReconcileOne,
   ReconcileMany,
-  ReconcileAll,  // One call about all tasks, divided by their number.
+  ReconcileAll,  // One call that reconciles all tasks. The time is divided by the number of tasks.
   RegisterEmpty,
   RegisterMany,
   RequestOne,
   RequestMany,
-  RequestInVain,  // One call of each of many frameworks.
-  RequestServed,  // The same, and each gets one offer.
+  RequestInVain,  // Many frameworks each send one request, which leads to no offer.
+  RequestServed,  // Many frameworks each send one request, and each receives one offer.
   Revive,
-  ReviveAlone,  // One call, with a run of the allocator of its own.
+  ReviveAlone,  // A single revive call, which causes its own run of the allocator.
   Subscribe,
   Suppress,
   Teardown,
   Update,
 };
 
-// Nanoseconds, by the number of agents.
+// The measured times of one step in nanoseconds, keyed by the number of agents in the cluster.
 using StepSamples = std::map<std::uint32_t, std::vector<double>>;
 using CostSamples = std::map<CostStep, StepSamples>;
 

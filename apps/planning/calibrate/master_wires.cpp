@@ -48,7 +48,8 @@ MasterWires::Id MasterWires::open(Reader reader) {
   }
   const int yes = 1;
   setsockopt(number, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
-  // Else thousands of closed connections keep their ports for a minute.
+  // Reset the connection on close. Otherwise, thousands of closed connections would keep their
+  // ports for a minute.
   const linger reset{.l_onoff = 1, .l_linger = 0};
   setsockopt(number, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
   return id;
@@ -104,7 +105,8 @@ bool MasterWires::serve(Duration wait) {
   return ready > 0;
 }
 
-// Heartbeats are no sign of progress, so the time is for the whole wait.
+// The timeout applies to the whole wait and does not restart when data arrives, because heartbeats
+// arrive even if nothing makes progress.
 void MasterWires::serve_until(const std::string& what, const std::function<bool()>& done) {
   const Stopwatch watch;
   while (!error_ && !(writing_.empty() && done())) {

@@ -1,9 +1,10 @@
-// MasterWires is the connections of mock agents and frameworks to one master on this machine.
+// MasterWires holds the connections from mock agents and frameworks to one master on this machine.
 //
-// What is written leaves at the next serve(), all at once. So the master gets messages faster than
-// it can handle them, as a saturated master does.
+// Written data is buffered, and the next serve() sends all of it at once. The master therefore
+// receives messages faster than it can handle them, as a saturated master does.
 //
-// The first error is kept. After it nothing waits, so callers need to ask for it only at the end.
+// The first error is stored. After an error no function blocks, so callers need to check error()
+// only at the end.
 #pragma once
 
 #include <cstddef>
@@ -21,28 +22,32 @@
 
 namespace meseta::planning {
 
-// A blocking socket that is connected to this port of 127.0.0.1. Invalid after an error in errno.
+// Returns a blocking socket that is connected to `port` on 127.0.0.1. On failure, returns an
+// invalid descriptor and sets errno.
 [[nodiscard]] Descriptor connect_to_loopback(std::uint16_t port);
 
 class MasterWires {
  public:
   using Id = std::size_t;
-  // Gets all bytes that were received and not used yet. Returns how many it has used.
+  // A Reader is called with all received bytes that have not been consumed yet. It returns the
+  // number of bytes that it has consumed.
   using Reader = std::function<std::size_t(std::string_view)>;
 
-  // `interrupted` ends any waiting with an error.
+  // If `interrupted` returns true, any wait ends with an error.
   explicit MasterWires(std::uint16_t port, std::function<bool()> interrupted = {});
 
   [[nodiscard]] Id open(Reader reader);
   void write(Id id, std::string_view bytes);
-  // From now on it is no error if the master closes the connection.
+  // Allows the master to close this connection from now on, without causing an error.
   void expect_end(Id id) { wires_[id].may_end = true; }
   [[nodiscard]] bool ended(Id id) const { return wires_[id].socket.get() < 0; }
   void close(Id id);
 
-  // Sends, and receives for at most `wait`. False if nothing came.
+  // Sends the buffered data, and then waits at most `wait` for incoming data. Returns false if
+  // nothing was received.
   bool serve(Duration wait);
-  // Serves until `done`. It is an error if that takes two minutes.
+  // Calls serve() until all data is sent and `done` returns true. After two minutes, fails with an
+  // error that includes `what`.
   void serve_until(const std::string& what, const std::function<bool()>& done);
 
   void fail(const std::string& why);
@@ -64,8 +69,8 @@ class MasterWires {
   std::function<bool()> interrupted_;
   Descriptor epoll_;
   std::deque<Wire> wires_;
-  std::vector<Id> closed_;   // To use again.
-  std::vector<Id> writing_;  // With unsent bytes.
+  std::vector<Id> closed_;   // The ids of closed connections, which open() reuses.
+  std::vector<Id> writing_;  // The connections that have unsent bytes.
   std::optional<Refusal> error_;
 };
 

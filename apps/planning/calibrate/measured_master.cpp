@@ -36,13 +36,13 @@ Result<std::unique_ptr<MeasuredMaster>> MeasuredMaster::start() {
 
 MeasuredMaster::~MeasuredMaster() {
   if (pid_ <= 0) return;
-  ::kill(pid_, SIGKILL);  // Its state is of no use.
+  ::kill(pid_, SIGKILL);  // The master's state is not needed, so no clean shutdown is necessary.
   while (waitpid(pid_, nullptr, 0) < 0 && errno == EINTR) {
   }
 }
 
-// The master gets no environment, as variables could set its flags. Pings would count as the cost
-// of other messages.
+// The master gets an empty environment, because environment variables could set its flags. Its ping
+// timeout is very long, because the cost of pings would be attributed to other messages.
 Result<void> MeasuredMaster::spawn() {
   std::error_code error;
   const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).string();
@@ -71,7 +71,7 @@ Result<void> MeasuredMaster::spawn() {
   if (pid_ < 0) return refuse(std::string("cannot start the master: ") + std::strerror(errno));
   if (pid_ > 0) return {};
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  setsid();  // Ctrl-C is for the parent, which then cleans up.
+  setsid();  // With a new session, Ctrl-C reaches only the parent, which then cleans up.
   dup2(written.get(), STDOUT_FILENO);
   dup2(log.get(), STDERR_FILENO);
   if (getppid() == parent) execve("/proc/self/exe", arguments.data(), variables.data());

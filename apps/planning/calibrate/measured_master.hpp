@@ -1,5 +1,5 @@
-// MeasuredMaster is `meseta master` as a child process on the loopback address, with a temporary
-// folder. The process ends with this object and with this process.
+// MeasuredMaster runs `meseta master` as a child process on the loopback address, with a temporary
+// folder. The child is killed when this object is destroyed or the parent process ends.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ namespace meseta::planning {
 
 class MeasuredMaster {
  public:
-  // Returns when the master listens.
+  // Starts the master, and blocks until it listens on its port.
   [[nodiscard]] static Result<std::unique_ptr<MeasuredMaster>> start();
   ~MeasuredMaster();
   MeasuredMaster(const MeasuredMaster&) = delete;
@@ -24,8 +24,8 @@ class MeasuredMaster {
 
   [[nodiscard]] std::uint16_t port() const { return port_; }
 
-  // Processor time of the thread that decides, in user space and in the kernel. It is exact while
-  // the thread sleeps.
+  // Returns the processor time that the master's main thread, which makes the decisions, has used
+  // in user space and in the kernel. The value is exact while that thread sleeps.
   [[nodiscard]] Duration spent() const;
   [[nodiscard]] bool sleeps() const;
 

@@ -12,7 +12,7 @@ namespace meseta::planning {
 
 namespace {
 
-// As in FrameStream and PeerSession.
+// The framing constants, which must match FrameStream and PeerSession.
 constexpr std::size_t kFrameSizeBytes = 4;
 constexpr char kMessageFrame = 'm';
 

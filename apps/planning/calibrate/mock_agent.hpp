@@ -1,6 +1,7 @@
-// MockAgent is an agent that speaks the protocol of agents to a real master, and runs nothing.
+// MockAgent speaks the agent protocol to a real master, but runs no tasks.
 //
-// It sends only what it is told to send, so that each type of message can be measured alone.
+// It sends messages only when its caller asks for them, so that each type of message can be
+// measured separately.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +14,7 @@
 
 namespace meseta::planning {
 
-// What all mock agents have received.
+// Counts the messages that all mock agents together have received from the master.
 struct AgentArrivals {
   std::size_t registrations = 0;
   std::size_t tasks = 0;
@@ -27,12 +28,14 @@ class MockAgent {
   MockAgent(const MockAgent&) = delete;
   MockAgent& operator=(const MockAgent&) = delete;
 
-  // Registers, or reregisters with its tasks.
+  // Connects to the master and registers. After an earlier registration, the agent reregisters and
+  // reports its tasks.
   void connect();
   void disconnect();
 
   [[nodiscard]] std::size_t tasks() const { return tasks_.size(); }
-  // Sends an update of its last task. After a terminal one it forgets the task.
+  // Sends a status update for the agent's most recent task. If `state` is terminal, the agent then
+  // forgets the task.
   void report(TaskState state);
 
  private:

@@ -28,7 +28,7 @@ MockFramework::MockFramework(MasterWires& wires, Bodies& bodies, Options options
   const std::string type(media_type(options.encoding));
   head_ = "POST /api/v1/scheduler HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: " + type +
           "\r\nAccept: " + type + "\r\n";
-  // With checkpoints its tasks remain when their agent disconnects.
+  // The framework enables checkpointing, so that its tasks survive when their agent disconnects.
   Subscribe call{.info = make_ref(FrameworkInfo{.name = Text("calibration"),
                                                 .user = Text(own_user()),
                                                 .roles = {Text(kRole)},
@@ -45,7 +45,7 @@ MockFramework::~MockFramework() {
 
 MasterWires::Id MockFramework::open_for_calls() {
   const auto id = wires_.open([this](std::string_view bytes) { return read_response(bytes); });
-  wires_.expect_end(id);  // The master closes a connection without calls after some minutes.
+  wires_.expect_end(id);  // The master closes a connection that has been idle for a few minutes.
   return id;
 }
 
@@ -57,7 +57,8 @@ std::string MockFramework::request(const std::string& body) const {
 void MockFramework::post(const Body& message) {
   if (message.is<Teardown>()) wires_.expect_end(events_);
   const std::string body = codec_.write(message);
-  if (body.empty()) return;  // The update was repeated, and is acknowledged already.
+  // The body is empty if the call acknowledges a repeated update that is already acknowledged.
+  if (body.empty()) return;
   if (wires_.ended(calls_)) wires_.close(std::exchange(calls_, open_for_calls()));
   wires_.write(calls_, request(body));
   ++unanswered_;
@@ -86,7 +87,9 @@ std::size_t MockFramework::read_stream_head(std::string_view bytes) {
   return end + kHttpHeadEnd.size();
 }
 
-// A chunk follows a line with its size, and so does each record in the joined chunks.
+// Reads one HTTP chunk of the event stream, and returns the number of bytes consumed. Each chunk is
+// preceded by a line with its size. The joined chunks contain records, and each record is also
+// preceded by a line with its size.
 std::size_t MockFramework::read_chunk(std::string_view bytes) {
   const std::size_t line = bytes.find(kHttpLineEnd);
   if (line == std::string_view::npos) return 0;

@@ -1,7 +1,7 @@
-// MockFramework is a client of the scheduler API that makes the calls it is told to make.
+// MockFramework is a client of the scheduler API that makes only the calls that its owner asks for.
 //
-// It sends calls without waiting for their responses. It keeps the offers and
-// updates that it gets until its owner takes them.
+// It sends calls without waiting for their responses. It stores the offers and status updates that
+// it receives until its owner takes them.
 #pragma once
 
 #include <cstddef>
@@ -25,14 +25,14 @@ class MockFramework {
     api::Encoding encoding = api::Encoding::Protobuf;
   };
 
-  // Subscribes.
+  // Connects to the master and sends the subscribe call.
   MockFramework(MasterWires& wires, Bodies& bodies, Options options);
   ~MockFramework();
   MockFramework(const MockFramework&) = delete;
   MockFramework& operator=(const MockFramework&) = delete;
 
   [[nodiscard]] bool subscribed() const { return !codec_.framework().empty(); }
-  // The master has responded to all calls.
+  // Returns true if the master has responded to all calls.
   [[nodiscard]] bool answered() const { return unanswered_ == 0; }
 
   template <EventType T>
@@ -42,7 +42,8 @@ class MockFramework {
 
   [[nodiscard]] std::vector<Offer>& offers() { return offers_; }
   [[nodiscard]] std::vector<StatusUpdate>& updates() { return updates_; }
-  // Also counts events that FrameworkCodec does not know.
+  // Returns the number of heartbeats received. The count includes all other events that
+  // FrameworkCodec does not know.
   [[nodiscard]] std::size_t heartbeats() const { return heartbeats_; }
 
  private:
@@ -59,9 +60,11 @@ class MockFramework {
   MasterWires::Id events_;
   MasterWires::Id calls_;
   api::FrameworkCodec codec_;
-  std::string head_;           // How each request begins.
-  std::string stream_header_;  // The line with the id of the stream.
-  std::string records_;        // Received, but not complete.
+  std::string head_;  // The request line and the headers that all requests share.
+  // The Mesos-Stream-Id header line. It is empty until the master has sent the id.
+  std::string stream_header_;
+  // Received bytes of the event stream that do not form a complete record yet.
+  std::string records_;
   std::size_t unanswered_ = 0;
   std::size_t heartbeats_ = 0;
   std::vector<Offer> offers_;

@@ -1,4 +1,4 @@
-// The texts of a cost profile are its file and its table.
+// These functions format a cost profile as a YAML file or as a table.
 #pragma once
 
 #include <string>
@@ -7,16 +7,16 @@
 
 namespace meseta::planning {
 
-// How a profile was measured, for its readers.
+// Describes how a profile was measured, for people who read the profile's file.
 struct ProfileOrigin {
   std::string machine;
   std::string method;
 };
 
-// The processor, their number and the kernel of this computer.
+// Returns this computer's processor model, number of processors and kernel version.
 [[nodiscard]] std::string machine_description();
 
-// YAML that parse_cost_profile() reads.
+// Returns the profile as YAML that parse_cost_profile() can read.
 [[nodiscard]] std::string profile_file(const CostProfile& profile, const ProfileOrigin& origin);
 [[nodiscard]] std::string profile_table(const CostProfile& profile);
 
