@@ -10,8 +10,11 @@ namespace meseta::planning {
 namespace {
 
 constexpr Duration kLossNoticed = seconds(3);
-constexpr Duration kShortestRun = seconds(10);  // For subscriptions, drains and losses to show.
-constexpr Duration kStandstill = seconds(90);   // More than the policy pauses between attempts.
+// The minimum length of a run, which lets subscriptions, drains and agent losses take effect.
+constexpr Duration kShortestRun = seconds(10);
+// The time without progress after which a run counts as stuck. It is longer than the policy's pause
+// between two attempts.
+constexpr Duration kStandstill = seconds(90);
 
 class IdealHost final : public services::Host {
  public:
@@ -78,7 +81,8 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
   for (FrameworkId id{kImageEpoch, 0}; id.number < cluster.frameworks.size(); ++id.number) {
     const Ref<FrameworkInfo> info = lasting_info(cluster.frameworks[id.number]);
     registry.emplace_back(FrameworkAdmitted{id, info});
-    // A framework that is disconnected pauses the lending of its roles.
+    // A framework that pauses lending stays unsubscribed, because the master pauses the lending of
+    // a role while one of the role's frameworks is disconnected.
     if (id == own || cluster.frameworks[id.number].pauses_lending) continue;
     const NodeId node = loop_.add(others_);
     ports_.send(node, ports_.connect(node, leader),
@@ -131,7 +135,7 @@ void ClusterCopy::promote_canaries() {
   if (!change.subjects.empty() && policy_.change(change)) wake();
 }
 
-// How long the policy may wait although it is not stuck.
+// Returns how long the services policy may make no progress without being stuck.
 Duration ClusterCopy::patience() const {
   Duration longest;
   for (const services::Service& service : state().services) {

@@ -1,8 +1,9 @@
-// A ClusterCopy is a ClusterImage that goes on in simulated time, as after a failover.
+// A ClusterCopy runs a ClusterImage in simulated time, starting as if the master had just failed
+// over.
 //
 //     IdealAgents --reregister--> Master <--resubscribes-- Driver with the ServicesPolicy
 //
-// The other frameworks keep their tasks and take no offers. Canaries are promoted.
+// All other frameworks keep their tasks and receive no offers. Canaries are promoted automatically.
 #pragma once
 
 #include <deque>
@@ -21,13 +22,15 @@ namespace meseta::planning {
 
 class ClusterCopy final : private Component {
  public:
-  // The cluster must outlive it. `state` has its ids of agents, and `own` is one of its frameworks.
+  // `cluster` must outlive this object. `state` must use the agent ids of `cluster`, and `own` is
+  // the framework in `cluster` that runs the services.
   ClusterCopy(const ClusterImage& cluster, FrameworkId own, services::State state,
               const services::Owner& owner);
 
-  // Runs until `reached`, or until nothing moves any more. False: it was `late` before.
+  // Runs the simulation until `reached` returns true, or until the cluster makes no more progress.
+  // Returns false if `late` returns true before either happens.
   [[nodiscard]] bool run(const std::function<bool()>& reached, const std::function<bool()>& late);
-  // These agents end, and never return.
+  // Simulates the permanent failure of these agents.
   void lose(const std::set<AgentId>& agents);
 
   [[nodiscard]] const services::State& state() const { return policy_.state(); }
@@ -56,7 +59,9 @@ class ClusterCopy final : private Component {
   Master master_;
   AgentActivity activity_;
   std::deque<IdealAgent> agents_;
-  std::vector<SessionId> sessions_;  // Of the agents. Invalid: it is lost.
+  // Each agent's session with the master, indexed by agent number. The session of a lost agent is
+  // invalid.
+  std::vector<SessionId> sessions_;
   Bystander others_;
   services::ServicesPolicy policy_;
   Driver driver_;

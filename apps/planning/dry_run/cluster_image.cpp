@@ -14,7 +14,8 @@ namespace meseta::planning {
 
 namespace {
 
-// Nothing if it is not connected.
+// Converts the agent to an AgentInfo without resources. Returns nullopt if the agent is not
+// connected.
 std::optional<AgentInfo> connected_info(const MasterAgent& agent) {
   if (!agent.connected) return std::nullopt;
   AgentInfo info{.hostname = Text(agent.hostname)};
@@ -27,7 +28,8 @@ std::optional<AgentInfo> connected_info(const MasterAgent& agent) {
   return info;
 }
 
-// Makes the agents and tasks of an image from states that have their exact resources.
+// Builds the agents and tasks of an image from the master's state, which must include their exact
+// resources.
 class ImageBuilder final : public MasterStateHandler {
  public:
   ImageBuilder(std::string changed, ClusterImage& into)
@@ -75,7 +77,8 @@ class ImageBuilder final : public MasterStateHandler {
   }
 
   void add_task(MasterTask task) override {
-    // Only a master that preempts shows a priority of 0 that it has not lowered to that.
+    // A task shows a priority of 0 only if the master has preemption enabled, or if the master has
+    // lowered the requested priority to 0.
     shows_preemption_ = shows_preemption_ || (task.priority == 0 && !task.asked_other_priority);
     ImageAgent* const agent = find_agent(task.agent);
     if (agent == nullptr || !task.live()) return;
@@ -83,7 +86,8 @@ class ImageBuilder final : public MasterStateHandler {
     const FrameworkId framework = framework_of(task.framework, role);
     Resources resources = take_resources(task.resources, *agent);
     const bool killing = task.state == MasterTask::State::Killing;
-    // A master that preempts shows the priority of each task, and a drain ends tasks.
+    // Aggregate another framework's task if nothing can end it. With preemption, every task shows a
+    // priority, so a task without a priority can be ended only by a drain or a pending kill.
     if (task.framework != changed_ && !task.priority && agent->offered && !killing)
       return lasting_[{agent->registration.agent, role}].add(resources);
     TaskInfo info{.name = Text(task.id),
@@ -102,7 +106,7 @@ class ImageBuilder final : public MasterStateHandler {
                                          .since = since});
   }
 
-  // After the last task.
+  // Completes the image. Call it after the last task has been added.
   Result<void> finish() {
     if (error_) return refuse(error_->message);
     apply_master_flags(flags_, shows_preemption_, into_);
@@ -114,8 +118,9 @@ class ImageBuilder final : public MasterStateHandler {
     return {};
   }
 
-  // Unseen tasks become executors of their own, which no master preempts. Quotas must count them,
-  // so each role gets as much of them as it uses beyond its visible tasks.
+  // Adds placeholder executors for the resources of tasks that the caller may not see. The master
+  // never preempts these executors. Quotas must count the hidden resources, so each role is
+  // assigned as much of them as it uses in addition to its visible tasks.
   void add_unseen(const MasterRoles& roles) {
     std::map<std::string, Quantities> owed;
     for (const auto& [role, amounts] : roles.allocated) {
@@ -167,7 +172,7 @@ class ImageBuilder final : public MasterStateHandler {
 
   Resources exact(const MasterResources& resources) {
     if (!resources.list) return {};
-    // Most tasks have the same resources as others.
+    // Cache the parsed resources, because many tasks have identical resources.
     if (parsed_.size() == kParsedMax) parsed_.clear();
     const auto [found, fresh] = parsed_.try_emplace(value_text(*resources.list));
     if (!fresh) return found->second;
@@ -178,7 +183,8 @@ class ImageBuilder final : public MasterStateHandler {
 
   Resources take_resources(const MasterResources& held, ImageAgent& agent) {
     const Resources resources = exact(held);
-    // The agent is shown without the reservations of roles that the caller may not see.
+    // Keep only the resources that are part of the agent's total. That total omits the reservations
+    // of roles that the caller may not see.
     Resources visible = resources.filter(
         [&](const Resource& one) { return agent.registration.total.contains(Resources(one)); });
     agent.unseen.subtract_saturating(visible);
@@ -202,16 +208,22 @@ class ImageBuilder final : public MasterStateHandler {
   MasterFlags flags_;
   bool shows_preemption_ = false;
   std::size_t absent_ = 0;
-  std::unordered_map<std::string, Resources> parsed_;             // By their JSON.
-  std::map<std::pair<AgentId, std::string>, Resources> lasting_;  // By agent and role.
+  // A cache of parsed resources, keyed by their JSON text.
+  std::unordered_map<std::string, Resources> parsed_;
+  // The summed resources of the tasks that nothing can end, keyed by agent and role.
+  std::map<std::pair<AgentId, std::string>, Resources> lasting_;
   std::optional<Refusal> error_;
   std::map<std::string, std::size_t> agents_;
-  std::map<std::pair<std::string, std::string>, std::size_t> frameworks_;  // By id, or by role.
-  std::map<std::string, Quantities> used_;                                 // By role.
+  // The index of each framework in the image. The key is (id, "") for a real framework, and ("",
+  // role) for a placeholder.
+  std::map<std::pair<std::string, std::string>, std::size_t> frameworks_;
+  // The resources that visible tasks and executors use, keyed by role.
+  std::map<std::string, Quantities> used_;
 };
 
-// An older master has exact resources only in GET_STATE, and flags and priorities only in /state.
-// This reads /state first, and then passes on what GET_STATE has, completed.
+// Merges two views of an older master's state. Such a master shows exact resources only in
+// GET_STATE, and flags and priorities only in /state. This handler is given /state first. It then
+// forwards the entries of GET_STATE to `next`, completed with the fields from /state.
 class JoinedStates final : public MasterStateHandler {
  public:
   explicit JoinedStates(MasterStateHandler& next) : next_(next) {}
@@ -248,13 +260,14 @@ class JoinedStates final : public MasterStateHandler {
 
   MasterStateHandler& next_;
   bool in_answer_ = false;
-  std::map<std::string, MasterAgent> agents_;                  // By id.
-  std::map<std::pair<std::string, std::string>, Rank> ranks_;  // By framework and task.
+  std::map<std::string, MasterAgent> agents_;  // The agents from /state, keyed by id.
+  // The start time and priority of each task, keyed by framework id and task id.
+  std::map<std::pair<std::string, std::string>, Rank> ranks_;
 };
 
 Result<void> read_exact_state(const AskMaster& ask, Json page, ImageBuilder& builder) {
-  // The reader objects to sums that are too large and to hidden resources. An image uses no sums,
-  // and counts an agent without resources as absent.
+  // The reader reports an error for sums that are too large and for hidden resources. Both errors
+  // can be ignored, because an image uses no sums and treats an agent without resources as absent.
   std::optional<Refusal> ignored;
   if (is_state_part(page)) {
     read_master_state(page, builder, ignored);
@@ -269,7 +282,8 @@ Result<void> read_exact_state(const AskMaster& ask, Json page, ImageBuilder& bui
   return {};
 }
 
-// No page shows groups. The tasks of a built-in executor are taken for one.
+// Assumes that the tasks of each built-in executor form one task group, because no endpoint of the
+// master shows task groups.
 void form_groups(RegisterAgent& agent) {
   for (const RegisterAgent::Hosted& hosted : agent.executors) {
     if (hosted.executor->custom) continue;

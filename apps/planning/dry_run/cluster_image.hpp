@@ -1,7 +1,7 @@
-// A ClusterImage is a real cluster in the terms of the engine: what a new leader would find in
-// its registry, and what the agents would tell it.
+// A ClusterImage describes a real cluster with the engine's types. It holds what a new leader would
+// find in the registry, and what the agents would report when they reregister.
 //
-// Unlike a scenario it has the ports, reservations and volumes of each task.
+// Unlike a scenario, an image has the ports, reservations and volumes of each task.
 #pragma once
 
 #include <map>
@@ -16,18 +16,21 @@
 
 namespace meseta::planning {
 
-// The epoch of the ids in an image. Their numbers are positions in its lists.
+// The epoch of all agent ids and framework ids in an image. The number in such an id is an index
+// into ClusterImage::agents or ClusterImage::frameworks.
 inline constexpr std::uint32_t kImageEpoch = 1;
 
 struct ImageAgent {
-  std::string id;  // The real one.
+  std::string id;  // The agent's id in the real cluster.
   RegisterAgent registration;
   bool offered = true;
-  Resources unseen;  // Used by tasks that the caller may not see.
+  Resources unseen;  // The resources used by tasks that the caller is not allowed to see.
 };
 
 struct ImageFramework {
-  std::string id;  // The real one. Empty: it stands for the summed or unseen tasks of a role.
+  // The framework's id in the real cluster. It is empty for a placeholder framework, which holds
+  // the resources of one role's aggregated or hidden tasks.
+  std::string id;
   FrameworkInfo info;
   bool pauses_lending = false;
 };
@@ -38,15 +41,21 @@ struct ClusterImage {
   Duration drain_delay = minutes(10);
   std::vector<ImageAgent> agents;
   std::vector<ImageFramework> frameworks;
-  std::vector<Record> records;    // Drains and maintenance, as the registry has them.
-  std::vector<std::string> gaps;  // What is left out, and what takes its place.
-  bool hides_victims = false;     // The real master may preempt tasks that this one does not.
-  services::ClusterAbilities abilities = {};           // By the ids of the image.
-  std::vector<services::QuotaLimit> team_limits = {};  // As the real master has them.
+  std::vector<Record> records;  // The registry records for drains and maintenance.
+  // Describes, for the user, each part of the real cluster that the image lacks and what is assumed
+  // instead.
+  std::vector<std::string> gaps;
+  // True if the real master may preempt tasks that the simulated master does not preempt.
+  bool hides_victims = false;
+  // The abilities of the agents, keyed by the agent ids of this image.
+  services::ClusterAbilities abilities = {};
+  // The limits of the acting framework's team, as the real master reports them.
+  std::vector<services::QuotaLimit> team_limits = {};
 };
 
-// `changed`: the id of the framework that will act. The tasks of others that nothing can end are
-// summed up, as one executor for each agent and role.
+// Builds an image from the master's endpoints. `changed` is the id of the framework that will act
+// in the dry run. Tasks of other frameworks that cannot be preempted or drained are aggregated into
+// one executor for each agent and role.
 [[nodiscard]] Result<ClusterImage> read_cluster_image(const AskMaster& ask,
                                                       const std::string& changed, Time now);
 

@@ -18,20 +18,24 @@ namespace {
 
 constexpr unsigned kLossesAtOnceMax = 8;
 
-// What a service has in a domain.
+// Describes the healthy instances that one service has in one failure domain.
 struct Stake {
   std::uint32_t instances = 0;
   bool all = false;
-  std::string data;  // A host with one of its volumes.
+  // The name of a host in the domain that stores data of the service, or empty if there is none.
+  std::string data;
 };
 
 struct LossTrial {
   std::string domain;
-  std::map<std::string, Stake> stakes;  // By service.
-  std::optional<std::string> lines;     // Nothing: it was not simulated.
+  std::map<std::string, Stake> stakes;  // The instances in the domain, keyed by service name.
+  // The harm that the loss causes, one line per service. It is nullopt if the loss was not
+  // simulated.
+  std::optional<std::string> lines;
 };
 
-// Without the domains that have no instances. The fullest come first, as time may run out.
+// Returns one trial for each domain that has healthy instances. The domains with the most services
+// come first, because there may not be time for all trials.
 std::vector<LossTrial> loss_trials(const services::State& state, const ImageDomains& domains) {
   std::vector<LossTrial> trials;
   std::map<AgentId, std::size_t> places;
@@ -61,7 +65,7 @@ std::string data_harm(const std::string& service, const Stake& stake) {
          stake.data + "\n";
 }
 
-// What needs no simulation.
+// Returns the harm of the domain's loss that is certain without a simulation, one line per service.
 std::string certain_harm(const LossTrial& trial) {
   std::string lines;
   for (const auto& [name, stake] : trial.stakes) {
@@ -74,7 +78,8 @@ std::string certain_harm(const LossTrial& trial) {
   return lines;
 }
 
-// `lacking` has the services that do not recover, each with its cause.
+// Returns the harm of a domain's loss, one line per affected service. `lacking` maps each service
+// that does not recover to the cause.
 std::string harm_of(const std::map<std::string, Stake>& stakes,
                     const std::map<std::string, std::string>& lacking) {
   std::map<std::string, Stake> concerned = stakes;
@@ -93,7 +98,7 @@ std::string harm_of(const std::map<std::string, Stake>& stakes,
   return lines;
 }
 
-// Simulates the loss. Returns the services that do not recover, each with its cause.
+// Simulates the loss of `agents`. Returns the services that do not recover, each with its cause.
 std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
                                                     const std::set<AgentId>& agents,
                                                     std::map<std::string, Stake> stakes) {
@@ -104,7 +109,8 @@ std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
     const std::uint32_t bound = service.has_slots() ? stakes[service.name].instances : 0;
     wanted[service.name] = healthy - std::min(healthy, bound);
   }
-  // An instance that must restart for new addresses may find no room for that.
+  // A service has recovered only if no instance is still stale. An instance that must restart to
+  // get new addresses may find no free capacity for the restart.
   const auto is_whole = [&](const auto& one) {
     const services::Service& service = *copy.state().find(one.first);
     return healthy_instances(service) >= one.second &&
@@ -125,11 +131,13 @@ std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
   return lacking;
 }
 
-// Returns true if losing all domains of the group shows that the loss of each is repaired.
+// Loses all domains of `group` together. Returns true if the result proves that the cluster would
+// also recover from the loss of each single domain.
 //
-// A recovery shows that the room exists, but a smaller loss could fill it in a worse order. If a
-// domain has n instances, the other n - 1 can take the room on at most n - 1 agents before one of
-// them is placed. So each service must have n spare agents, and nothing else may need a new place.
+// A recovery shows that enough capacity exists, but after a smaller loss the instances could be
+// placed in a worse order. If a domain has n instances, the other n - 1 instances can use up the
+// free capacity of at most n - 1 agents before a given instance is placed. So each service must
+// have n spare agents, and no other instance may need to be placed again.
 bool recovers_with_ample_room(ClusterCopy& copy, const ImageDomains& domains,
                               std::span<const LossTrial> group) {
   std::set<AgentId> agents;
@@ -156,8 +164,8 @@ bool recovers_with_ample_room(ClusterCopy& copy, const ImageDomains& domains,
   return copy.state().launches <= launches;
 }
 
-// Runs the pieces from 0 to `count` in processes of their own, and calls `take` with each result.
-// It starts no more of them once `take` has returned false.
+// Runs `work` for each index in [0, count) in a separate process, and calls `take` with each index
+// and its result. Starts no further process after `take` has returned false.
 void run_losses(std::size_t count, const PieceOfWork& work,
                 const std::function<bool(std::size_t, const std::string&)>& take, Duration time_max,
                 DomainLosses& losses) {
@@ -178,7 +186,8 @@ void run_losses(std::size_t count, const PieceOfWork& work,
   }
 }
 
-// Sets the lines of the trials whose group recovers with ample room.
+// Loses the domains in groups of `size`. If a group recovers with enough spare capacity, sets
+// `lines` in the group's trials, so that they need no separate simulation.
 void lose_groups(ClusterCopy& copy, const ImageDomains& domains, std::span<LossTrial> trials,
                  std::size_t size, Duration time_max, DomainLosses& losses) {
   const auto group = [&](std::size_t nth) {
@@ -187,7 +196,7 @@ void lose_groups(ClusterCopy& copy, const ImageDomains& domains, std::span<LossT
   const PieceOfWork work = [&](std::size_t nth) -> Result<std::string> {
     return recovers_with_ample_room(copy, domains, group(nth)) ? "ample" : "";
   };
-  // The groups are given up once two more of them have failed than have passed.
+  // Stop trying groups once the failed groups outnumber the successful groups by two.
   int patience = 2;
   const auto take = [&](std::size_t nth, const std::string& result) {
     if (result.empty()) return --patience > 0;
@@ -195,7 +204,9 @@ void lose_groups(ClusterCopy& copy, const ImageDomains& domains, std::span<LossT
     return ++patience > 0;
   };
   run_losses((trials.size() + size - 1) / size, work, take, time_max, losses);
-  losses.failure.clear();  // The domains of a group that has failed are lost one by one.
+  // A failure can be ignored here, because the domains of a failed group are then simulated one by
+  // one.
+  losses.failure.clear();
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// A domain loss is the end of all agents of one failure domain in a ClusterCopy.
+// A domain loss is the simulated failure of all agents in one failure domain of a ClusterCopy.
 #pragma once
 
 #include <map>
@@ -15,12 +15,14 @@ struct ImageDomains {
   std::map<std::string, std::set<AgentId>> agents;
 };
 
-// An agent that lacks the property `kind` is a domain of its own.
+// Groups the agents into failure domains by their property `kind`. An agent that lacks the property
+// forms its own domain.
 [[nodiscard]] Result<ImageDomains> image_domains(const ClusterImage& cluster,
                                                  const std::string& kind);
 
-// Each loss has a process of its own, so `copy` stays as it is. `group_size` domains are first lost
-// together. If that leaves ample room, they are not lost one by one.
+// Simulates the loss of each domain in a separate process, so `copy` is not changed. To save time,
+// groups of `group_size` domains are first lost together. If the cluster recovers from a group's
+// loss with enough spare capacity, that group's domains are not simulated one by one.
 [[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains,
                                      Duration time_max, std::size_t group_size);
 

@@ -40,7 +40,8 @@ FrameworkId register_owner(ClusterImage& cluster, DryRunChange& change) {
   return {kImageEpoch, static_cast<std::uint32_t>(own - all.begin())};
 }
 
-// Agents that are not there get numbers beyond the list.
+// Replaces the agent ids in `state` with the ids of the image. An agent that is missing from the
+// image gets a number past the end of `cluster.agents`.
 void renumber_agents(const ClusterImage& cluster, services::State& state) {
   std::map<AgentId, AgentId> ids;
   for (const ImageAgent& agent : cluster.agents) {
@@ -57,7 +58,8 @@ void renumber_agents(const ClusterImage& cluster, services::State& state) {
   }
 }
 
-// The agents without a report form one group, of which nothing is known.
+// Copies the reported abilities into the image, under the image's agent ids. All agents without a
+// report form one group with unknown abilities.
 void add_abilities(const services::ClusterAbilities& reported, ClusterImage& cluster) {
   services::ClusterAbilities& all = cluster.abilities;
   std::map<const services::Abilities*, std::size_t> groups;
@@ -72,13 +74,15 @@ void add_abilities(const services::ClusterAbilities& reported, ClusterImage& clu
   }
 }
 
-// An agent of an earlier release reports nothing, but the master knows one ability that it lacks.
+// Returns true if the agent has reported no abilities, as an agent of an earlier release does.
+// RegistryLogins is ignored, because the master marks that ability as lacking for such an agent.
 bool is_unreported(services::Abilities agent) {
   agent.lacks.erase(services::Ability::RegistryLogins);
   return agent == services::Abilities();
 }
 
-// Notes what the named services would run without, and whether that is known.
+// Adds the service's warnings to `made`. Also sets `made.lacks_abilities` if the service needs an
+// ability and may run on an agent whose abilities are unknown.
 void add_warnings(const ClusterImage& cluster, const services::Service& service, DryRun& made) {
   for (const services::Condition& one : service.findings) {
     if (services::traits_of(one.kind).severity == services::kWarningSeverity)
@@ -90,14 +94,15 @@ void add_warnings(const ClusterImage& cluster, const services::Service& service,
   };
   const bool has_unknown_agent = std::ranges::any_of(
       cluster.abilities.groups, [](const auto& one) { return is_unreported(one.abilities); });
-  // The runs of a job have ended, so it is not known where they were.
+  // For a job, consider all agents: its runs have ended, so it is not known where they ran.
   if (services::has_essential_needs(service, service.target.task) &&
       (service.terms.job ? has_unknown_agent
                          : std::ranges::any_of(service.instances, is_on_unknown_agent)))
     made.lacks_abilities = true;
 }
 
-// An instance that is hidden would be launched again beside itself.
+// Returns an error if the master hides an instance or a volume of the service from the caller. The
+// simulation would otherwise launch a duplicate of a hidden instance.
 Result<void> check_visible(const ClusterImage& cluster, FrameworkId own,
                            const services::Service& service) {
   for (const services::Instance& instance : service.instances) {
@@ -120,7 +125,8 @@ Result<void> check_visible(const ClusterImage& cluster, FrameworkId own,
   return {};
 }
 
-// Runs that are under way finish. A job of the file that has a schedule runs once, now.
+// Prepares the jobs for the simulation. Runs that are in progress are made to finish. Schedules are
+// removed, and a scheduled job that is in the file runs once, immediately.
 void prepare_jobs(ClusterImage& cluster, FrameworkId own, DryRunChange& change) {
   for (services::Service& job : change.state.services) {
     if (!job.terms.job || !services::recurs(job)) continue;

@@ -1,5 +1,6 @@
-// A DryRun is what a change of services does to a copy of the present cluster: whether it fits,
-// what it preempts, and what the loss of each failure domain would do afterwards.
+// A DryRun is the result of applying a change of services to a copy of the present cluster. It says
+// whether the change fits, which tasks it preempts, and what the loss of each failure domain would
+// do afterwards.
 #pragma once
 
 #include <set>
@@ -13,45 +14,61 @@
 namespace meseta::planning {
 
 struct DryRunChange {
-  services::State state;        // With the change made.
-  std::set<std::string> named;  // The services and jobs of the file.
-  services::Owner owner;        // Name and principal count only if it has no framework yet.
+  services::State state;        // The state of the services after the change has been applied.
+  std::set<std::string> named;  // The names of the services and jobs in the services file.
+  // The owner of the services. Its name and principal are used only if the services have no
+  // framework in the cluster yet.
+  services::Owner owner;
   std::string framework_id;
-  std::string
-      domain_kind;    // `agent`, or a property of agents. Empty: domains, if there are several.
-  Duration time_max;  // Real time.
-  // By the ids that FrameworkCodec gives the real agents. Absent: the master does not tell.
+  // What defines a failure domain: `agent`, or the name of an agent property. If it is empty, the
+  // agents' domains are used if there are several, and otherwise single agents.
+  std::string domain_kind;
+  Duration time_max;  // The maximum wall-clock time for the dry run.
+  // The abilities of the real agents, keyed by the ids that FrameworkCodec assigns to them. It is
+  // nullopt if the master does not report abilities.
   std::optional<services::ClusterAbilities> abilities = {};
-  std::vector<services::QuotaLimit> limits = {};  // Those that the master has reported.
-  // The number of domains that are first lost together. Absent: one in 32 of all domains.
+  std::vector<services::QuotaLimit> limits = {};  // The quota limits that the master has reported.
+  // The number of domains that are first simulated as lost together, to save time. The default is
+  // 1/32 of all domains.
   std::optional<std::size_t> losses_together = {};
 };
 
 struct DomainLosses {
   struct Harm {
     std::string domain;
-    std::vector<std::string> lines;  // One for each service.
+    std::vector<std::string> lines;  // One line of text for each service that the loss harms.
   };
 
   std::string noun;
   std::size_t domains = 0;
   std::vector<Harm> harms;
-  std::vector<std::string> left_out;  // Domains whose recovery was not simulated.
-  std::string failure;                // Why, if not for lack of time.
+  std::vector<std::string> left_out;  // The domains whose recovery was not simulated.
+  // The error that stopped a simulation. It is empty if none failed, even if time ran out.
+  std::string failure;
   std::size_t simulations = 0;
 };
 
 struct DryRun {
-  bool finished = false;               // The change came to an end or a standstill in time.
-  std::vector<std::string> misfits;    // A line for each service that does not become complete.
-  std::vector<std::string> unrelated;  // The same for others that lack instances already.
+  // True if the simulated change completed, or stopped making progress, within the time limit.
+  bool finished = false;
+  // One line for each service that does not become complete, although it is in the file or was
+  // complete before.
+  std::vector<std::string> misfits;
+  // One line for each incomplete service that is not in the file and was already incomplete before
+  // the change.
+  std::vector<std::string> unrelated;
   std::vector<std::string> victims;
-  DomainLosses losses;                     // Only if it fits.
-  std::vector<std::string> warnings = {};  // About limits that would not be enforced.
-  // True if a service of the file needs an ability, and some agent has not said whether it has it.
+  // The effects of losing each failure domain. They are computed only if the change fits.
+  DomainLosses losses;
+  // Warnings about limits of the services that the agents would not enforce.
+  std::vector<std::string> warnings = {};
+  // True if a service in the file needs an ability, and an agent that may run the service has not
+  // reported its abilities.
   bool lacks_abilities = false;
-  std::vector<std::string> unchecked = {};  // The unchecked_needs() of the services of the file.
-  bool exceeds_team_limit = false;          // True if a team's limit is the cause of a misfit.
+  // The results of unchecked_needs() for the services in the file.
+  std::vector<std::string> unchecked = {};
+  // True if a team's limit is the reason why a service in `misfits` does not fit.
+  bool exceeds_team_limit = false;
 };
 
 [[nodiscard]] Result<DryRun> try_change(ClusterImage cluster, DryRunChange change);

@@ -1,5 +1,6 @@
-// An IdealAgent is an agent on which every program works: tasks are healthy at once, end at once
-// when they are killed, and cause no events in between. It begins with the tasks of a real agent.
+// An IdealAgent is a simulated agent on which every program works. Its tasks are healthy
+// immediately, end immediately when they are killed, and cause no events in between. It starts with
+// the tasks of a real agent.
 #pragma once
 
 #include <map>
@@ -10,11 +11,11 @@
 
 namespace meseta::planning {
 
-// The payloads of tasks that finish by themselves.
+// The payloads that make a task finish by itself: a step after 1 second, a job after 10 seconds.
 inline constexpr const char* kIdealStep = "step";
 inline constexpr const char* kIdealJob = "job";
 
-// What all agents have done.
+// Records the activity of all ideal agents together.
 struct AgentActivity {
   struct Victim {
     FrameworkId framework;
@@ -22,14 +23,15 @@ struct AgentActivity {
     Ref<PreemptionCause> cause;
   };
 
-  Time latest;  // A task began or ended.
+  Time latest;  // The last time at which a task started or ended.
   std::uint64_t updates = 0;
   std::vector<Victim> victims;
 };
 
 class IdealAgent final : public Component {
  public:
-  // Both must outlive it. It registers on SessionOpened.
+  // `registration` and `activity` must outlive this object. The agent registers with the master
+  // when it receives SessionOpened.
   IdealAgent(const RegisterAgent& registration, AgentActivity& activity)
       : registration_(registration), activity_(activity) {}
 
@@ -47,7 +49,8 @@ class IdealAgent final : public Component {
   AgentActivity& activity_;
   SessionId session_;
   std::map<TaskId, Ref<TaskInfo>> tasks_;
-  std::vector<TaskId> finishing_;  // By the owner of their alarm.
+  // The tasks that finish by themselves, indexed by the `owner` field of their alarm.
+  std::vector<TaskId> finishing_;
 };
 
 }  // namespace meseta::planning

@@ -1,4 +1,5 @@
-// IdealPorts is a network and a store that never fail. Each message and write takes the same time.
+// IdealPorts simulates a network and a store that never fail. Each message and each write takes one
+// millisecond.
 #pragma once
 
 #include "engine/event/reports.hpp"
@@ -32,7 +33,8 @@ class IdealPorts final : private Transport, private Store, private Launcher {
   void persist(NodeId from, std::uint64_t ticket, Ref<Record>) override {
     loop_.post(from, Stored{ticket}, soon());
   }
-  // No peer falls silent, there is one master, and an IdealAgent needs no launcher.
+  // The remaining functions do nothing, because no peer stops answering, there is only one master,
+  // and an IdealAgent needs no launcher.
   void watch(NodeId, NodeId, Duration, std::uint32_t) override {}
   void unwatch(NodeId, NodeId) override {}
   void step_down(NodeId) override {}

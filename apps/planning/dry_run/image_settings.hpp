@@ -1,4 +1,4 @@
-// The settings of a ClusterImage are the options that its master gets from real flags and roles.
+// These functions set the master options of a ClusterImage from the real master's flags and roles.
 #pragma once
 
 #include "planning/dry_run/cluster_image.hpp"
@@ -6,9 +6,11 @@
 
 namespace meseta::planning {
 
-// If the flags are hidden, the master preempts if its tasks have shown that.
+// Sets the image's options from the real master's flags. If `flags` is empty because the caller may
+// not see them, `shows_preemption` decides whether preemption is enabled.
 void apply_master_flags(MasterFlags flags, bool shows_preemption, ClusterImage& into);
-// The image must have its frameworks.
+// Copies the weights and quotas of the roles into the image. The frameworks must already be in the
+// image.
 [[nodiscard]] Result<void> apply_master_roles(const MasterRoles& roles, ClusterImage& into);
 
 }  // namespace meseta::planning

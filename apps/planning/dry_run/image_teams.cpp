@@ -9,7 +9,8 @@ namespace meseta::planning {
 
 namespace {
 
-// Returns what the master of the image counts for the team, which must have a limit.
+// Returns the resources that the image's master would count as used by the team. The team must have
+// a limit.
 Quantities consumed_in_image(const TeamTerms& team, const ClusterImage& cluster) {
   TeamBooks books;
   books.set({&team, 1});

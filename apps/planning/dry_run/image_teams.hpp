@@ -1,4 +1,5 @@
-// Image teams give the master of a dry run the limits that bind the changed framework.
+// add_team_limits() gives the master of a dry run the team limits that apply to the changed
+// framework.
 #pragma once
 
 #include <span>
@@ -7,9 +8,10 @@
 
 namespace meseta::planning {
 
-// An image does not know whose tasks it has summed up, or cannot see. So this lowers each limit by
-// what the team uses beyond its tasks and reservations in the image. `reported` are the limits of
-// the real master. The limits of other teams are left out, as their frameworks launch nothing.
+// Adds the limits of the team of framework `own` to the image. `reported` holds the real master's
+// limits. An image does not know who owns aggregated or hidden tasks, so each limit is lowered by
+// the amount that the team uses in addition to its tasks and reservations in the image. The limits
+// of other teams are left out, because their frameworks launch nothing in a dry run.
 void add_team_limits(std::span<const services::QuotaLimit> reported, FrameworkId own,
                      ClusterImage& cluster);
 

@@ -12,7 +12,8 @@ namespace meseta::planning {
 
 namespace {
 
-// The policy cannot tell these: it only gets smaller offers, or none.
+// Appends the quota limits and guarantees that may keep `task` from starting. The services policy
+// cannot report these causes, because it only sees smaller offers, or no offers.
 void add_quota_causes(const Master& master, const services::TaskSpec& task,
                       std::vector<std::string>& causes) {
   const Quantities needed = services::resources_of(task).scalars();
@@ -77,7 +78,8 @@ std::string shortage_of(const ClusterCopy& copy, const services::Service& servic
                      counted(status.waiting, extra ? "extra instance" : "instance"));
     add_quota_causes(copy.master(), service.target.task, causes);
     add_team_causes(copy, service, causes);
-    // The detail would blame the agents, whose offers the limit has cut.
+    // Omit `status.detail`. It would blame the agents, although the team's limit is what made their
+    // offers too small.
     if (is_at_team_limit(copy, service)) return separated(causes, "; ");
   }
   if (!status.detail.empty()) causes.push_back(status.detail);

@@ -31,7 +31,7 @@ bool has_spare_agents(const ClusterCopy& copy, const services::Service& service,
     const Slot slot = master.agents().find(id);
     if (slot == kNoSlot || !master.agents()[slot].accounted || master.agents()[slot].draining)
       return false;
-    // Only frameworks that use GPUs are offered the agents that have some.
+    // An agent with GPUs is offered only to frameworks that use GPUs.
     if (agent.registration.total.gpus() > Quantity{} && !copy.state().needs_gpus()) return false;
     const auto holds = [&](const services::Constraint& one) { return filter.holds(one, info); };
     if (!std::ranges::all_of(task.constraints, holds)) return false;

@@ -8,8 +8,9 @@
 
 namespace meseta::planning {
 
-// Returns true if at least `count` agents that are not `lost` could each take an instance at the
-// same time. In doubt it does not count an agent.
+// Returns true if at least `count` agents outside `lost` could each start one instance of the
+// service at the same time. The test is conservative: an agent is not counted if it is uncertain
+// whether it could.
 [[nodiscard]] bool has_spare_agents(const ClusterCopy& copy, const services::Service& service,
                                     const std::set<AgentId>& lost, std::size_t count);
 

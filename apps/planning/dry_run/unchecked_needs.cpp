@@ -23,7 +23,8 @@ void add_secrets(const std::vector<services::NamedText>& environment, Needs& nee
   }
 }
 
-// Without an image, an agent creates neither the source of a mount nor its target.
+// Adds the paths and devices that must exist on the agent. For a task without an image, the agent
+// creates neither the source nor the target of a mount.
 void add_paths(const services::TaskSpec& task, Needs& needs) {
   const auto add_target = [&](const std::string& path) {
     if (task.image.empty() && path.starts_with('/')) needs.insert("the mount point " + path);
@@ -42,7 +43,8 @@ void add_paths(const services::TaskSpec& task, Needs& needs) {
     needs.insert("the folder " + part + " in the data at " + path);
 }
 
-// An agent can pass on only the rights that its own process has.
+// Adds the capabilities, rlimits and sysctls that the container asks for. An agent can grant only
+// the rights that its own process has.
 void add_rights(const services::ContainerSettings& container, Needs& needs) {
   for (const std::string& name : container.capabilities)
     needs.insert("the agent's right to give the capability " + name);
@@ -58,12 +60,12 @@ std::set<std::string> unchecked_needs(const services::Service& service,
                                       const services::ClusterAbilities& agents) {
   const services::TaskSpec& task = service.target.task;
   Needs needs;
-  // A task with an image runs as the user of that image, unless it names another one.
+  // A task with an image runs as the image's user, unless the task names a different user.
   add_user(task.user.empty() && task.image.empty() ? service.usual_user : task.user, agents, needs);
   add_secrets(task.environment, needs);
   add_paths(task, needs);
   add_rights(task.container, needs);
-  // A registry has named the digest, so it has the image.
+  // If the digest is known, an image registry has supplied it, so the image is known to exist.
   if (!task.image.empty() && service.target.image.digest.empty())
     needs.insert("the image " + task.image);
   for (const auto* const companions : {&task.sidecars, &task.before}) {
@@ -73,12 +75,12 @@ std::set<std::string> unchecked_needs(const services::Service& service,
       if (!one.image.empty() && one.image != task.image) needs.insert("the image " + one.image);
     }
   }
-  // In an image, a number needs no account.
+  // A numeric user id works without an account in the image, so only a user name must exist.
   const std::string& image_user = task.container.user;
   if (image_user != "root" && image_user.find_first_not_of("0123456789:") != std::string::npos)
     needs.insert("the user " + image_user + " in its image");
   if (services::names_network(task)) needs.insert("the network " + task.network);
-  // A URI can contain a password, so none is shown.
+  // The URIs are not shown, because a URI can contain a password.
   if (!task.uris.empty()) needs.insert("the files of `uris`");
   return needs;
 }

@@ -1,6 +1,6 @@
 // The unchecked needs of a service are the users, images, paths, secrets, networks and rights that
-// it names, and that an agent looks up only when it launches an instance. A dry run launches
-// nothing, so it cannot know whether they exist.
+// the service names, and that an agent looks up only when it launches an instance. A dry run
+// launches nothing, so it cannot know whether these things exist.
 #pragma once
 
 #include <set>
@@ -11,7 +11,8 @@
 
 namespace meseta::planning {
 
-// Returns a phrase for each such need of the target version, such as `the user www`.
+// Returns a phrase, such as `the user www`, for each thing that the service's target version needs
+// and that a dry run cannot check.
 [[nodiscard]] std::set<std::string> unchecked_needs(const services::Service& service,
                                                     const services::ClusterAbilities& agents);
 
