@@ -1,4 +1,4 @@
-// Agent conditions are the parts of rules that look at the properties of agents.
+// These functions visit the parts of placement rules that refer to the properties of agents.
 #pragma once
 
 #include <set>
@@ -24,7 +24,8 @@ void each_agent_condition(Set& set, const Visit& visit) {
   }
 }
 
-// Each rule with `tasks` and `per`.
+// Calls `visit` for each affinity, anti-affinity and spread rule in `set`, whether required or
+// preferred. All of these rules have the fields `tasks` and `per`.
 template <class Set, class Visit>
 void each_place_rule(Set& set, const Visit& visit) {
   for (auto& rule : set.affinity) visit(rule);

@@ -46,7 +46,8 @@ std::uint32_t ClusterSnapshot::add_rules(placement::Rules set) {
   std::string name = std::exchange(set.name, {});
   if (set == rules.front()) return 0;
   std::string key;
-  Encoder(key, UINT32_MAX).encode(set);  // With the fields of each encoding.
+  // The highest encoding version includes all fields in the key.
+  Encoder(key, UINT32_MAX).encode(set);
   const auto [found, fresh] =
       known_rules.try_emplace(std::move(key), static_cast<std::uint32_t>(rules.size()));
   if (fresh) rules.emplace_back(std::move(set)).name = std::move(name);

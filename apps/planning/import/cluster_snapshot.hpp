@@ -1,8 +1,9 @@
-// ClusterSnapshot is a real cluster at one moment, in the same form for all systems.
+// ClusterSnapshot describes a real cluster at one moment, in a form that is common to Mesos,
+// Kubernetes and Slurm.
 //
 //     readers --> snapshot --simplify_snapshot()--> --rename_snapshot()--> scenario_texts()
 //
-// Readers keep the names of their source, whatever bytes these have.
+// The readers store names exactly as their source has them, so a name can contain any bytes.
 #pragma once
 
 #include <cstdint>
@@ -20,50 +21,65 @@
 
 namespace meseta::planning {
 
-// In thousandths. `mem` and `disk` are thousandths of a MiB.
+// Amounts of resources, in thousandths. `mem` and `disk` are in thousandths of a MiB.
 struct SeenAmounts {
   std::int64_t cpus = 0;
   std::int64_t mem = 0;
   std::int64_t disk = 0;
   std::int64_t gpus = 0;
-  std::map<std::string, std::int64_t> others = {};  // Further scalars, such as `example.com/fpga`.
+  // All other scalar resources, such as `example.com/fpga`.
+  std::map<std::string, std::int64_t> others = {};
 
-  // Null unless the name is that of one of the first four.
+  // Returns a pointer to the field `cpus`, `mem`, `disk` or `gpus`. Returns null for any other
+  // name.
   [[nodiscard]] std::int64_t* find(const std::string& name);
-  // Adds an unknown name to `others`.
+  // Returns the amount of the resource `name`. An unknown name is added to `others`.
   [[nodiscard]] std::int64_t& operator[](const std::string& name);
-  // What it has more than `other`, and 0 where it has less.
+  // Returns these amounts minus `other`, with 0 for each resource of which `other` has more.
   [[nodiscard]] SeenAmounts above(const SeenAmounts& other) const;
   SeenAmounts& operator+=(const SeenAmounts& other);
   friend bool operator==(const SeenAmounts&, const SeenAmounts&) = default;
 };
 
-// Readers refuse larger amounts, so that sums cannot overflow.
+// The largest amount that the readers accept. The bound keeps sums from overflowing.
 inline constexpr std::int64_t kSeenMilliMax = 1'000'000'000'000;
 
-// As `closed`, the only reason for which an agent is left out.
+// The value of SeenAgent::closed for an agent that is only planned. It is the only value for which
+// the agent is left out of the scenario instead of being cordoned.
 inline constexpr const char* kAgentsToCome = "do not exist yet";
 
 struct SeenAgent {
-  std::string id;  // Unique. Tasks refer to it.
+  std::string id;  // A unique id, by which tasks refer to the agent.
   std::string name;
   SeenAmounts total;
-  std::map<std::string, SeenAmounts> reserved;  // The parts of `total` for roles.
-  std::string ports;                            // As in `[31000-32000]`, or empty.
+  // The parts of `total` that are reserved, keyed by role.
+  std::map<std::string, SeenAmounts> reserved;
+  std::string ports;  // The agent's port ranges, such as `[31000-32000]`, or empty if it has none.
   std::string gpu_model;
   std::map<std::string, std::string> attributes;
-  std::vector<std::string> domain;  // The largest first.
-  std::string closed;  // Why it takes no new tasks, such as `are drained`. It will be cordoned.
+  // The agent's failure domains, from the largest to the smallest.
+  std::vector<std::string> domain;
+  // The reason why the agent takes no new tasks, such as `are drained`, or empty if it takes them.
+  // An agent with a reason is cordoned in the scenario.
+  std::string closed;
   placement::AgentTerms terms = {};
-  std::string instance_type = {};  // Empty: that of a well-known label or attribute, if any.
-  SeenAmounts used = {};           // By its own report. What its tasks lack of it becomes a task.
-  std::optional<std::int64_t> price = {};                 // As AgentClass::price.
-  std::multimap<std::string, std::int64_t> volumes = {};  // The sizes of those in use, by role.
-  SeenAmounts capacity = {};  // With what the system keeps for itself. Can be 0.
-  bool offered = false;       // It does not exist, and stands for a class of a price list.
+  // The machine's instance type. If it is empty, the type is taken from a well-known label or
+  // attribute, if the agent has one.
+  std::string instance_type = {};
+  // The resources in use, as the agent itself reports them. Any part that the known tasks do not
+  // account for becomes an extra task.
+  SeenAmounts used = {};
+  // The monthly price in millionths of the currency, as in AgentClass::price.
+  std::optional<std::int64_t> price = {};
+  // The sizes of the agent's persistent volumes that are in use, keyed by role.
+  std::multimap<std::string, std::int64_t> volumes = {};
+  // The machine's full size, including what the system reserves for itself. It is 0 if unknown.
+  SeenAmounts capacity = {};
+  // True if this is not a real agent, but represents a machine type that a price list offers.
+  bool offered = false;
 };
 
-// What has happened to a task of a history, as in TraceJob.
+// The recorded timing and outcome of a past task. The fields have the same meaning as in TraceJob.
 struct SeenPast {
   Duration submit;
   Duration duration;
@@ -76,14 +92,19 @@ struct SeenPast {
 
 struct SeenTask {
   std::string name;
-  std::string agent;  // The id of its agent. Empty: it waits.
+  std::string agent;  // The id of the agent that runs the task, or empty if the task is waiting.
   SeenAmounts needs;
-  std::string gpu_model;  // Empty: any.
+  std::string gpu_model;  // The GPU model that the task requires, or empty if any model will do.
   std::uint32_t count = 1;
   std::optional<std::int64_t> seconds_left;
-  std::optional<Priority> priority = {};  // Its own, or that of its framework.
-  std::uint32_t rules = 0;                // From ClusterSnapshot::add_rules(). 0: its framework's.
-  std::optional<bool> has_volume = {};    // Of its agent. Absent: the source does not say.
+  // The task's own priority, or else its framework's priority.
+  std::optional<Priority> priority = {};
+  // The task's placement rules, as a number from ClusterSnapshot::add_rules(). 0 means that the
+  // framework's rules apply.
+  std::uint32_t rules = 0;
+  // True if the task uses a persistent volume on its agent. It is nullopt if the source does not
+  // say.
+  std::optional<bool> has_volume = {};
   std::optional<SeenPast> past = {};
 };
 
@@ -94,7 +115,8 @@ struct SeenFramework {
   std::uint32_t rules = 0;
 };
 
-// Thousandths, by the name of the resource. A limit of 0 differs from no limit.
+// A role's quota. The amounts are in thousandths, keyed by resource name. A limit of 0 is not the
+// same as having no limit.
 struct SeenQuota {
   std::map<std::string, std::int64_t> guarantees;
   std::map<std::string, std::int64_t> limits;
@@ -109,25 +131,28 @@ struct SeenQuota {
 
 using Errs = ImportLoss::Errs;
 
-// In which direction a loss can make an answer wrong, and what it concerns.
+// A loss is a property of the real cluster that the import cannot represent. LossExtent says in
+// which direction a loss can make an answer wrong, and how many tasks and agents it affects.
 struct LossExtent {
   Errs errs = Errs::Either;
   std::uint64_t tasks = 0;
   std::uint64_t agents = 0;
 };
 
-// The answers for which a loss counts, as in ImportLoss.
+// Restricts the answers for which a loss matters. The fields have the same meaning as in
+// ImportLoss.
 struct LossScope {
-  std::set<std::uint32_t> rules = {};  // From ClusterSnapshot::add_rules(), and not 0.
+  std::set<std::uint32_t> rules = {};  // Numbers from ClusterSnapshot::add_rules(), other than 0.
   std::set<std::string> roles = {};
   bool of_evictions = false;
 };
 
-// What a scenario cannot say about its source.
+// A property of the real cluster that a scenario cannot represent.
 struct SeenLoss {
   std::uint64_t count = 0;
-  std::string example;               // A name from the source, or empty.
-  std::optional<LossExtent> extent;  // Absent: it makes no answer wrong.
+  std::string example;  // The name of one affected object in the source, or empty.
+  // How the loss can make answers wrong. It is nullopt for a remark, which makes no answer wrong.
+  std::optional<LossExtent> extent;
   LossScope scope = {};
 };
 
@@ -136,39 +161,51 @@ enum class SeenSystem : std::uint8_t { Unknown, Mesos, Kubernetes, Slurm };
 struct ClusterSnapshot {
   SeenSystem system = SeenSystem::Unknown;
   std::vector<SeenAgent> agents;
-  std::map<std::string, SeenFramework> frameworks;  // By a key that the reader chooses.
-  std::map<std::string, std::int64_t> weights;      // Thousandths, by role.
-  std::map<std::string, SeenQuota> quotas;          // By role.
-  std::map<std::string, SeenLoss> losses;           // By their text.
-  bool has_task_list = false;                       // A source lists tasks, perhaps none.
+  // The frameworks, under keys that each reader chooses itself.
+  std::map<std::string, SeenFramework> frameworks;
+  std::map<std::string, std::int64_t> weights;  // Each role's weight, in thousandths.
+  std::map<std::string, SeenQuota> quotas;      // Each role's quota.
+  std::map<std::string, SeenLoss> losses;       // The losses, keyed by their description.
+  bool has_task_list = false;  // True if a source has a list of tasks, even an empty list.
   bool has_role_list = false;
-  bool replays = false;            // Its tasks are those of a history, and each has a past.
-  std::optional<bool> preemption;  // Absent: no source says whether it is on.
-  std::map<std::string, std::string> preemption_settings;  // By their field in a policy.
-  // The first bad value. Readers continue with a harmless one, so that they need no branches.
+  // True if the tasks come from a job history. Every task then has `past` set.
+  bool replays = false;
+  // Whether the cluster has preemption enabled. It is nullopt if no source says so.
+  std::optional<bool> preemption;
+  // The preemption settings, keyed by their field name in a scenario's policy.
+  std::map<std::string, std::string> preemption_settings;
+  // The error for the first invalid value. Readers continue with a harmless substitute value, so
+  // that they need no error checks of their own.
   std::optional<Refusal> error;
 
-  std::vector<placement::Rules> rules = {placement::Rules()};  // By SeenTask::rules.
-  std::unordered_map<std::string, std::uint32_t> known_rules;  // For add_rules().
+  // The sets of placement rules, indexed by SeenTask::rules.
+  std::vector<placement::Rules> rules = {placement::Rules()};
+  // Maps each encoded set of rules to its index, so that add_rules() can find duplicates.
+  std::unordered_map<std::string, std::uint32_t> known_rules;
   std::vector<placement::Budget> budgets;
   std::string currency;
-  std::string date;  // Of its data, as in `2025-03-14`. Empty: unknown.
+  // The date of the source's data, such as `2025-03-14`, or empty if it is unknown.
+  std::string date;
   bool most_allocated = false;
   std::optional<SlurmPolicy> slurm;
   bool backfills = true;
 
-  // Sets that differ only in their names get the same number. A name need not be valid or unique.
+  // Adds a set of placement rules, and returns its index in `rules`. Sets that differ only in their
+  // names get the same index. The name does not have to be valid or unique.
   [[nodiscard]] std::uint32_t add_rules(placement::Rules set);
-  // Counts one more case that can make an answer wrong, and adds up the tasks and agents. `text`
-  // has no names, as in `left out unreachable tasks`. All its cases have a scope, or none has.
+  // Records one more occurrence of a loss that can make an answer wrong, and adds its tasks and
+  // agents to the loss's totals. `text` must contain no names, as in `left out unreachable tasks`.
+  // Either all calls with the same `text` pass a scope, or none does.
   void lose(const std::string& text, const std::string& example = "", LossExtent extent = {},
             const LossScope& scope = {});
-  // The same for what makes no answer wrong. It is a warning, and a comment in the scenario.
+  // Records one more occurrence of a difference that makes no answer wrong. It becomes a warning,
+  // and a comment in the scenario.
   void remark(const std::string& text, const std::string& example = "");
   void fail(std::string message);
 };
 
-// `left out pods that have ended: 3, such as 'job-1'`
+// Returns one line for each loss, such as `left out pods that have ended: 3, such as 'job-1'`. The
+// example is included only if `examples` is true.
 [[nodiscard]] std::vector<std::string> loss_lines(const ClusterSnapshot& snapshot, bool examples);
 [[nodiscard]] std::string system_name(SeenSystem system);
 

@@ -1,4 +1,4 @@
-// Makes a snapshot of the record of a master.
+// This file builds a ClusterSnapshot from a master's usage record.
 #include <algorithm>
 #include <utility>
 
@@ -74,7 +74,8 @@ class RecordImport {
     return made;
   }
 
-  // A machine that comes back with a new id is the same agent. Its old id can last a little longer.
+  // Adds the recorded agents to the snapshot. A machine that registers again with a new id counts
+  // as the same agent, even if its old id stays in the record a little longer.
   void add_agents() {
     struct Stay {
       Duration length;
@@ -137,9 +138,10 @@ class RecordImport {
 
   const UsageRecord& record_;
   ClusterSnapshot& into_;
-  Time begin_;  // Of the replay.
+  Time begin_;  // The time at which the replay begins.
   Time end_;
-  std::map<std::string, std::string> agents_;  // Their ids in the snapshot.
+  // Maps each recorded agent id to the id of the agent in the snapshot.
+  std::map<std::string, std::string> agents_;
 };
 
 }  // namespace

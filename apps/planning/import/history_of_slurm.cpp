@@ -1,4 +1,4 @@
-// The part of SlurmCluster that puts the jobs of sacct on today's nodes.
+// This file has the part of SlurmCluster that replays the jobs from `sacct` on the present nodes.
 #include <algorithm>
 #include <utility>
 
@@ -26,11 +26,12 @@ SeenTask task_of_sacct(const TraceJob& job) {
                            .accounting = job.accounting}};
 }
 
-// The queue of each partition. Those with common nodes share one, which has the name of the first.
+// Returns a map from each partition to the name of its queue. Partitions that have nodes in common
+// share one queue, which is named after the alphabetically first of these partitions.
 std::map<std::string, std::string> queues_of(
     const std::map<std::string, SlurmPartition>& partitions) {
   std::map<std::string, std::string> queues;
-  std::map<std::string_view, std::string> first_of;  // By node.
+  std::map<std::string_view, std::string> first_of;  // The first partition that contains each node.
   const bool joined = std::ranges::any_of(
       partitions, [](const auto& one) { return one.second.nodes.contains("ALL"); });
   for (const auto& [name, partition] : partitions) {
@@ -49,7 +50,9 @@ std::map<std::string, std::string> queues_of(
 
 }  // namespace
 
-// Scripts that give only sacct and scontrol rely on frameworks with the names of partitions.
+// Reads Slurm's scheduling policy into the snapshot. No policy is set if the input has only `sacct`
+// and the nodes and partitions from `scontrol`, because scripts with that input rely on frameworks
+// that are named after partitions.
 void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jobs) {
   if (!listings_.any_table() && !conf_.has_settings()) {
     into_.lose(
@@ -80,7 +83,8 @@ void SlurmCluster::replay(SacctLog& log) {
     agent.closed.clear();
   }
   read_policy(log, *jobs);
-  // What an exclusive job was given is its whole node. Partitions have admitted all jobs of a log.
+  // Turn off the restrictions of the partitions. The log already records whole nodes for an
+  // exclusive job, and every job in the log has already been admitted by its partition.
   for (auto& [name, partition] : partitions_) {
     partition.exclusive = partition.has_time_limit = false;
     partition.up = true;

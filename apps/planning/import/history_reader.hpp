@@ -1,5 +1,6 @@
-// HistoryReader is the part of an import that reads what has happened: the output of Slurm's
-// `sacct`, or the record of a master. The snapshot then has those jobs instead of the present ones.
+// HistoryReader is the part of an import that reads past jobs, either from the output of Slurm's
+// `sacct` or from a master's usage record. The snapshot then contains the past jobs instead of the
+// jobs that exist at present.
 #pragma once
 
 #include <string>
@@ -15,11 +16,13 @@ namespace meseta::planning {
 
 class HistoryReader {
  public:
-  // Unknown if the content is no history.
+  // Reads one file, and returns the system that wrote it. Returns SeenSystem::Unknown if the
+  // content is not a job history.
   [[nodiscard]] Result<SeenSystem> add(std::string_view content, const std::string& source);
   [[nodiscard]] bool empty() const { return sacct_.empty() && usage_.empty(); }
 
-  // Call it once, after all files, and instead of SlurmCluster::finish().
+  // Puts the past jobs into the snapshot. Call it once, after all files have been added, and
+  // instead of SlurmCluster::finish().
   void finish(SlurmCluster& slurm, ClusterSnapshot& into);
 
  private:
@@ -27,7 +30,8 @@ class HistoryReader {
   std::vector<UsageFile> usage_;
 };
 
-// history_of_master.cpp
+// Adds the agents and tasks of a master's usage record to the snapshot. It is defined in
+// history_of_master.cpp.
 void add_usage_record(const UsageRecord& record, ClusterSnapshot& into);
 
 }  // namespace meseta::planning

@@ -23,7 +23,8 @@ namespace meseta::planning {
 
 namespace {
 
-// The only file that an imported scenario refers to.
+// Serves the task list from memory, for any path. The task list is the only file that an imported
+// scenario refers to.
 class UnwrittenTaskList final : public FileReader {
  public:
   explicit UnwrittenTaskList(const std::string& text) : text_(text) {}
@@ -56,7 +57,8 @@ std::string snapshot_summary(const ClusterSnapshot& snapshot) {
          (snapshot.date.empty() ? "" : ". The data are from " + snapshot.date);
 }
 
-// Limits alone cannot contradict each other.
+// Removes all guarantees if the quotas contradict each other. The limits stay, because limits alone
+// cannot contradict each other.
 void drop_contradicting_guarantees(ClusterSnapshot& snapshot) {
   std::vector<QuotaConfig> configs;
   for (const auto& [role, quota] : snapshot.quotas) {
@@ -80,7 +82,7 @@ void drop_unused_attributes(ClusterSnapshot& snapshot) {
       "left out all attributes and labels that no rule names, as the scenario would be too large",
       "", {Errs::Either, 0, snapshot.agents.size()});
   std::set<std::string> asked = properties_in(snapshot.rules);
-  // Plans look at these without a rule.
+  // Also keep these labels, because plans use them even if no rule names them.
   asked.insert({std::string(placement::kKeptLabel), "kubernetes.io/hostname", "kubernetes.io/arch",
                 "topology.kubernetes.io/zone"});
   for (SeenAgent& agent : snapshot.agents) {
@@ -90,7 +92,8 @@ void drop_unused_attributes(ClusterSnapshot& snapshot) {
 }
 
 Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
-  // The table has the names that classes get without prices and without --anonymous.
+  // The price table uses the class names of an import without prices and without --anonymous, so
+  // compute those names here.
   ClusterSnapshot named{.agents = snapshot.agents};
   rename_snapshot(named, false);
   const std::vector<std::string> classes = class_names_of(named.agents);
@@ -119,7 +122,8 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
         quote_input(classes.front()));
   }
   currencies.erase("");
-  // Several currencies have this sign.
+  // Several currencies, such as USD and CAD, use the sign `$`, so the sign does not conflict with a
+  // code that ends in D.
   if (std::ranges::any_of(currencies, [](const auto& code) { return code.ends_with('D'); }))
     currencies.erase("$");
   if (currencies.size() > 1) {
@@ -138,7 +142,7 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
                     .comments = {"A cluster of " + system_name(snapshot.system) + ": " +
                                      snapshot_summary(snapshot) + ".",
                                  "Written by `meseta scenario from`."}};
-  // Examples are left out, as their bytes are those of the source.
+  // Omit the examples, because they are copied from the source and can contain any bytes.
   for (const auto& [text, loss] : snapshot.losses) {
     if (loss.extent) continue;
     head.comments.push_back("- " + text +
@@ -171,7 +175,8 @@ Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportO
                         .task_list = snapshot_task_list(snapshot),
                         .summary = snapshot_summary(snapshot),
                         .warnings = loss_lines(snapshot, !options.anonymous)};
-  snapshot = {};  // The scenario needs as much memory again.
+  // Free the snapshot first, because parsing the scenario needs as much memory again.
+  snapshot = {};
   UnwrittenTaskList files(made.task_list);
   std::vector<std::string> warnings;
   const auto scenario = parse_scenario(made.yaml, options.scenario_path, {}, files, &warnings);

@@ -1,5 +1,5 @@
-// ImportedScenario is the files that a snapshot becomes. They have been read back, so they are a
-// valid scenario.
+// ImportedScenario holds the contents of the files that are generated from a ClusterSnapshot. The
+// contents have been parsed again, so they are known to be a valid scenario.
 #pragma once
 
 #include <optional>
@@ -15,23 +15,25 @@ namespace meseta::planning {
 
 struct ImportOptions {
   std::string scenario_path;
-  std::string task_path;  // In the same folder.
+  // The path of the task list, which must be in the folder of `scenario_path`.
+  std::string task_path;
   bool anonymous = false;
   SimplifyOptions simplify;
   std::optional<PriceTable> prices = {};
-  std::string currency = {};  // Empty: that of the prices.
+  // The currency of the scenario. If it is empty, the currency of `prices` is used.
+  std::string currency = {};
   bool most_allocated = false;
 };
 
 struct ImportedScenario {
   std::string yaml;
-  std::string task_list;  // Empty if there are no tasks.
-  std::string summary;    // `40 agents in 12 classes, ...`
+  std::string task_list;  // The content of the task list file, or empty if there are no tasks.
+  std::string summary;    // A one-line summary, such as `40 agents, 3 frameworks, ...`.
   std::vector<std::string> warnings;
-  std::vector<std::string> hints = {};  // How its tasks are simulated faster.
+  std::vector<std::string> hints = {};  // Advice on how to simulate the scenario's tasks faster.
 };
 
-// It writes no file.
+// Converts the snapshot to the texts of a scenario and its task list. Writes no file.
 [[nodiscard]] Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot,
                                                        const ImportOptions& options);
 

@@ -11,7 +11,8 @@ namespace {
 
 std::string before_slash(const std::string& name) { return name.substr(0, name.find('/')); }
 
-// False if the pod wants another value for one of the labels.
+// Adds the conditions in `more` to the pod's constraints. Returns false if the pod already requires
+// a different value for one of the labels.
 bool merge_node_selector(const Selector& more, PodShape& pod) {
   for (const Condition& one : more) {
     const auto own = std::ranges::find(pod.rules.constraints, one.property, &Condition::property);
@@ -24,7 +25,8 @@ bool merge_node_selector(const Selector& more, PodShape& pod) {
   return true;
 }
 
-// The API server does this before limit ranges add to the containers.
+// Fills in the missing pod-level CPU and memory requests of a pod that has pod-level limits. The
+// API server does this before limit ranges add their defaults to the containers.
 void default_pod_requests(PodResources& pod) {
   if (pod.limits.empty()) return;
   for (const auto& [name, amount] : pod.total_requests()) {
@@ -32,7 +34,8 @@ void default_pod_requests(PodResources& pod) {
   }
 }
 
-// Such a pod passes the scheduler by, and the kubelet tests less.
+// Pins the pod to the node that it names. Such a pod bypasses the scheduler, and the kubelet checks
+// fewer rules, so the unchecked rules are removed.
 void tie_to_node(PodShape& pod) {
   pod.rules.constraints.push_back(one_of("hostname", {pod.node}));
   pod.rules.tolerations.push_back({.effect = placement::Effect::NoSchedule});
@@ -48,7 +51,8 @@ Admission::Admission(const Facts& facts) : facts_(facts) {
     ranges_[before_slash(name)].emplace_back(fact.labels);
   for (const auto& [name, fact] : facts.all(kQuotaFact))
     quotas_[before_slash(name)][name] = PodQuota::of_fact(fact.labels);
-  // Older scenarios only say which requests a quota demands, as in `shop/cpu`.
+  // Older scenarios record only which requests a quota requires, with fact names such as
+  // `shop/cpu`.
   for (const auto& [name, fact] : facts.all("ResourceQuota"))
     quotas_[before_slash(name)][""].hard["requests." + name.substr(name.find('/') + 1)] =
         kAmountMax;

@@ -1,7 +1,8 @@
-// Admission is what the API server does to a new pod before the scheduler sees it: it adds
-// defaults, and it can refuse the pod.
+// Admission does what the Kubernetes API server does to a new pod before the scheduler sees the
+// pod: it adds defaults, and it can refuse the pod.
 //
-// A refusal is a clause without names, so that an anonymous scenario can have it.
+// The reason for a refusal is a clause that contains no names from the cluster, so that it can
+// appear in an anonymous scenario.
 #pragma once
 
 #include <map>
@@ -17,16 +18,19 @@ namespace meseta::planning::kubernetes {
 
 class Admission {
  public:
-  using Quotas = std::map<std::string, PodQuota>;  // By the name of their fact.
+  // The quotas of one namespace, keyed by the name of the fact that describes each quota.
+  using Quotas = std::map<std::string, PodQuota>;
 
   explicit Admission(const Facts& facts);
 
-  // Returns the refusal, or an empty text. It does not test whether quotas have room, as that
-  // depends on the pods that end.
+  // Adds the defaults to `pod`. Returns the reason why the pod is refused, or an empty string if it
+  // is admitted. Does not test whether the quotas have enough left for the pod, because that
+  // depends on which pods end.
   [[nodiscard]] std::string admit(PodShape& pod);
 
   [[nodiscard]] Quotas& quotas(const std::string& space) { return quotas_[space]; }
-  // One for each webhook that selects such a pod.
+  // Returns the text of one import loss for each webhook that selects a pod with these labels in
+  // the namespace `space`.
   [[nodiscard]] std::vector<std::string> webhook_losses(const std::string& space,
                                                         const Labels& labels) const;
 
@@ -37,7 +41,8 @@ class Admission {
   [[nodiscard]] std::string apply_limit_ranges(PodShape& pod);
 
   const Facts& facts_;
-  std::map<std::string, std::vector<LimitRange>> ranges_;  // By namespace, like the next.
+  // The limit ranges, keyed by namespace. `quotas_` has the same keys.
+  std::map<std::string, std::vector<LimitRange>> ranges_;
   std::map<std::string, Quotas> quotas_;
   std::vector<Webhook> webhooks_;
 };

@@ -28,7 +28,8 @@ bool resize_is_infeasible(Field status) {
 
 using ContainerSort = PodResources::Container::Sort;
 
-// A limit without a request is also the request.
+// Reads a container's resources. If a resource has a limit but no request, the limit is also used
+// as the request.
 PodResources::Container read_container(Field container, ContainerSort sort) {
   const Field resources = container["resources"];
   for (const Field part : resources.members()) {
@@ -45,7 +46,8 @@ PodResources::Container read_container(Field container, ContainerSort sort) {
   return made;
 }
 
-// Init containers run one by one before the others. Sidecars keep running.
+// Returns the peak of the containers' requests or limits, as selected by `part`. Init containers
+// run one at a time before the main containers, whereas sidecars keep running once started.
 Amounts peak_of_containers(const PodResources& pod, Amounts PodResources::Container::*part) {
   Amounts all;
   Amounts starting;
@@ -69,7 +71,8 @@ double read_any_amount(std::string_view name, Field quantity) {
     quantity.refuse(
         "cpu, memory, ephemeral-storage, hugepages-SIZE or a name such as nvidia.com/gpu");
   }
-  // Kubernetes rounds up. The last bits of a product such as 0.007 * 1000 must not cause that.
+  // Kubernetes rounds up. The last factor prevents floating-point error in a product such as 0.007
+  // * 1000 from rounding the result up by one.
   return std::ceil(number.value_or(0) * (is_in_bytes(name) ? 1 : 1000) * (1 - 0x1p-51));
 }
 
@@ -189,7 +192,7 @@ PodResources PodResources::read(Field spec) {
   return made;
 }
 
-// The larger of what a container has and what it wants counts.
+// During a resize, a container counts with the larger of its allocated and its desired requests.
 PodResources PodResources::resized(Field status) const {
   PodResources made = *this;
   for (Container& container : made.containers) {

@@ -1,4 +1,5 @@
-// Disruption budgets say how many pods the API server lets a drain evict.
+// This file imports pod disruption budgets, which limit how many pods the API server lets a drain
+// evict.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -13,7 +14,8 @@ namespace {
 constexpr std::int64_t kEvictionsMax = 100'000'000;
 constexpr const char* kUnprotected = ".unprotected";
 
-// The controller asks the owners how many pods they want. Here it is those that exist.
+// Computes how many evictions a budget without a status allows. The real controller asks the pods'
+// owners how many pods they want, whereas this function counts the pods that exist.
 std::uint32_t allowed_evictions(const DisruptionBudget& budget, const std::vector<PodGroup>& groups,
                                 const std::vector<std::uint32_t>& selected) {
   std::int64_t expected = 0;
@@ -39,7 +41,7 @@ DisruptionBudget read_budget(Field budget, const std::string& space) {
   const bool selects_none = tasks.empty() && budget["apiVersion"].text() == "policy/v1beta1";
   tasks.push_back(selects_none ? having(kNothing) : one_of(kNamespace, {space}));
   const auto allowed = status["disruptionsAllowed"].integer(0, kEvictionsMax);
-  // The status has only zeros until the controller has seen the budget.
+  // A budget's status has only zeros until the controller has processed the budget.
   const bool unseen =
       allowed == 0 && status["expectedPods"].integer() == 0 && !status["observedGeneration"];
   DisruptionBudget made{
@@ -71,7 +73,7 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
   for (const PodGroup& group : groups) layout.kinds.push_back({.labels = group.shape.rules.labels});
   const placement::RuleIndex rule_index = rule_index_of(std::move(layout));
   std::vector<std::vector<std::size_t>> budgets_of(groups.size());
-  std::vector<bool> protects_unready;  // By budget.
+  std::vector<bool> protects_unready;  // Has one entry for each budget in `made`.
   for (const auto& [name, read] : budgets) {
     placement::Budget& budget = made.emplace_back(read.budget);
     const std::vector<std::uint32_t> selected = rule_index.kinds_of(budget.tasks);
@@ -96,7 +98,8 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
     groups[index].shape.rules.labels.push_back({kUnprotected, "true"});
     add_missing(made[own[0]].tasks, {negated(having(kUnprotected))});
   }
-  // The API server evicts no pod that has two budgets.
+  // The API server never evicts a pod that two budgets select. For each such pair of budgets, add a
+  // budget that allows no eviction.
   for (const auto& two : std::set(budgets_of.begin(), budgets_of.end())) {
     if (two.size() < 2) continue;
     placement::Budget both{made[two[0]].name + "-overlapping-" + made[two[1]].name,

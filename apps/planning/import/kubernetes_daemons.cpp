@@ -1,4 +1,5 @@
-// Daemons are the pods of daemon sets, and static pods. They end with their nodes.
+// This file imports daemons, which are the pods of daemon sets and static pods. A daemon is not
+// moved when its node is removed, but ends with the node.
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -13,7 +14,9 @@ namespace meseta::planning::kubernetes {
 namespace {
 
 struct Daemon {
-  std::vector<PodGroup*> versions;  // The largest first, and of those the most common.
+  // The groups of running pods. The first group has the largest requests, and the most pods among
+  // the groups with equal requests.
+  std::vector<PodGroup*> versions;
   std::set<std::string_view> nodes;
   std::size_t waiting = 0;
 };
@@ -35,8 +38,9 @@ Selector common_labels(const Daemon& daemon, const std::vector<SeenAgent>& agent
   return all;
 }
 
-// A pod does not show the node affinity of its daemon set. If it runs on fewer nodes than its other
-// rules allow, the labels that these nodes have in common take the place of the affinity.
+// Infers the node affinity of daemon sets, which their pods do not show. If a daemon runs on fewer
+// nodes than its other rules allow, the labels that its nodes have in common are used as the
+// affinity.
 void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgent>& agents) {
   placement::Layout layout;
   for (const SeenAgent& agent : agents) {
@@ -80,7 +84,8 @@ std::map<std::string, Daemon> find_daemons(std::vector<PodGroup>& groups) {
     if (!is_one_of(group.owner_kind, {"DaemonSet", "Node"})) continue;
     Daemon& daemon = daemons[group.owner];
     group.shape.rules.every_agent = true;
-    // Two daemons with equal rules are still two tasks on a new agent.
+    // This label keeps two daemons with equal rules distinct, so that a new agent gets a task for
+    // each.
     group.shape.rules.labels.push_back({".daemon", group.owner});
     if (group.waits) {
       daemon.waiting += group.members.size();
@@ -151,7 +156,8 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
     }
     if (daemon.versions.empty()) continue;
     PodGroup* const usual = daemon.versions.front();
-    // A new node gets one pod, also while the daemon set is being updated.
+    // A new node gets only one pod of the daemon set, even if an update has left several versions
+    // running. So only the first version may be placed on new nodes.
     for (PodGroup* const other : daemon.versions) {
       if (other->needs != usual->needs) {
         other->shape.losses

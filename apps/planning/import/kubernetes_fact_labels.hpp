@@ -1,5 +1,6 @@
-// Fact labels are amounts and selectors in the form of labels, in which a scenario keeps them. A
-// prefix such as `.max:` tells the parts of one fact apart.
+// These functions store amounts and selectors as labels, and read them back. A scenario keeps each
+// Kubernetes fact (see kubernetes_facts.hpp) as labels, and a prefix such as `.max:` distinguishes
+// the parts of one fact.
 #pragma once
 
 #include <string>
@@ -9,7 +10,8 @@
 
 namespace meseta::planning::kubernetes {
 
-// Labels that exist stay as they are.
+// Appends a label named `prefix` plus the resource name for each amount. A label that already
+// exists in `to` is not overwritten.
 void keep_amounts(const Amounts& amounts, const std::string& prefix, Labels& to);
 [[nodiscard]] Amounts kept_amounts(const Labels& labels, std::string_view prefix);
 

@@ -15,11 +15,13 @@ namespace meseta::planning::kubernetes {
 namespace {
 
 constexpr const char* kSpaceNameLabel = "kubernetes.io/metadata.name";
-constexpr const char* kUnread = ".unread";  // Only its pods tell of the namespace.
+// This label marks a namespace that is known only from its pods, because its object was not read.
+constexpr const char* kUnread = ".unread";
 constexpr std::int64_t kClusterCritical = 2'000'000'000;
 constexpr std::int64_t kNodeCritical = 2'000'001'000;
 constexpr std::size_t kKeptClaimsMax = 500;
-// A thousand such requests fit into the most that an agent can have.
+// The largest request for an extended resource. A thousand such requests fit into the largest
+// amount that an agent can have.
 constexpr std::int64_t kExtendedMilliMax = kSeenMilliMax / 1000;
 
 std::int64_t fact_number(const Facts::Fact& fact, std::string_view key) {
@@ -27,7 +29,8 @@ std::int64_t fact_number(const Facts::Fact& fact, std::string_view key) {
   return text == nullptr ? 0 : placement::integer_of(*text).value_or(0);
 }
 
-// The two classes of the system lie above our bound. They get the two highest values.
+// Maps a Kubernetes priority into Meseta's range. The two system priority classes are above
+// kPriorityMax, so the two highest values are reserved for them.
 std::int64_t bounded_priority(std::int64_t priority) {
   if (priority > kPriorityMax) return priority >= kNodeCritical ? kPriorityMax : kPriorityMax - 1;
   return std::clamp<std::int64_t>(priority, kPriorityMin, kPriorityMax - 2);
@@ -103,7 +106,8 @@ void Facts::add_webhooks(const std::string& configuration, std::vector<Labels> h
     add(kWebhookFact, configuration + "/" + std::to_string(++number)).labels = std::move(hook);
 }
 
-// A manifest leaves the labels and annotations that it does not name as they are.
+// Merges a namespace's metadata into its fact. Labels and annotations that a manifest does not
+// mention keep their earlier values.
 void Facts::read_namespace(Field metadata) {
   Fact& fact = add("Namespace", metadata["name"].scalar());
   for (placement::Label& old : std::exchange(fact.labels, read_labels(metadata["labels"]))) {
@@ -173,7 +177,7 @@ bool Facts::selects_space(const Selector& selector, const std::string& name) con
   });
 }
 
-// Of several, the lowest counts.
+// If several classes are marked as the default, the class with the lowest priority is used.
 std::string Facts::default_priority_class() const {
   std::string lowest;
   for (const auto& [name, fact] : all("PriorityClass")) {
@@ -218,7 +222,7 @@ Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
   bool tests_labels = false;
   for (const Condition& one : *term.space_selector) {
     if (one.property != kSpaceNameLabel) {
-      if (term.weight != 0) continue;  // A preference makes no answer wrong.
+      if (term.weight != 0) continue;  // Ignoring a mere preference cannot make an answer wrong.
       tests_labels = true;
       add(kSelectedSpaceLabelFact, one.property);
     } else if (one.kind != Condition::Kind::Exists) {
@@ -232,7 +236,8 @@ Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
         ["the labels of namespaces, which affinities select, are unknown; add `namespaces` to "
          "`kubectl get`"] = Errs::Either;
   }
-  // The list has the exceptions, so that the condition is right for a new namespace too.
+  // List only the namespaces that the term treats differently from an unknown namespace, so that
+  // the condition is also correct for namespaces that are created later.
   const bool usually = selects_space(*term.space_selector, kNothing);
   std::vector<std::string> exceptions;
   for (const std::string& name : names) {

@@ -1,8 +1,9 @@
-// Facts is the objects that pods refer to: namespaces, priority classes, runtime classes, limit
-// ranges, quotas, webhooks, autoscalers, storage classes, claims and volumes.
+// Facts holds the Kubernetes objects that pods refer to: namespaces, priority classes, runtime
+// classes, limit ranges, quotas, webhooks, autoscalers, storage classes, claims and volumes.
 //
-// Each is held as a set of rules without tasks, with the labels `.kind` and `.name`. In this form
-// the scenario keeps them for the manifests that are read later.
+// Each object, called a fact, is stored as a set of placement rules that no task uses, with the
+// labels `.kind` and `.name`. The scenario keeps the facts in this form, so that they can be
+// applied to manifests that are read later.
 #pragma once
 
 #include <map>
@@ -14,16 +15,22 @@
 
 namespace meseta::planning::kubernetes {
 
-// Kinds of facts that are no objects.
-inline constexpr const char* kCardsFact = "Cards";  // The only resource that `gpus` stands for.
-inline constexpr const char* kAutoscalerFact = "Autoscaler";  // Of `kind/namespace/name`.
+// The constants that end in `Fact` are kinds of facts that have no Kubernetes kind of that name.
+//
+// A fact of this kind names the cluster's only GPU resource, which `gpus` then stands for.
+inline constexpr const char* kCardsFact = "Cards";
+// A fact of this kind is an autoscaler, named after its target as `kind/namespace/name`.
+inline constexpr const char* kAutoscalerFact = "Autoscaler";
 inline constexpr const char* kQuotaFact = "Quota";
-inline constexpr const char* kWebhookFact = "Webhook";  // As `configuration/number`.
-inline constexpr const char* kListedFact = "Listed";    // A kind of which all objects are known.
+// A fact of this kind is a mutating webhook, named `configuration/number`.
+inline constexpr const char* kWebhookFact = "Webhook";
+// A fact of this kind names a Kubernetes kind for which the import has seen all objects.
+inline constexpr const char* kListedFact = "Listed";
 inline constexpr const char* kDroppedLabelFact = "DroppedLabel";
 inline constexpr const char* kSelectedSpaceLabelFact = "SelectedNamespaceLabel";
 
-// A label of a namespace: one of its pods has its node selector.
+// This label marks a namespace if one of its pods has the namespace's node selector, which shows
+// that the selector is enforced.
 inline constexpr const char* kSelectorSeen = ".selector-seen";
 
 inline constexpr std::int64_t kReplicasMax = 1'000'000;
@@ -37,29 +44,32 @@ class Facts {
   using ByName = std::map<std::string, Fact, std::less<>>;
 
   Facts() = default;
-  // From the rules of a scenario.
+  // Restores the facts from the rule sets of a scenario.
   explicit Facts(const std::vector<placement::Rules>& sets);
   [[nodiscard]] std::vector<placement::Rules> sets() const;
 
-  // False for other kinds.
+  // Stores `object` as a fact. Returns false if `kind` is not a kind that Facts holds.
   bool read(Field object, std::string_view kind, const std::string& space);
   void add_webhooks(const std::string& configuration, std::vector<Labels> hooks);
-  // Notes what a pod of the cluster tells about objects that the files can lack.
+  // Records what an existing pod reveals about its namespace and priority class, because the input
+  // files may lack these objects.
   void learn(const PodShape& pod);
   Fact& add(const std::string& kind, const std::string& name) { return facts_[kind][name]; }
   [[nodiscard]] const Fact* find(std::string_view kind, std::string_view name) const;
   [[nodiscard]] const ByName& all(std::string_view kind) const;
-  // 0 if there is no such fact or label.
+  // Returns the integer value of a fact's label, or 0 if there is no such fact or label.
   [[nodiscard]] std::int64_t number(std::string_view kind, std::string_view name,
                                     std::string_view label) const;
   [[nodiscard]] bool selects_space(const Selector& selector, const std::string& name) const;
-  // Empty if there is none.
+  // Returns the name of the default priority class, or an empty string if there is none.
   [[nodiscard]] std::string default_priority_class() const;
   [[nodiscard]] std::optional<std::int64_t> priority_of(const std::string& priority_class) const;
 
-  // Call it once, after all objects and before resolve().
+  // Binds the persistent volume claims to their volumes. Call it once, after all objects have been
+  // read and before resolve().
   void bind_claims();
-  // Completes the rules, the priority and the losses. Returns what the pod needs.
+  // Completes the pod's rules, priority and losses from the objects that the pod refers to. Returns
+  // the resources that the pod needs.
   [[nodiscard]] SeenAmounts resolve(PodShape& pod);
 
  private:
@@ -69,13 +79,14 @@ class Facts {
   [[nodiscard]] Condition spaces_of(const PodTerm& term, PodShape& pod);
   [[nodiscard]] SeenAmounts needs_of(PodShape& pod) const;
 
-  // In kubernetes_volumes.cpp.
+  // The next three functions are defined in kubernetes_volumes.cpp.
   bool read_storage(Field object, std::string_view kind, const std::string& space);
   void resolve_volumes(PodShape& pod) const;
   void resolve_new_claim(const std::string* storage_class, PodShape& pod) const;
 
   std::map<std::string, ByName, std::less<>> facts_;
-  std::map<std::int64_t, std::int64_t> priorities_;  // Those of Kubernetes, by what they became.
+  // Maps each priority in the scenario to the Kubernetes priority that it was made from.
+  std::map<std::int64_t, std::int64_t> priorities_;
   bool has_terminating_pods_ = false;
 };
 

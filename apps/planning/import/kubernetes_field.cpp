@@ -68,7 +68,7 @@ std::optional<std::int64_t> Field::integer(std::int64_t min, std::int64_t max) c
   const std::string digits = value_text(value_);
   auto number = placement::integer_of(digits);
   if (!number) {
-    // Helm writes large integers as in `1e+09`.
+    // Helm writes large integers in floating-point notation, such as `1e+09`.
     double real = 0;
     const char* const last = digits.data() + digits.size();
     const auto [end, error] = std::from_chars(digits.data(), last, real);

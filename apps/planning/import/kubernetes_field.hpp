@@ -1,7 +1,7 @@
-// Field is a value in an object of Kubernetes. It can be missing, and null counts as missing.
+// Field is a value in a Kubernetes object. The value can be missing, and null counts as missing.
 //
 // A value of the wrong type is recorded as the object's error, and reads as missing. Numbers and
-// booleans can be texts, as all scalars of YAML are.
+// booleans may be given as strings, because all scalars that come from YAML are strings.
 #pragma once
 
 #include <cstdint>
@@ -25,22 +25,24 @@ namespace meseta::planning::kubernetes {
 
 class Field {
  public:
-  // `error` keeps the first error.
+  // The first error in this field or in any field below it is stored in `error`.
   Field(Json value, std::string& error, std::string_view key = "the object")
       : value_(value), present_(!value.is_null()), key_(key), error_(&error) {}
 
   explicit operator bool() const { return present_; }
   [[nodiscard]] Field operator[](std::string_view key) const;
   [[nodiscard]] std::string_view key() const { return key_; }
-  [[nodiscard]] Json json() const { return value_; }  // Only if it is present.
+  [[nodiscard]] Json json() const { return value_; }  // Call it only if the field is present.
 
   [[nodiscard]] std::vector<Field> items() const;
   [[nodiscard]] std::vector<Field> members() const;
-  // `otherwise` also stands for the empty text.
+  // Returns the string value, or `otherwise` if the field is missing or is an empty string.
   [[nodiscard]] std::string_view text(std::string_view otherwise = "") const;
-  // A text, a number or a boolean.
+  // Returns a string, number or boolean value as text. Returns an empty string if the field is
+  // missing.
   [[nodiscard]] std::string scalar() const;
-  // The first choice is the default.
+  // Returns the string value, which must be one of `choices`. If the field is missing or invalid,
+  // returns the first choice.
   [[nodiscard]] std::string_view choice(std::initializer_list<std::string_view> choices) const;
   [[nodiscard]] std::optional<std::int64_t> integer(std::int64_t min = 0,
                                                     std::int64_t max = INT32_MAX) const;

@@ -1,5 +1,5 @@
-// PodGroup is the pods of a cluster that have the same owner, shape and state. The functions here
-// are the steps of an import that look at all groups together.
+// A PodGroup holds the pods of a cluster that have the same owner, shape and state. The functions
+// in this file are the import steps that need to look at all groups together.
 #pragma once
 
 #include <map>
@@ -15,67 +15,81 @@ struct PodGroup {
   struct Member {
     std::string name;
     std::string node;
-    std::size_t position = 0;  // Among the pods of its namespace.
+    std::size_t position = 0;  // The pod's index among the pods of its namespace.
   };
 
   PodShape shape;
-  std::string owner_kind;  // `Node` for a static pod. Empty: it has no controller.
-  std::string owner;       // As `namespace/name`.
+  // The kind of the pods' controller. It is `Node` for a static pod, and empty if there is no
+  // controller.
+  std::string owner_kind;
+  std::string owner;  // The pods' controller, as `namespace/name`.
   bool waits = false;
   bool ready = true;
   bool terminating = false;
-  bool changed = false;  // Since it was made, for example by a resize.
+  // True if the pods have changed since they were created, for example by a resize.
+  bool changed = false;
   std::vector<Member> members;
   SeenAmounts needs;
 };
 
 inline constexpr const char* kRevisionLabel = "controller-revision-hash";
 
-// A replica set, a stateful set, a replication controller or a job.
+// A controller that owns pods: a replica set, a stateful set, a replication controller or a job.
 struct Owner {
-  std::optional<PodShape> pod;  // Its template.
-  std::string only_revision;    // If not empty, pods of other revisions can have another template.
-  std::string refusal;          // Why it replaces no evicted pod, or empty.
-  std::string doubt;            // A loss of its pods, or empty.
+  std::optional<PodShape> pod;  // The owner's pod template, if it is known.
+  // If this is not empty, the template applies only to pods of this revision. Pods of other
+  // revisions can have a different template.
+  std::string only_revision;
+  // The reason why the owner does not replace an evicted pod, or empty if it does.
+  std::string refusal;
+  // The text of an import loss that applies to the owner's pods, or empty if there is none.
+  std::string doubt;
   std::int64_t failures_left = INT64_MAX;
 };
-using Owners = std::map<std::string, Owner>;  // By `kind/namespace/name`.
+using Owners = std::map<std::string, Owner>;  // The owners, keyed by `kind/namespace/name`.
 
-// No value for one that wants no pods, such as an old revision.
+// Reads a controller object. Returns nullopt if the controller wants no pods, as is the case for an
+// old revision.
 [[nodiscard]] std::optional<Owner> read_owner(Field object, std::string_view kind,
                                               const std::string& space);
-// Gives running pods the rules of their replacements, and the facts of quotas their use. Call it
-// before Facts::resolve().
+// Gives each running pod the rules that its replacement would have after an eviction. Also stores
+// the present use of each quota in `facts`. Call it before Facts::resolve().
 void settle_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts);
 
 struct DaemonSet {
-  PodShape pod;           // Its template.
-  std::int64_t pods = 0;  // By its status.
+  PodShape pod;           // The daemon set's pod template.
+  std::int64_t pods = 0;  // The number of pods that the daemon set's status reports.
 };
-using DaemonSets = std::map<std::string, DaemonSet>;  // By PodGroup::owner.
+// The daemon sets, keyed by `namespace/name` as in PodGroup::owner.
+using DaemonSets = std::map<std::string, DaemonSet>;
 
 [[nodiscard]] DaemonSet read_daemon_set(Field set, const std::string& space);
-// Adds a group without members for each daemon set that runs nowhere, as it can suit a new node.
-// Call it before Facts::resolve().
+// Adds a group without members for each daemon set that runs on no node, because a new node may
+// match the daemon set. Call it before Facts::resolve().
 void add_idle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, const Facts& facts);
-// Gives daemons and static pods the rules that say which new agents get one.
+// Gives the pods of daemon sets and static pods the rules that decide which new agents get such a
+// pod.
 void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into);
 
 struct DisruptionBudget {
   placement::Budget budget;
-  bool has_status = false;  // If not, `away_max` follows from the fields below and the pods.
+  // True if the object's status gives `budget.away_max`. Otherwise, that value is computed from the
+  // fields below and the selected pods.
+  bool has_status = false;
   bool limits_unavailable = false;
   bool in_percent = false;
   std::int64_t limit = 0;
   bool protects_unready = true;
 };
-using DisruptionBudgets = std::map<std::string, DisruptionBudget>;  // By `namespace/name`.
+// The budgets, keyed by `namespace/name`.
+using DisruptionBudgets = std::map<std::string, DisruptionBudget>;
 
 [[nodiscard]] DisruptionBudget read_budget(Field budget, const std::string& space);
 [[nodiscard]] std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
                                                             const DisruptionBudgets& budgets);
 
-// Drops the labels that name one pod or one revision, unless a rule or a budget selects them.
+// Removes the labels that identify a single pod or a single revision, unless a rule or a budget
+// selects pods by them.
 void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets, Facts& facts);
 
 }  // namespace meseta::planning::kubernetes

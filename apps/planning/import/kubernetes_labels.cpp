@@ -1,4 +1,5 @@
-// Labels that differ from pod to pod would give each pod a set of rules of its own.
+// This file removes labels that differ from pod to pod, because they would give each pod its own
+// set of rules.
 #include <unordered_map>
 #include <unordered_set>
 
@@ -10,7 +11,8 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-// A key may have so many more values than its pods have owners.
+// A label key can count as unique to each pod only if its number of distinct values exceeds the
+// number of its pods' owners by more than this.
 constexpr std::size_t kSpareValuesMax = 500;
 
 struct KeyUse {

@@ -16,7 +16,7 @@ Labels LimitRange::read(Field range) {
       keep_amounts({{std::string(ratio.key()), read_amount("cpu", ratio)}},
                    "." + type + ".ratio:", fact);
     if (type == "Pod") continue;
-    // Each of these is the default of the one before it.
+    // In each list, the first key that has a value for a resource supplies the default.
     for (const char* const key : {"defaultRequest", "default", "max", "min"})
       keep_amounts(read_amounts(limit[key]), "", fact);
     for (const char* const key : {"default", "max"})

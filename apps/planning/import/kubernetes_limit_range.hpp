@@ -1,4 +1,4 @@
-// LimitRange is the defaults and the bounds that a namespace has for the resources of new pods.
+// LimitRange holds the defaults and bounds that a namespace applies to the resources of new pods.
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@ namespace meseta::planning::kubernetes {
 
 class LimitRange {
  public:
-  // The labels of its fact.
+  // Converts a LimitRange object to the labels under which Facts stores it.
   [[nodiscard]] static Labels read(Field range);
   explicit LimitRange(const Labels& fact);
 
   void add_defaults(PodShape& pod) const;
-  // Empty if the pod is within the bounds.
+  // Returns the reason why the pod violates the bounds, or an empty string if it is within them.
   [[nodiscard]] std::string refusal(const PodResources& pod) const;
 
  private:
@@ -24,14 +24,15 @@ class LimitRange {
 
     Amounts least;
     Amounts most;
-    Amounts ratios;  // Of limit to request, in thousandths.
+    Amounts ratios;  // The maximum ratio of limit to request for each resource, in thousandths.
   };
 
   Amounts requests_;
   Amounts limits_;
   Bounds of_container_;
   Bounds of_pod_;
-  bool lacks_bounds_;  // Older scenarios only say that it has some.
+  // True if the bounds are unknown, because an older scenario records only that bounds exist.
+  bool lacks_bounds_;
 };
 
 }  // namespace meseta::planning::kubernetes

@@ -83,7 +83,8 @@ SeenAgent read_node(Field node) {
     break;
   }
   if (made.total.gpus > 0) made.gpu_model = first_label(labels, kGpuModelLabels);
-  // A missing level keeps its place, so that the second name is always the zone.
+  // A missing level above a known level is named `unknown`, so that the second name is always the
+  // zone.
   made.domain = {first_label(labels, kRegionLabels), first_label(labels, kZoneLabels),
                  first_label(labels, kRackLabels)};
   while (!made.domain.empty() && made.domain.back().empty()) made.domain.pop_back();

@@ -1,4 +1,4 @@
-// read_node() is a node of Kubernetes as an agent.
+// read_node() converts a Kubernetes node to an agent.
 #pragma once
 
 #include "planning/import/cluster_snapshot.hpp"
@@ -6,7 +6,7 @@
 
 namespace meseta::planning::kubernetes {
 
-// Its cards are in `gpus`, and also under their own names.
+// The node's GPUs are counted in `gpus`, and also under their Kubernetes resource names.
 [[nodiscard]] SeenAgent read_node(Field node);
 
 }  // namespace meseta::planning::kubernetes

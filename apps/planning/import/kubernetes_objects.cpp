@@ -37,7 +37,8 @@ PodOwner owner_of(Field metadata, std::string_view node) {
       found = {kind, owner["name"].text()};
   }
   if (found.kind != "Node" && !metadata["annotations"]["kubernetes.io/config.mirror"]) return found;
-  // A static pod has the name in its file, and then that of its node.
+  // A static pod's name is the name from its manifest file, followed by the name of its node.
+  // Remove the node's name.
   std::string_view name = metadata["name"].text();
   if (name.ends_with(node)) name.remove_suffix(node.size());
   if (name.ends_with('-')) name.remove_suffix(1);
@@ -52,7 +53,8 @@ bool is_ready(Field status) {
   return status["phase"].text() != "Pending";
 }
 
-// The annotation for which an autoscaler keeps the node of the pod, or an empty text.
+// Returns the annotation that stops an autoscaler from removing the pod's node, or an empty string
+// if the pod has none.
 std::string_view keeping_mark(Field annotations, std::string_view owner_kind) {
   if (!annotations) return "";
   for (const char* const mark : {"karpenter.sh/do-not-disrupt", "karpenter.sh/do-not-evict"}) {
@@ -65,8 +67,9 @@ std::string_view keeping_mark(Field annotations, std::string_view owner_kind) {
              : "";
 }
 
-// An operator that runs a pod on each node sets `nodeName` itself. The managed fields show that,
-// but kubectl hides them. A label with the name of the node is the other sign.
+// Returns true if a custom controller has pinned the pod to its node. A Kubernetes operator that
+// runs a pod on each node sets `nodeName` itself. The managed fields show this, but kubectl hides
+// them by default, so a label whose value is the node's name also counts as evidence.
 bool is_tied_by_operator(Field metadata, std::string_view owner_kind, std::string_view node) {
   if (node.empty() || owner_kind.empty() || is_known_owner(owner_kind)) return false;
   for (const Field entry : metadata["managedFields"].items()) {
@@ -90,7 +93,8 @@ void apply_state(PodGroup& group) {
   pod.rules.labels.push_back({kTerminating, "true"});
   pod.standing_losses["pods that are being deleted still hold their room"] = Errs::Pessimistic;
   if (is_one_of(group.owner_kind, {"StatefulSet", "DaemonSet", "Node"})) return;
-  // Its successor exists already. So it ends with its node, and no new node gets one.
+  // The pod's replacement already exists. So treat the pod like a daemon that ends with its node
+  // and is never started on a new node.
   pod.rules.every_agent = true;
   pod.rules.constraints = {having(kNothing)};
 }
@@ -105,7 +109,8 @@ class ClusterReader {
     const Field metadata = object["metadata"];
     if (!kinds_.contains(kind)) kinds_.emplace(kind);
     if (kind.ends_with("List")) {
-      // kubectl writes the kind of a list last, and YAML stays valid if it is cut off.
+      // kubectl writes a list's `kind` last, and truncated YAML is still valid. So a missing `kind`
+      // suggests a truncated file.
       if (object["apiVersion"] && !object["kind"])
         into_.lose("a list has no kind, so its file can be cut off");
       has_last_page_[std::string(kind)] |= metadata["continue"].text().empty();
@@ -118,7 +123,8 @@ class ClusterReader {
     note_time(metadata["creationTimestamp"]);
     if (kind == "Pod") return add_pod(object, space);
     const std::string name = space + "/" + metadata["name"].scalar();
-    // Other projects have kinds with the same names, such as the `Node` of a storage system.
+    // Custom resources can use the same kind names as built-in objects, such as the `Node` of a
+    // storage system.
     const std::string_view group = object["apiVersion"].text();
     const bool custom = group.find('.') != std::string_view::npos &&
                         group.find(".k8s.io/") == std::string_view::npos;
@@ -157,7 +163,7 @@ class ClusterReader {
     facts_.bind_claims();
     settle_cards();
     settle_webhooks();
-    // Each whole list of priority classes has this one.
+    // Every complete list of priority classes contains `system-node-critical`.
     if (facts_.find("PriorityClass", "system-node-critical") != nullptr)
       facts_.add(kListedFact, "PriorityClass");
     if (has("RuntimeClass")) facts_.add(kListedFact, "RuntimeClass");
@@ -245,7 +251,8 @@ class ClusterReader {
         {std::move(name), std::string(node), names.size() - 1});
   }
 
-  // All quotas of a namespace hold together.
+  // Adds a resource quota. All quotas of a namespace apply at once, so the role gets the lowest
+  // limit for each resource.
   void add_quota(Field object, const std::string& space) {
     facts_.read(object, "ResourceQuota", space);
     for (const Field hard : object["spec"]["hard"].members()) {
@@ -273,7 +280,9 @@ class ClusterReader {
     }
   }
 
-  // Cards of several makers are all `gpus`, so each maker's resource stays as a scalar too.
+  // Decides how GPUs are represented. The GPUs of all vendors are counted in `gpus`. If the cluster
+  // has several GPU resources, each also stays as a separate scalar. If it has only one, that
+  // scalar is removed.
   void settle_cards() {
     std::set<std::string> names;
     const auto note = [&](const Amounts& amounts) {
@@ -314,7 +323,7 @@ class ClusterReader {
     for (const PodGroup& group : groups_) {
       for (const std::string& claim : group.shape.claims) users[claim] += group.members.size();
     }
-    std::map<std::string, std::int64_t> volumes;  // By driver.
+    std::map<std::string, std::int64_t> volumes;  // The number of volumes for each storage driver.
     for (const auto& [name, claim] : facts_.all("PersistentVolumeClaim")) {
       if (const std::string* const driver = find_label(claim.labels, ".driver")) ++volumes[*driver];
     }
@@ -336,14 +345,17 @@ class ClusterReader {
     }
   }
 
-  // Equal machines report sizes that differ by some KiB, which would split the classes of agents.
-  // Requests of whole MiB cannot use the fraction. With others, equal machines get their least one.
+  // Rounds the memory and disk of nodes. Identical machines report sizes that differ by a few KiB,
+  // which would put them into different agent classes. If all requests are whole MiB, no pod can
+  // use the fraction, so it is dropped. Otherwise, nodes with the same number of whole MiB all get
+  // the smallest of their sizes.
   void round_nodes() {
     std::set<std::string> reduced;
     for (const auto size : {&SeenAmounts::mem, &SeenAmounts::disk}) {
       const bool matters = std::ranges::any_of(
           groups_, [&](const PodGroup& group) { return group.needs.*size % 1000 != 0; });
-      std::map<std::int64_t, std::set<std::int64_t>> sizes;  // By whole MiB.
+      // The exact sizes, grouped by their whole MiB.
+      std::map<std::int64_t, std::set<std::int64_t>> sizes;
       for (const SeenAgent& agent : into_.agents)
         sizes[agent.total.*size / 1000].insert(agent.total.*size);
       for (SeenAgent& agent : into_.agents) {
@@ -375,12 +387,14 @@ class ClusterReader {
     }
   }
 
-  // The output of kubectl does not say what was asked for.
+  // Records a loss for each kind of object that may be missing from the files. This must be
+  // guessed, because kubectl's output does not say which kinds were requested.
   void check_completeness() {
     std::uint64_t pods = 0;
     for (const auto& [space, names] : pods_) pods += names.size();
     if (has("Pod")) check_pod_list();
-    // Each cluster has these, so they show that the whole command of the manual was used.
+    // Every cluster has objects of these three kinds, so their presence shows that the user ran the
+    // full kubectl command from the manual.
     const bool asked_for_all = has("PriorityClass") && has("Namespace") && has("CSINode");
     if (pods > 0 && !has("PodDisruptionBudget")) {
       if (!asked_for_all) {
@@ -405,7 +419,8 @@ class ClusterReader {
     }
   }
 
-  // A task that a question makes up is no pod, and passes no admission.
+  // Records the admission rules of each namespace as losses. A task that a planning question
+  // invents is not a pod, so admission is not applied to it.
   void check_admission() {
     Admission admission(facts_);
     for (const auto& [space, fact] : facts_.all("Namespace")) {
@@ -451,16 +466,21 @@ class ClusterReader {
   ClusterSnapshot& into_;
   Facts facts_;
   std::vector<PodGroup> groups_;
-  std::unordered_map<std::string, std::size_t> group_of_;  // By fingerprint.
+  // Maps each pod fingerprint to the index of its group.
+  std::unordered_map<std::string, std::size_t> group_of_;
   std::string print_;
-  std::unordered_map<std::string, std::unordered_set<std::string>> pods_;  // Names, by namespace.
+  // The names of the pods in each namespace.
+  std::unordered_map<std::string, std::unordered_set<std::string>> pods_;
   Owners owners_;
   DaemonSets daemon_sets_;
   DisruptionBudgets budgets_;
-  std::map<std::string, std::vector<Labels>> webhooks_;  // By configuration.
-  std::map<std::string, std::int64_t> attach_limits_;    // The lowest, by driver.
+  // The webhooks, keyed by the name of their configuration.
+  std::map<std::string, std::vector<Labels>> webhooks_;
+  // For each storage driver, the lowest limit on attached volumes that any node has.
+  std::map<std::string, std::int64_t> attach_limits_;
   std::set<std::string, std::less<>> kinds_;
-  std::map<std::string, bool> has_last_page_;  // By the kind of the list.
+  // For each kind of list, whether its last page has been read.
+  std::map<std::string, bool> has_last_page_;
 };
 
 }  // namespace kubernetes

@@ -1,5 +1,5 @@
-// KubernetesCluster is the objects of a cluster, as kubectl or the API server write them, in any
-// order. A namespace becomes a framework with a role of the same name.
+// KubernetesCluster reads a cluster's objects, as kubectl or the API server writes them and in any
+// order, into a ClusterSnapshot. Each namespace becomes a framework with a role of the same name.
 #pragma once
 
 #include <memory>
@@ -19,9 +19,9 @@ class KubernetesCluster {
   explicit KubernetesCluster(ClusterSnapshot& into);
   ~KubernetesCluster();
 
-  // Errors begin with `source`.
+  // Reads the objects of one file. An error message begins with `source`.
   [[nodiscard]] Result<void> read(TextStream& text, const std::string& source);
-  // Call it once, after all files.
+  // Completes the snapshot. Call it once, after all files have been read.
   void finish();
 
  private:

@@ -1,4 +1,5 @@
-// An owner makes a new pod when one of its pods is evicted, unless it is a Job that gives up.
+// This file reads the owners of pods. An owner creates a new pod when one of its pods is evicted,
+// unless the owner is a Job that fails instead.
 #include <algorithm>
 
 #include "planning/import/kubernetes_groups.hpp"
@@ -7,7 +8,8 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-// A container that does not handle the signals ends with one of these codes.
+// Returns true if the `onExitCodes` condition can match an evicted container. A container that does
+// not handle SIGKILL or SIGTERM exits with code 137 or 143.
 bool matches_killed_container(Field codes) {
   const auto listed = std::ranges::count_if(codes["values"].items(), [](Field code) {
     return is_one_of(code.scalar(), {"137", "143"});
@@ -15,7 +17,8 @@ bool matches_killed_container(Field codes) {
   return codes["operator"].text() == "NotIn" ? listed < 2 : listed > 0;
 }
 
-// The first rule that matches decides.
+// Returns the action that a Job's `podFailurePolicy` takes when a pod is evicted. The first
+// matching rule decides.
 std::string_view action_for_eviction(Field policy, Owner& job) {
   for (const Field rule : policy["rules"].items()) {
     if (matches_killed_container(rule["onExitCodes"]))

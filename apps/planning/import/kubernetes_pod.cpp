@@ -14,7 +14,9 @@ bool is_inline_disk(std::string_view source) {
                             "iscsi", "rbd", "vsphereVolume"});
 }
 
-// The API server can have added the conditions of the keys already.
+// Returns the term's label selector, plus the conditions for `matchLabelKeys` and
+// `mismatchLabelKeys`. The API server may have added these conditions already, so duplicates are
+// skipped.
 Selector read_term_selector(Field term, const Labels& own) {
   Selector all = read_label_selector(term["labelSelector"]);
   for (const bool differs : {false, true}) {
@@ -64,7 +66,8 @@ void read_spread(Field rule, PodShape& pod) {
   const std::int64_t places = required ? rule["minDomains"].integer(1).value_or(1) : 1;
   auto& rules = required ? pod.rules.spread : pod.rules.prefers.spread;
   Selector tasks = read_term_selector(rule, pod.rules.labels);
-  // Here an empty selector counts no pod. The node must still have the key.
+  // In a spread constraint, an empty selector matches no pod. The rule is kept anyway, because the
+  // node must still have the topology key.
   tasks.push_back(tasks.empty() ? having(kNothing) : one_of(kNamespace, {pod.space}));
   rules.push_back(
       {.tasks = std::move(tasks),
@@ -140,7 +143,7 @@ class Fingerprint {
     add_value(field.json());
   }
 
-  // Of each map in the list, the members whose keys are wanted.
+  // Adds each map in `list` to the fingerprint, but only the members whose keys `wanted` accepts.
   template <class Wanted>
   void add_parts(Field list, Wanted wanted) {
     simdjson::dom::array items;

@@ -1,5 +1,6 @@
-// PodShape is all that admission and the scheduler look at in a pod, or in the template of one.
-// What refers to other objects is left open, as these can come later. Facts::resolve() fills it in.
+// PodShape holds everything that admission and the scheduler look at in a pod or a pod template.
+// References to other objects are left unresolved, because those objects can come later in the
+// input. Facts::resolve() resolves them.
 #pragma once
 
 #include <algorithm>
@@ -16,18 +17,19 @@ namespace meseta::planning::kubernetes {
 
 inline constexpr const char* kRequired = "requiredDuringSchedulingIgnoredDuringExecution";
 
-// A term of affinity or anti-affinity. It looks at the listed namespaces and at the selected ones.
+// A pod affinity or anti-affinity term. It applies to pods in the namespaces that `spaces` lists or
+// that `space_selector` selects.
 struct PodTerm {
   bool apart = false;
   placement::Neighbours neighbours;
   std::vector<std::string> spaces;
   std::optional<Selector> space_selector;
-  std::int64_t weight = 0;  // 0: it is required.
+  std::int64_t weight = 0;  // The weight of a preferred term, or 0 if the term is required.
 
   friend bool operator==(const PodTerm&, const PodTerm&) = default;
 };
 
-// The name of a storage class. Absent: the default class.
+// The name of a storage class. nullopt means the default class.
 using StorageClassName = std::optional<std::string>;
 
 struct PodShape {
@@ -35,18 +37,24 @@ struct PodShape {
   placement::Rules rules;
   Amounts requests;
   std::vector<PodTerm> terms;
-  std::vector<std::string> claims;           // As `namespace/name`.
-  std::vector<StorageClassName> new_claims;  // Each pod gets its own.
+  std::vector<std::string> claims;  // The pod's persistent volume claims, as `namespace/name`.
+  // The storage classes of the claims that are created anew for each pod.
+  std::vector<StorageClassName> new_claims;
   std::string priority_class;
   std::optional<std::int64_t> priority;
   PodResources resources;
   std::vector<SecurityFault> security_faults;
   std::string runtime_class;
-  std::string node;  // That a template names.
+  // The node that the pod is pinned to, as by `nodeName` in a template. It is empty if the pod is
+  // not pinned.
+  std::string node;
   bool has_deadline = false;
-  bool names_spaces = false;                    // In one of its terms.
-  std::map<std::string, Errs> losses;           // They matter only if the pod is placed.
-  std::map<std::string, Errs> standing_losses;  // They matter for other pods too.
+  // True if one of the pod's affinity terms lists or selects namespaces.
+  bool names_spaces = false;
+  // The import losses that matter only if a plan has to place this pod.
+  std::map<std::string, Errs> losses;
+  // The import losses that also affect the placement of other pods.
+  std::map<std::string, Errs> standing_losses;
 };
 
 template <class Item>
@@ -56,18 +64,19 @@ void add_missing(std::vector<Item>& to, const std::vector<Item>& more) {
   }
 }
 
-// `labels` are those that its controller adds.
+// Reads a pod. `labels` are the extra labels that the pod's controller adds.
 [[nodiscard]] PodShape read_pod(Field pod, std::string_view owner_kind, const std::string& space,
                                 const Labels& labels = {});
-// The same for a pod that does not exist yet.
+// Reads a pod template. Unlike read_pod(), it treats `nodeName` as pinning the pod to a node.
 [[nodiscard]] PodShape read_template(Field pod, std::string_view owner_kind,
                                      const std::string& space, const Labels& labels);
-// Adds what the controller of daemon sets adds to a template with this `spec`.
+// Adds to `rules` what the DaemonSet controller adds to a pod template with this `spec`.
 void make_daemon(Field spec, placement::Rules& rules);
 [[nodiscard]] StorageClassName storage_class_of(Field claim);
 
-// Pods with the same fingerprint have the same shape, and it is much cheaper. Without
-// `with_node_fields` it leaves out `matchFields`, by which a daemon set ties each pod to a node.
+// Appends the pod's fingerprint to `to`. Pods with the same fingerprint have the same PodShape, and
+// a fingerprint is much cheaper to compute. If `with_node_fields` is false, the fingerprint omits
+// `matchFields`, which a daemon set uses to pin each pod to a node.
 void append_fingerprint(std::string& to, Field pod, bool with_node_fields);
 
 }  // namespace meseta::planning::kubernetes

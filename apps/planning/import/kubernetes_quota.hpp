@@ -1,5 +1,5 @@
-// PodQuota is the part of a resource quota that concerns pods. Its amounts have keys such as
-// `requests.cpu`, `limits.memory` and `pods`.
+// PodQuota is the part of a Kubernetes resource quota that applies to pods. Its amounts have keys
+// such as `requests.cpu`, `limits.memory` and `pods`.
 #pragma once
 
 #include <string>
@@ -13,15 +13,19 @@ struct PodQuota {
   [[nodiscard]] static PodQuota of_fact(const Labels& fact);
   [[nodiscard]] Labels fact() const;
 
-  // What the pod counts for, without zeros. Empty outside the scopes.
+  // Returns the amounts that the pod counts against this quota, omitting zeros. The result is empty
+  // if the pod is outside the quota's scopes.
   [[nodiscard]] Amounts charge(const PodShape& pod) const;
-  // Empty unless a container lacks a request or a limit that the quota demands.
+  // Returns the reason for refusing the pod if a container lacks a request or limit that the quota
+  // requires. Otherwise, returns an empty string.
   [[nodiscard]] std::string refusal(const PodShape& pod) const;
-  // Negative if the quota is exceeded.
+  // Returns how much of the quota for `key` is left. The result is negative if the quota is
+  // exceeded.
   [[nodiscard]] std::int64_t room(const std::string& key) const {
     return amount_in(hard, key) - amount_in(used, key);
   }
-  // Whether the limits of the role have this key, so that each plan keeps to it.
+  // Returns true if the import turns this key into a limit of the namespace's role, which every
+  // plan respects.
   [[nodiscard]] bool limits_role(const std::string& key) const {
     return scopes.empty() && key.starts_with("requests.");
   }
@@ -31,9 +35,10 @@ struct PodQuota {
   Selector scopes;
 };
 
-// `requests.cpu` for `cpu`. Empty if pods do not count for the key.
+// Returns the canonical form of a quota key, such as `requests.cpu` for `cpu`. Returns an empty
+// string if the key does not apply to pods.
 [[nodiscard]] std::string pod_quota_key(const std::string& key);
-// Sums stay within 0 and kAmountMax.
+// Adds `charge` times `pods` to `to`. Each sum is clamped to the range from 0 to kAmountMax.
 void add_charges(Amounts& to, const Amounts& charge, std::int64_t pods);
 
 }  // namespace meseta::planning::kubernetes

@@ -1,5 +1,6 @@
-// A replacement is the pod that takes the place of an evicted one. It can differ from that pod, as
-// the template, the pod itself or the rules of admission have changed in the meantime.
+// This file works out each pod's replacement, which is the pod that is created after an eviction.
+// The replacement can differ from the evicted pod, because the template, the pod itself or the
+// admission rules may have changed since the pod was created.
 #include <algorithm>
 #include <functional>
 #include <utility>
@@ -16,7 +17,8 @@ bool gets_replacement(const PodGroup& group) {
          !is_one_of(group.owner_kind, {"", "DaemonSet", "Node"});
 }
 
-// Then the template has changed, or something unknown adds to new pods.
+// Returns true if `pod` has containers or rules that its replacement `next` lacks. This means that
+// the template has changed, or that something unknown adds to new pods.
 bool has_more_than(const PodShape& pod, const PodShape& next) {
   const auto lacks_key = [&](const Condition& one) {
     return std::ranges::count(next.rules.constraints, one.property, &Condition::property) == 0;
@@ -29,7 +31,9 @@ bool has_more_than(const PodShape& pod, const PodShape& next) {
          std::ranges::any_of(pod.rules.constraints, lacks_key);
 }
 
-// These rules also keep other pods away while the pod runs, so the set has those of both.
+// Adds the pod's required anti-affinity and host ports to its replacement `next`. These rules keep
+// other pods away while the present pod runs, so the resulting rule set must have the rules of both
+// pods.
 void merge_repelling_rules(PodShape& pod, PodShape& next) {
   const auto repels = [](const PodTerm& term) { return term.apart && term.weight == 0; };
   std::erase_if(pod.terms, std::not_fn(repels));
@@ -122,8 +126,9 @@ class Replacer {
     std::int64_t room;
   };
 
-  // The status also has pods that the import leaves out. Controllers try again, so pods that are
-  // being deleted stop no replacement.
+  // Computes how much of each quota is used. It starts from the quota's status, which also counts
+  // pods that the import leaves out. Pods that are being deleted are subtracted: controllers retry,
+  // so such pods cannot block a replacement for long.
   void count_use(const std::vector<PodGroup>& groups) {
     std::map<std::string, Amounts> staying;
     for (const PodGroup& group : groups) {
@@ -159,12 +164,14 @@ class Replacer {
     }
     PodShape next = *owner->pod;
     if (group.owner_kind == "StatefulSet") add_missing(next.claims, pod.claims);
-    // The plugin ExtendedResourceToleration has added these, and will do so again.
+    // The admission plugin ExtendedResourceToleration has added the tolerations for requested
+    // resources, and will add them to the replacement too.
     for (const placement::Toleration& one : pod.rules.tolerations) {
       if (next.requests.contains(one.key)) add_missing(next.rules.tolerations, {one});
     }
     if (admission_.webhook_losses(pod.space, next.rules.labels).empty()) return next;
-    // The pod is the best guess of what the webhooks make of the template.
+    // Webhooks may change the template. The existing pod is the best guess at their result, unless
+    // that pod has been changed or the template names a node.
     return group.changed || !next.node.empty() ? next : pod;
   }
 
@@ -216,8 +223,9 @@ class Replacer {
   const Owners& owners_;
   Facts& facts_;
   Admission admission_;
-  std::map<std::string, std::int64_t> job_pods_;  // By owner.
-  std::map<std::string, Amounts> grown_;  // By quota: what it gains if all pods are replaced.
+  std::map<std::string, std::int64_t> job_pods_;  // The number of replaceable pods of each Job.
+  // For each quota, how much its use grows if all pods are replaced.
+  std::map<std::string, Amounts> grown_;
   std::vector<Growth> growths_;
 };
 

@@ -26,7 +26,7 @@ std::int64_t sysctl_allowed_since(std::string_view name) {
   return is_one_of(name, {"tcp_rmem", "tcp_wmem"}) ? 32 : INT64_MAX;
 }
 
-// Of a pod or of a container.
+// Appends the faults in the `securityContext` of a pod or a container.
 void check_security_context(Field context, SecurityFaults& to) {
   if (!context) return;
   if (context["privileged"].is_true()) to.push_back({"a container is privileged"});

@@ -9,18 +9,21 @@
 namespace meseta::planning::kubernetes {
 
 struct SecurityFault {
-  const char* what = "";           // A clause without names.
-  std::int64_t since = 0;          // The first minor version of the standards that forbids it,
-  std::int64_t until = INT64_MAX;  // and the first that allows it again.
-  bool in_baseline = true;         // If not, only `restricted` forbids it.
+  const char* what = "";   // Describes the fault, as a clause that contains no names.
+  std::int64_t since = 0;  // The first minor version of the standards that forbids this part.
+  // The first minor version of the standards that allows this part again.
+  std::int64_t until = INT64_MAX;
+  // True if the `baseline` level forbids this part. If false, only `restricted` forbids it.
+  bool in_baseline = true;
 };
 
 [[nodiscard]] std::vector<SecurityFault> read_security_faults(Field pod);
-// Why a namespace with these labels refuses the pod. Empty if it does not.
+// Returns the reason why a namespace with the labels `space` refuses a pod with these faults, or an
+// empty string if it admits the pod.
 [[nodiscard]] std::string security_refusal(const std::vector<SecurityFault>& faults,
                                            const Labels& space);
 
-// Whether each level allows this source of a volume.
+// Returns true if every Pod Security level allows this type of volume source.
 [[nodiscard]] bool is_harmless_volume(std::string_view source);
 
 }  // namespace meseta::planning::kubernetes

@@ -174,7 +174,8 @@ std::vector<placement::Toleration> read_tolerations(Field list) {
     const auto effect = one["effect"].choice({"", "NoSchedule", "NoExecute", "PreferNoSchedule"});
     const auto test = one["operator"].choice({"Equal", "Exists", "Gt", "Lt"});
     if (test == "Gt" || test == "Lt") continue;
-    // Each pod gets these two. They open no node, as it has the same taint with NoSchedule.
+    // Skip the two default tolerations that every pod gets. They make no node usable, because a
+    // node with one of these taints also has the same taint with NoSchedule.
     if (effect == "NoExecute" && one["tolerationSeconds"] &&
         is_one_of(one["key"].text(),
                   {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"})) {

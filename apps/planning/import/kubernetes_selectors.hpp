@@ -1,6 +1,8 @@
-// kubernetes_selectors.hpp makes labels and conditions of the labels and selectors of Kubernetes.
+// These functions convert Kubernetes labels and selectors to the labels and conditions of placement
+// rules.
 //
-// No key of Kubernetes begins with a dot. So such keys are free for other facts that rules test.
+// No Kubernetes label key begins with a dot. So the import uses such keys for other properties that
+// rules test, such as a pod's namespace.
 #pragma once
 
 #include <string>
@@ -18,17 +20,20 @@ using placement::Selector;
 
 inline constexpr const char* kNamespace = ".namespace";
 inline constexpr const char* kTerminating = ".terminating";
-inline constexpr const char* kNothing = ".nothing";  // No task and no agent has it.
+// A label that no task and no agent has, for conditions that must never match.
+inline constexpr const char* kNothing = ".nothing";
 
-// They refuse characters that the API server refuses.
+// These two functions read a label's key and value. They record an error for characters that the
+// API server would refuse.
 [[nodiscard]] std::string read_key(Field key);
 [[nodiscard]] std::string read_value(Field value);
 
-// Ordered by key.
+// Reads a map of labels, and returns the labels sorted by key.
 [[nodiscard]] Labels read_labels(Field map);
-// Null if there is none.
+// Returns the value of the label `key`, or null if there is no such label.
 [[nodiscard]] const std::string* find_label(const Labels& labels, std::string_view key);
-// A node's label `zone` is the property `.zone`, as `zone` is a part of an agent's domain.
+// Returns the agent property for a node label. A label such as `zone` becomes `.zone`, because
+// `hostname`, `domain`, `region` and `zone` are built-in properties of an agent.
 [[nodiscard]] std::string node_property(std::string key);
 
 [[nodiscard]] Condition having(std::string key);
@@ -36,17 +41,21 @@ inline constexpr const char* kNothing = ".nothing";  // No task and no agent has
 [[nodiscard]] Condition negated(Condition condition);
 [[nodiscard]] bool selects_labels(const Selector& selector, const Labels& labels);
 
-// Its `operator` and `values`.
+// Converts the `operator` and `values` of a selector expression to a condition on `key`.
 [[nodiscard]] Condition read_expression(Field expression, std::string key);
-// A missing one selects nothing, and an empty one everything.
+// Reads a label selector. A missing selector matches nothing, and an empty selector matches
+// everything.
 [[nodiscard]] Selector read_label_selector(Field selector);
-// A map such as `nodeSelector`.
+// Converts a map of required node labels, such as `nodeSelector`, to a selector.
 [[nodiscard]] Selector read_node_labels(Field map);
-// The same as a text: `pool=a,disk=ssd`. An invalid one selects no node.
+// Parses required node labels from a text such as `pool=a,disk=ssd`. An invalid text gives a
+// selector that matches no node.
 [[nodiscard]] Selector parse_node_labels(std::string text);
-// Empty for an empty term, which selects no node.
+// Reads one node selector term. The result is empty for an empty term, which in Kubernetes matches
+// no node.
 [[nodiscard]] Selector read_node_term(Field term);
-// The alternatives in its `nodeSelectorTerms`. None if the selector is missing.
+// Returns one selector for each alternative in `nodeSelectorTerms`. Returns an empty list if
+// `selector` is missing.
 [[nodiscard]] std::vector<Selector> read_node_terms(Field selector);
 
 [[nodiscard]] placement::Effect effect_of(std::string_view name);

@@ -26,7 +26,8 @@ std::string_view behind(std::string_view text, std::string_view characters) {
   return text.substr(std::min(text.size(), text.find_first_not_of(characters)));
 }
 
-// The length of the JSON value with which the text begins. simdjson checks it later.
+// Returns the length of the JSON value at the start of `text`, or kUnfinished if the value is
+// incomplete. The value is not validated here, because simdjson parses it later.
 std::size_t value_length(std::string_view text) {
   static constexpr auto kSteps = [] {
     std::array<int, 256> steps{};
@@ -36,7 +37,9 @@ std::size_t value_length(std::string_view text) {
   }();
   if (text.find_first_of("{[\"") != 0) return text.find_first_of(",]} \t\r\n");
   int depth = 0;
-  int in_text = 0;  // All bits or none: a branch for each quote would take most of the time.
+  // A mask that has all bits set inside a string, and is 0 outside. A branch for each quote would
+  // take most of the loop's time.
+  int in_text = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const auto byte = static_cast<unsigned char>(text[i]);
     if (byte == '\\') [[unlikely]] {
@@ -50,13 +53,15 @@ std::size_t value_length(std::string_view text) {
   return kUnfinished;
 }
 
-// YAML can begin with a bracket too.
+// Returns true if the text is JSON. YAML can begin with a bracket too, so this also requires a
+// quoted key.
 bool is_json(std::string_view head) {
   head = behind(head, "[ \t\r\n");
   return head.starts_with('{') && behind(head.substr(1), " \t\r\n").starts_with('"');
 }
 
-// A misspelt kind would be skipped like a custom one.
+// Records an error if `kind` is malformed, or is a misspelling of a well-known kind, such as `pod`.
+// Otherwise, such an object would be skipped like a custom resource.
 void check_spelling(Field kind) {
   const std::string_view text = kind.text();
   const auto is_letter = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; };
@@ -69,8 +74,8 @@ void check_spelling(Field kind) {
   }
 }
 
-// Support bundles have bare arrays of objects without kinds. The API server always sets these
-// fields.
+// Infers an object's kind from fields that the API server always sets. Support bundles need this,
+// because they contain bare arrays of objects without `kind`.
 std::string_view kind_by_fields(Field object) {
   const Field spec = object["spec"];
   if (object["status"]["desiredNumberScheduled"]) return "DaemonSet";
@@ -88,7 +93,8 @@ std::string_view kind_by_fields(Field object) {
   return spec["template"] && spec["selector"]["matchLabels"] ? "ReplicaSet" : kUnknownKind;
 }
 
-// The API server leaves out the kind of the items of a `NodeList`.
+// Returns the object's kind. `list` is the kind of the enclosing list, which is needed because the
+// API server omits `kind` from the items of a list such as `NodeList`.
 std::string_view kind_of(Field object, std::string_view list) {
   check_spelling(object["kind"]);
   if (const std::string_view own = object["kind"].text(); !own.empty()) return own;
@@ -117,8 +123,9 @@ Result<void> pass_object(Json json, std::string_view list, const ObjectSink& sin
   return refuse(kind.empty() ? error : "a " + std::string(kind) + ": " + error);
 }
 
-// simdjson reads only whole documents, with several times their size in memory. So this finds the
-// items of the outermost lists, and hands each to simdjson.
+// Reads Kubernetes objects from a JSON stream. simdjson parses only whole documents, and needs
+// several times their size in memory. So this class finds the items of the outermost lists itself,
+// and passes them to simdjson one by one.
 class JsonObjects {
  public:
   JsonObjects(TextStream& text, const ObjectSink& sink) : text_(text), sink_(sink) {}
@@ -166,7 +173,8 @@ class JsonObjects {
     return invalid("the text is cut off");
   }
 
-  // A value is scanned again from its start, so smaller steps would take quadratic time.
+  // Doubles the buffered text, and returns false if there is no more input. An incomplete value is
+  // scanned again from its start, so smaller steps would take quadratic time.
   bool read_twice_as_much() {
     const std::size_t before = text_.view().size();
     while (text_.more() && text_.view().size() < std::min(2 * before, kObjectBytesMax + 1)) {
@@ -218,7 +226,8 @@ class JsonObjects {
   std::uint64_t objects_ = 0;
 };
 
-// All scalars become texts, so that `1.10` and `123e456` stay what they are.
+// Appends a YAML node as JSON. All scalars become strings, so that values such as `1.10` and
+// `123e456` are not changed by being read as numbers.
 void append_as_json(std::string& json, const YamlNode& node) {
   if (node.kind == YamlNode::Kind::Scalar) return append_json_quoted(json, node.text);
   if (node.kind == YamlNode::Kind::Null) {
@@ -245,7 +254,8 @@ Result<void> read_yaml_objects(TextStream& text, const std::string& source,
   std::string json;
   const auto pass = [&](const YamlNode& node, const YamlNode& document) -> Result<void> {
     if (node.text.empty() && node.items.empty() && node.entries.empty()) return {};
-    // Helm prints these before the objects of a chart from a registry, and of a dry run.
+    // Skip the notes that Helm prints before the objects, when it pulls a chart from a registry or
+    // makes a dry run.
     if (node.find("Pulled") != nullptr || node.find("REVISION") != nullptr) return {};
     json.clear();
     append_as_json(json, node);
@@ -288,13 +298,15 @@ bool has_objects(std::string_view head) {
 Result<std::vector<std::string>> files_with_objects(const std::string& folder) {
   namespace fs = std::filesystem;
   std::error_code error;
-  // The other folders of a support bundle have logs and its own settings.
+  // In a support bundle, read only this folder. The other folders hold logs and the bundle's own
+  // settings.
   const fs::path of_bundle = fs::path(folder) / "cluster-resources";
   const fs::path top = fs::is_directory(of_bundle, error) ? of_bundle : fs::path(folder);
   std::vector<std::string> files;
   for (fs::recursive_directory_iterator at(top, error), end; !error && at != end;
        at.increment(error)) {
-    // A bundle masks values of custom resources with `***`, which is not valid YAML.
+    // Skip a bundle's custom resources. Their values are masked with `***`, which is not valid
+    // YAML.
     if (at.depth() == kFolderDepthMax || at->path() == of_bundle / "custom-resources")
       at.disable_recursion_pending();
     const fs::path name = at->path().extension() == ".gz" ? at->path().stem() : at->path();

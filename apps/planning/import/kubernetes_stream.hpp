@@ -1,5 +1,6 @@
-// A stream of objects is JSON or YAML with any number of documents. Each is one object of
-// Kubernetes, a `List` or a bare array. Only one object is in memory at a time.
+// These functions read a stream of Kubernetes objects, which is JSON or YAML with any number of
+// documents. Each document is one object, a `List` or a bare array. Only one object is in memory at
+// a time.
 #pragma once
 
 #include <functional>
@@ -12,19 +13,22 @@
 
 namespace meseta::planning::kubernetes {
 
-// Of an object from an API server that has no kind, and whose fields do not tell it.
+// The kind given to an object from an API server if the object has no `kind` and its fields do not
+// reveal the kind.
 inline constexpr std::string_view kUnknownKind = "Unknown";
 
-// It gets each list too, after its items.
+// A callback that receives each object. It also receives each list object, after the list's items.
 using ObjectSink = std::function<void(Field object, std::string_view kind)>;
 
-// Whether a text with this beginning is such a stream.
+// Returns true if a text that begins with `head` is a stream of Kubernetes objects.
 [[nodiscard]] bool has_objects(std::string_view head);
 
-// The files with such streams in and below a folder, in the order of their paths.
+// Returns the sorted paths of the files that contain Kubernetes objects, in `folder` and up to two
+// levels below it.
 [[nodiscard]] Result<std::vector<std::string>> files_with_objects(const std::string& folder);
 
-// It ends at the first object with a refused field. Errors begin with `source`.
+// Passes each object in `text` to `sink`. Stops at the first object that has an invalid field. An
+// error message begins with `source`.
 [[nodiscard]] Result<void> read_objects(TextStream& text, const std::string& source,
                                         const ObjectSink& sink);
 

@@ -1,4 +1,4 @@
-// The part of Facts that knows which nodes reach the volumes of a pod.
+// This file has the part of Facts that works out which nodes can access a pod's volumes.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -9,12 +9,13 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-// Each old label, and then the one that has replaced it.
+// The topology labels of volumes. Each deprecated label is followed by the label that replaces it.
 constexpr std::array kVolumeLabels = {
     "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"};
 
-// A volume in two zones has the label `a__b`.
+// Splits the value of a volume's zone label. A volume in the two zones a and b has the value
+// `a__b`.
 std::vector<std::string> volume_zones(std::string_view text) {
   std::vector<std::string> zones;
   for (std::size_t end = text.find("__"); end != std::string_view::npos; end = text.find("__")) {
@@ -25,7 +26,8 @@ std::vector<std::string> volume_zones(std::string_view text) {
   return zones;
 }
 
-// A node without any of these labels reaches each volume.
+// Restricts the volume to the nodes in the zones and regions that its labels name. A node that has
+// none of the topology labels can access every volume.
 void read_volume_labels(Field labels, Facts::Fact& volume) {
   for (std::size_t i = 0; i < kVolumeLabels.size(); ++i) {
     const char* const key = kVolumeLabels[i];
@@ -105,7 +107,8 @@ bool Facts::read_storage(Field object, std::string_view kind, const std::string&
   if (kind == "PersistentVolume") {
     add("PersistentVolume", name) = read_volume(object);
   } else if (kind == "PersistentVolumeClaim") {
-    // A manifest does not undo the binding of a claim that the cluster has.
+    // Keep an existing claim, because a manifest does not undo the binding of a claim in the
+    // cluster.
     facts_["PersistentVolumeClaim"].try_emplace(space + "/" + name, read_claim(object));
   } else if (kind == "StorageClass") {
     add("StorageClass", name) = read_storage_class(object);
@@ -119,7 +122,8 @@ bool Facts::read_storage(Field object, std::string_view kind, const std::string&
   return true;
 }
 
-// A claim names its volume, or the volume names the claim.
+// A binding can be recorded on either side: the claim names its volume, or the volume names its
+// claim.
 void Facts::bind_claims() {
   for (const auto& [name, volume] : all("PersistentVolume")) {
     if (volume.name.empty()) continue;
@@ -138,7 +142,8 @@ void Facts::bind_claims() {
 
 void Facts::resolve_new_claim(const std::string* storage_class, PodShape& pod) const {
   const Fact* chosen = storage_class == nullptr ? nullptr : find("StorageClass", *storage_class);
-  const std::string* newest = nullptr;  // Of several defaults, the newest counts.
+  // If several storage classes are marked as the default, the newest is used.
+  const std::string* newest = nullptr;
   for (const auto& [name, fact] : all("StorageClass")) {
     const std::string* const since = find_label(fact.labels, ".default");
     if (storage_class != nullptr || since == nullptr || (newest != nullptr && *since <= *newest))

@@ -8,7 +8,9 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-constexpr std::size_t kWebhookNameBytesMax = 200;  // The text of a loss has at most 255.
+// The configuration's name is shortened to this length, because the text of a loss may have at most
+// 255 bytes.
+constexpr std::size_t kWebhookNameBytesMax = 200;
 
 bool is_for_new_pods(Field rule) {
   const auto lists = [&](const char* key, std::initializer_list<std::string_view> wanted) {
@@ -40,7 +42,8 @@ Webhook::Webhook(const std::string& configuration, const Labels& fact)
       pods(kept_selector(fact, ".pods:")) {}
 
 bool is_harmless_webhook(const std::string& configuration, const std::vector<SeenAgent>& nodes) {
-  // It requests network interfaces and addresses, which nodes have only if that feature is on.
+  // This webhook adds requests for network interfaces and addresses. Nodes have these resources
+  // only if that feature is enabled, so the webhook is harmless if no node has them.
   if (configuration == "vpc-resource-mutating-webhook") {
     return std::ranges::none_of(nodes, [](const SeenAgent& node) {
       return std::ranges::any_of(node.total.others, [](const auto& one) {
@@ -48,7 +51,8 @@ bool is_harmless_webhook(const std::string& configuration, const std::vector<See
       });
     });
   }
-  // The first adds variables and a token, the others readiness gates.
+  // The first webhook adds only environment variables and a token, and the other two add only
+  // readiness gates.
   return is_one_of(configuration, {"pod-identity-webhook", "aws-load-balancer-webhook",
                                    "pod-ready.config.common-webhooks.networking.gke.io"});
 }

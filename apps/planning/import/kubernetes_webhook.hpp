@@ -1,5 +1,5 @@
-// Webhook is a mutating webhook that the API server calls for new pods. No object says what it does
-// to them, so it is a loss of each pod that it selects.
+// Webhook is a mutating webhook that the API server calls for new pods. No Kubernetes object says
+// how a webhook changes a pod, so the import records a loss for each pod that the webhook selects.
 #pragma once
 
 #include <string>
@@ -10,11 +10,12 @@
 
 namespace meseta::planning::kubernetes {
 
-// The name of the configuration follows.
+// The start of the text of a webhook's loss. The name of the webhook's configuration is appended.
 inline constexpr const char* kWebhookLoss = "a mutating webhook can change new pods: ";
 
 struct Webhook {
-  // The labels of a fact for each such webhook of a configuration.
+  // Reads a MutatingWebhookConfiguration. For each webhook that applies to new pods, returns the
+  // labels under which Facts stores the webhook.
   [[nodiscard]] static std::vector<Labels> read(Field configuration);
   Webhook(const std::string& configuration, const Labels& fact);
 
@@ -23,7 +24,8 @@ struct Webhook {
   Selector pods;
 };
 
-// Whether it is one of a cloud that is known to change nothing that the scheduler looks at.
+// Returns true if `configuration` is a cloud provider's webhook that is known to change nothing
+// that the scheduler looks at.
 [[nodiscard]] bool is_harmless_webhook(const std::string& configuration,
                                        const std::vector<SeenAgent>& nodes);
 

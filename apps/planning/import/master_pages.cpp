@@ -10,7 +10,8 @@ namespace meseta::planning {
 
 namespace {
 
-// Reads numbers that have bounds, and keeps the first error. `owner` is the name in errors.
+// Reads numbers, checks their bounds, and stores the first error. The parameter `owner` names the
+// object in the error message.
 class PageNumbers {
  public:
   explicit PageNumbers(std::optional<Refusal>& error) : error_(error) {}
@@ -45,13 +46,14 @@ class PageNumbers {
   std::optional<Refusal>& error_;
 };
 
-// Pages have ids as texts, answers as objects.
+// Returns the id under `key`. A page gives an id as a string, and an API answer gives it as an
+// object with `value`.
 std::string mesos_id(Json object, std::string_view key) {
   const auto id = json_at(object, key);
   return id ? text_in(*id, id->is_object() ? "value" : "") : "";
 }
 
-// `[1-2,5-5]`, of a value in an answer.
+// Formats a ranges value from an API answer as text, such as `[1-2,5-5]`.
 std::string mesos_ranges(Json value) {
   std::vector<std::string> ranges;
   for (const Json range : list_in(value, "/ranges/range")) {
@@ -69,7 +71,7 @@ std::string mesos_attribute(Json attribute) {
   return text_in(attribute, "/text/value");
 }
 
-// The object whose `role` says for which role a resource is reserved.
+// Returns the JSON object whose `role` field names the role for which the resource is reserved.
 Json last_reservation(Json resource) {
   const std::vector<Json> reservations = list_in(resource, "reservations");
   return reservations.empty() ? resource : reservations.back();
@@ -82,7 +84,8 @@ MasterTask::State mesos_task_state(const std::string& name) {
   return name == "TASK_UNREACHABLE" ? Unreachable : Ended;
 }
 
-// The JSON of protobuf has two spellings of each field.
+// Returns the field `name`, or else the field `other`. Protobuf's JSON form allows both snake_case
+// and camelCase for each field.
 Json spelled_field(Json object, std::string_view name, std::string_view other) {
   return object_in(object, json_at(object, name) ? name : other);
 }
@@ -176,7 +179,8 @@ class MasterStateReader {
     return StateFound::WithTaskList;
   }
 
-  // False if it is left out of the sums.
+  // Adds a scalar resource to `to`. Returns false if the resource cannot be represented and is left
+  // out.
   bool add_scalar(const std::string& name, Json value, const std::string& owner, SeenAmounts& to) {
     if (to.find(name) == nullptr) {
       const double number = value.is_number() ? number_in(value, "") : -1;
@@ -204,7 +208,8 @@ class MasterStateReader {
     if (reserved) to.reserved[role] += amounts;
   }
 
-  // Pages have an object with sums, answers have a list.
+  // Reads the resources under `key`. A page has an object with sums there, and an API answer has a
+  // list.
   void read_resources(Json object, std::string_view key, const std::string& owner,
                       MasterResources& to) {
     const auto all = json_at(object, key);
@@ -234,10 +239,10 @@ class MasterStateReader {
       numbers_.fail("agent " + quote_input(made.hostname) +
                     " lacks id or resources; expected both, as a master writes them");
     }
-    // Only Meseta says whether it is connected.
+    // Only Meseta has the field `connected`. For Mesos, infer it from the agent's other flags.
     made.connected = json_at(agent, "connected") ? is_set(agent, "connected")
                                                  : is_set(agent, "active") || made.deactivated;
-    const std::string pid = text_in(agent, "pid");  // As in `slave(1)@10.0.0.1:5051`.
+    const std::string pid = text_in(agent, "pid");  // A pid looks like `slave(1)@10.0.0.1:5051`.
     const std::size_t ip = pid.find('@') + 1;
     made.ip = pid.substr(ip, pid.rfind(':') - ip);
     for (const auto& [name, value] : members_in(info, "attributes"))
@@ -255,7 +260,8 @@ class MasterStateReader {
       read_resources(agent, "total_resources", to.hostname, all);
     } else {
       read_resources(info, "resources", to.hostname, all);
-      all.list.reset();  // It lacks the reservations that were made after the agent's start.
+      // This list is not exact, because it lacks the reservations made after the agent started.
+      all.list.reset();
     }
     if (json_at(agent, "unreserved_resources"))
       all.ports = text_in(agent, "/unreserved_resources/ports");
@@ -280,7 +286,7 @@ class MasterStateReader {
       to.volumes.emplace(text_in(owner, "role"),
                          numbers_.milli(object_in(entry, "/scalar/value"), to.hostname, "disk"));
     }
-    // /state has only sums, so any reserved disk can be a volume.
+    // /state gives only sums, so assume that any reserved disk may be a persistent volume.
     for (const auto& [role, part] : to.resources.reserved) {
       if (part.disk == 0 || has_list(agent, "total_resources") ||
           has_list(agent, "used_resources_full"))
@@ -304,7 +310,7 @@ class MasterStateReader {
     for (const Json agent : agents) handler_.add_recovered_agent(text_in(agent, "hostname"));
   }
 
-  // Returns its id.
+  // Passes the framework to the handler, and returns the framework's id.
   std::string read_framework(Json framework) {
     const Json info = object_in(framework, "framework_info");
     std::string id = mesos_id(info, "id");
@@ -357,7 +363,8 @@ class MasterStateReader {
       read_allocation(task, made.id, made.resources);
       made.priority = numbers_.priority(task, "priority", made.id);
     } else {
-      std::optional<Refusal> ignored;  // The task holds nothing, so it cannot spoil the state.
+      // The task holds no resources, so an invalid priority need not fail the whole import.
+      std::optional<Refusal> ignored;
       made.priority = PageNumbers(ignored).priority(task, "priority", made.id);
     }
     made.asked_other_priority = made.priority && json_at(task, "priority_asked");
@@ -384,7 +391,7 @@ class MasterRolesReader {
     if (weight && !role.empty()) into_.weights[role] = numbers_.milli(*weight, role, "weight");
   }
 
-  // An entry of /roles.
+  // Reads one entry of the page /roles.
   void read_role(Json entry) {
     read_weight(entry, "name");
     const std::string role = text_in(entry, "name");
@@ -393,7 +400,8 @@ class MasterRolesReader {
     const auto quota = json_at(entry, "quota");
     into_.hides_quotas = into_.hides_quotas || !quota;
     if (!quota) return;
-    // Before Mesos had limits of their own, it wrote no `consumed`, and 0 for what is not limited.
+    // Mesos versions without separate quota limits write no `consumed`, and write a limit of 0 for
+    // a resource that is not limited.
     const bool has_limits = json_at(*quota, "consumed").has_value();
     SeenQuota& made = into_.quotas[role];
     made.guarantees = amounts_in(*quota, "guarantee", role, false);
@@ -404,7 +412,7 @@ class MasterRolesReader {
       into_.lending_paused_by.insert(text_in(framework, "id"));
   }
 
-  // An entry of GET_QUOTA.
+  // Reads one quota config from the answer to GET_QUOTA.
   void read_config(Json config) {
     const std::string role = text_in(config, "role");
     into_.quotas[role] = {amounts_in(config, "guarantees", role, false),
@@ -413,7 +421,8 @@ class MasterRolesReader {
   }
 
  private:
-  // Each amount is a number on a page, and an object with `value` in an answer.
+  // Reads the quota amounts under `key`. A page gives each amount as a number, and an API answer
+  // gives it as an object with `value`.
   std::map<std::string, std::int64_t> amounts_in(Json quota, std::string_view key,
                                                  const std::string& role, bool keeps_zero) {
     std::map<std::string, std::int64_t> amounts;
@@ -451,7 +460,8 @@ StateFound read_master_state(Json page, MasterStateHandler& handler,
                              std::optional<Refusal>& error) {
   MasterStateReader reader(handler, error);
   if (const auto state = json_at(page, "get_state")) return reader.read_answer(*state);
-  // The state of an agent has frameworks, too, and its own resources.
+  // Reject an agent's /state, which also has `frameworks`, but can be recognized by its top-level
+  // `resources`.
   if (!has_list(page, "slaves") && (!has_list(page, "frameworks") || json_at(page, "resources"))) {
     return StateFound::No;
   }

@@ -1,9 +1,11 @@
-// The pages of a master are what Mesos and Meseta say about their cluster: /state, /slaves,
-// /frameworks, /roles, /weights and /maintenance/schedule, and the answers to GET_STATE, GET_ROLES,
-// GET_WEIGHTS and GET_QUOTA. One JSON object can have the keys of several of them.
+// These functions read what a Mesos or Meseta master reports about its cluster. The input is a page
+// (/state, /slaves, /frameworks, /roles, /weights or /maintenance/schedule), or an answer of the
+// operator API (to GET_STATE, GET_ROLES, GET_WEIGHTS or GET_QUOTA). One JSON object can combine the
+// keys of several of these.
 //
-// Pages and answers spell most facts differently. These functions read both into the same structs.
-// They keep the first invalid value in `error`, and continue with a harmless one.
+// Pages and API answers represent most facts differently, but both are read into the same structs.
+// The functions store the error for the first invalid value in `error`, and continue with a
+// harmless substitute value.
 #pragma once
 
 #include <cstdint>
@@ -21,18 +23,28 @@
 
 namespace meseta::planning {
 
-// The resources of an agent, a task or an executor. Pages have only sums.
+// The resources of an agent, a task or an executor. A page such as /state gives only sums, whereas
+// an API answer lists each resource.
 struct MasterResources {
   SeenAmounts total;
-  std::map<std::string, SeenAmounts> reserved;  // The parts of `total`, by role.
-  std::string ports;                            // Without a reservation, if the source says.
+  // The parts of `total` that are reserved, keyed by role.
+  std::map<std::string, SeenAmounts> reserved;
+  // The port ranges. Reserved ports are excluded if the source distinguishes them.
+  std::string ports;
   std::string reserved_ports;
-  std::string role;                // The role to which they are allocated, if the source says.
-  std::optional<bool> has_volume;  // Absent: the source does not say.
-  std::string left_out;            // The name of one that is revocable, a set or a range.
-  std::optional<Json> list;        // An answer lists them. It is valid as long as the answer.
+  // The role to which the resources are allocated, or empty if the source does not say.
+  std::string role;
+  // True if the resources include a persistent volume. It is nullopt if the source does not say.
+  std::optional<bool> has_volume;
+  // The name of a resource that is left out of the sums, because it is revocable, a set or a range.
+  // It is empty if there is none.
+  std::string left_out;
+  // The JSON list of the individual resources, if the source has one. It is valid only as long as
+  // the source's JSON.
+  std::optional<Json> list;
 
-  // With each reservation, volume and port. Empty without a list.
+  // Returns the exact resources, with each reservation, volume and port. The result is empty if
+  // `list` is not set.
   [[nodiscard]] Result<Resources> exact() const;
 };
 
@@ -45,8 +57,10 @@ struct MasterAgent {
   std::string zone;
   MasterResources resources;
   MasterResources used;
-  std::multimap<std::string, std::int64_t> volumes;  // The sizes of those in use, by role.
-  bool has_special_disk = false;                     // An unused volume, or a separate disk.
+  // The sizes of the agent's persistent volumes that are in use, keyed by role.
+  std::multimap<std::string, std::int64_t> volumes;
+  // True if the agent has, or may have, an unused persistent volume or a separate disk.
+  bool has_special_disk = false;
   bool connected = true;
   bool active = true;
   bool deactivated = false;
@@ -58,9 +72,10 @@ struct MasterFramework {
   std::string name;
   std::string principal;
   std::vector<std::string> roles;
-  std::string role;  // It counts only without `roles`.
+  std::string role;  // The framework's single role, which is used only if `roles` is empty.
   std::optional<Priority> priority;
-  std::map<std::string, std::vector<placement::Selector>> offer_constraints;  // Groups, by role.
+  // For each role, the groups of offer constraints. An agent must match one of the groups.
+  std::map<std::string, std::vector<placement::Selector>> offer_constraints;
 };
 
 struct MasterExecutor {
@@ -79,26 +94,28 @@ struct MasterTask {
   std::string agent;
   std::string executor;
   State state = State::Running;  // A task that is staging or starting counts as running.
-  MasterResources resources;     // Only if it is live.
+  MasterResources resources;     // The task's resources, which are set only if live() is true.
   std::optional<Priority> priority;
   bool asked_other_priority = false;
-  double since_seconds = 0;  // The time of its first status.
+  double since_seconds = 0;  // The timestamp of the task's first status update.
 
   [[nodiscard]] bool live() const { return state == State::Running || state == State::Killing; }
 };
 
-// By name, without dashes. Empty if the caller may not see them.
+// The master's flags, keyed by name without the leading dashes. The map is empty if the caller may
+// not see the flags.
 using MasterFlags = std::map<std::string, std::string>;
 
-// Gets the parts of a state one by one, because a state can have a million tasks. A framework comes
-// before its executors, and they come before its tasks. Flags and agents are first.
+// Receives the parts of a master's state one by one, because a state can have a million tasks.
+// Flags and agents come first. A framework comes before its executors, and its executors come
+// before its tasks.
 class MasterStateHandler {
  public:
   virtual ~MasterStateHandler() = default;
 
   virtual void add_flags(MasterFlags /*flags*/) {}
   virtual void add_agent(MasterAgent agent) = 0;
-  // The registry has this agent, but it has not reregistered.
+  // Called for an agent that is in the registry but has not reregistered.
   virtual void add_recovered_agent(const std::string& /*hostname*/) {}
   virtual void add_framework(MasterFramework /*framework*/) {}
   virtual void add_executor(MasterExecutor /*executor*/) {}
@@ -109,26 +126,31 @@ enum class StateFound : std::uint8_t { No, WithoutTaskList, WithTaskList };
 
 StateFound read_master_state(Json page, MasterStateHandler& handler, std::optional<Refusal>& error);
 
-// Gets a page with a query, or makes a call of the operator API. An answer is valid until the next.
+// A function that fetches the page `what` with `query`, or makes the operator API call `what`. The
+// returned JSON is valid until the next call.
 using AskMaster = std::function<Result<Json>(const std::string& what, const std::string& query)>;
 
-// Gets /state in parts, each of which is a state with some of the agents, and has the exact
-// resources of their tasks. Mesos and older masters answer with all of /state, which has only sums.
+// Fetches /state in parts, and passes each part to `take`. A part is a state with some of the
+// agents, and has the exact resources of their tasks. Mesos and older Meseta masters answer with
+// the whole /state at once, which has only sums.
 [[nodiscard]] Result<void> for_each_state_part(const AskMaster& ask,
                                                const std::function<Result<void>(Json)>& take);
 [[nodiscard]] bool is_state_part(Json page);
 
-// The maps are by role, and amounts are thousandths.
+// The weights, quotas and allocations of the roles. The maps are keyed by role, and amounts are in
+// thousandths.
 struct MasterRoles {
   std::map<std::string, std::int64_t> weights;
-  std::map<std::string, SeenQuota> quotas;  // Only for cpus, mem, disk and gpus.
-  std::vector<std::string> other_quotas;    // The name of the resource, for each other amount.
+  std::map<std::string, SeenQuota> quotas;  // The quotas for cpus, mem, disk and gpus only.
+  // One resource name for each quota amount that `quotas` leaves out.
+  std::vector<std::string> other_quotas;
   std::map<std::string, std::map<std::string, std::int64_t>> allocated;
-  std::set<std::string> lending_paused_by;  // The ids of frameworks.
-  bool hides_quotas = false;                // The caller may not see the quota of some role.
+  // The ids of the frameworks that pause the lending of a role.
+  std::set<std::string> lending_paused_by;
+  bool hides_quotas = false;  // True if there is a role whose quota the caller may not see.
 };
 
-// Nullopt if the JSON has neither roles nor weights nor quotas.
+// Reads the roles, weights and quotas in `page`. Returns nullopt if it has none of them.
 [[nodiscard]] std::optional<MasterRoles> read_master_roles(Json page,
                                                            std::optional<Refusal>& error);
 

@@ -1,4 +1,5 @@
-// The preemption of a snapshot is what the master's flags say, or else what its quotas imply.
+// These functions set a snapshot's preemption settings from the master's flags. If the flags are
+// unknown, the settings are inferred from the quotas.
 #pragma once
 
 #include "planning/import/cluster_snapshot.hpp"
@@ -8,7 +9,8 @@ namespace meseta::planning {
 
 void add_preemption_flags(const MasterFlags& flags, ClusterSnapshot& into);
 
-// After the last change of quotas: decides whether the scenario preempts, and which roles lend.
+// Decides whether the scenario has preemption enabled, and which roles lend their guarantees. Call
+// it after the last change to the quotas.
 void settle_preemption(ClusterSnapshot& snapshot);
 
 }  // namespace meseta::planning

@@ -14,7 +14,9 @@ namespace meseta::planning {
 
 namespace {
 
-// A master compares only texts, and tells an attribute `zone` from the zone. Rules do neither.
+// Records a loss for each agent on which an offer constraint may match differently as a placement
+// rule. A master compares only text attributes, and distinguishes an attribute named `zone` from
+// the agent's zone. Placement rules do neither.
 void note_unlike_constraints(ClusterSnapshot& snapshot) {
   std::set<std::string> compared;
   for (const placement::Rules& set : snapshot.rules) {
@@ -38,8 +40,8 @@ void note_unlike_constraints(ClusterSnapshot& snapshot) {
   }
 }
 
-// Pages show only the sum of a task's disk, and at best the volumes that each role uses on an
-// agent.
+// Guesses whether the task uses a persistent volume. The master's pages show only a task's total
+// disk and, at best, the volumes that each role uses on an agent.
 bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAgent& agent) {
   return std::ranges::any_of(agent.volumes, [&](const auto& one) {
     return one.second <= task.needs.disk &&
@@ -51,7 +53,8 @@ bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAg
 
 void add_fixed_ports(const std::string& ports, const SeenFramework& framework, SeenTask& task,
                      ClusterSnapshot& into) {
-  // Frameworks take any port of the default range of agents, and ask for the others by number.
+  // Assume that a framework takes any free port from the agents' default range, which starts at
+  // 31000, and asks for lower ports by number.
   constexpr std::uint64_t kAnyPortFirst = 31'000;
   constexpr std::size_t kFixedPortsMax = 16;
   constexpr std::size_t kPortSetsMax = 10'000;

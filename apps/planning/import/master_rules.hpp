@@ -1,5 +1,5 @@
-// The rules of a master's tasks are what its state shows of where they can run: offer constraints,
-// fixed ports and persistent volumes.
+// These functions derive placement rules for tasks from what a master's state shows: offer
+// constraints, fixed ports and persistent volumes.
 #pragma once
 
 #include <string>
@@ -8,12 +8,13 @@
 
 namespace meseta::planning {
 
-// `ports` are those of the task, as in `[80-80]`.
+// Gives `task` rules for the host ports below 31000 that it holds. `ports` are the task's port
+// ranges, such as `[80-80]`.
 void add_fixed_ports(const std::string& ports, const SeenFramework& framework, SeenTask& task,
                      ClusterSnapshot& into);
 
-// When each running task is on one of the agents: binds tasks to their volumes, and notes what the
-// rules lack.
+// Binds each task with a persistent volume to its agent, and records losses for what the rules
+// cannot express. The agent of every running task must be in the snapshot.
 void settle_master_rules(ClusterSnapshot& snapshot);
 
 }  // namespace meseta::planning

@@ -15,7 +15,8 @@ namespace {
 
 using ConditionTest = placement::Condition::Kind;
 
-// Each such port can become an attribute of each agent.
+// The maximum number of fixed ports that are checked against the agents. It is limited because each
+// checked port can add an attribute to every agent.
 constexpr std::size_t kCheckedPortsMax = 64;
 
 std::uint32_t count_in_page(Json object, std::string_view key) {
@@ -23,7 +24,8 @@ std::uint32_t count_in_page(Json object, std::string_view key) {
       integer_in(object, key).value_or(0), 0, std::numeric_limits<std::int32_t>::max()));
 }
 
-// Returns false if the list has an ability of a later release.
+// Appends the abilities that are listed under `key` to `to`. Returns false if the list has an
+// ability that this release does not know.
 bool read_needed_abilities(Json entry, std::string_view key, std::vector<services::Ability>& to) {
   const auto known = services::ability_traits();
   for (const std::string& word : texts_in(entry, key)) {
@@ -34,7 +36,8 @@ bool read_needed_abilities(Json entry, std::string_view key, std::vector<service
   return true;
 }
 
-// Returns nothing if this program cannot read all of the entry.
+// Reads a service's placement terms. Returns nullopt if this release does not understand all of the
+// entry.
 std::optional<services::PlacementTerms> read_placement_terms(Json entry) {
   services::PlacementTerms terms{.spread = text_in(entry, "spread"),
                                  .spread_max = count_in_page(entry, "spread_max"),
@@ -96,7 +99,8 @@ void note_service_losses(const MasterServices::Service& service, bool knows_abil
     lose("at_least holds the instances of a limited spread, even if another place has room",
          Errs::Pessimistic);
   }
-  if (terms.bound && !terms.everywhere) return;  // Its instances go to no other agent.
+  // The service's instances never move to another agent, so the losses below do not apply.
+  if (terms.bound && !terms.everywhere) return;
   if (!knows_abilities && !(terms.needs.empty() && terms.needs_without_docker.empty()))
     lose("left out the abilities that services need of agents", Errs::Optimistic);
   for (const std::string& key : terms.unchecked)
@@ -146,8 +150,9 @@ MasterServices::Service* MasterServices::find(const std::string& framework_id,
   return found == services_.end() ? nullptr : &found->second;
 }
 
-// Whether an agent can run a service also depends on its user and on its Docker. So the value of
-// the attribute names the agent's group, and the constraint lists the groups.
+// Adds constraints that keep the service off the agents that cannot run it. Whether an agent can
+// run a service also depends on the agent's user and on whether it has Docker. So the value of a
+// `lacks-` attribute names the agent's group, and the constraint lists the groups to avoid.
 void MasterServices::avoid_unable_agents(const Service& service, placement::Rules& set) {
   std::map<services::Ability, std::vector<std::string>> unable;
   for (std::size_t group = 0; groups_ && group < groups_->size(); ++group) {
@@ -174,7 +179,8 @@ void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnaps
     if (service.at_least > 0)
       set.labels.push_back(
           {kOrderLabel, is_planned_to_start_first(terms) ? kStartFirst : kStopFirst});
-    // A spread without a limit only excludes the agents that lack its property.
+    // A spread without a maximum has only one effect here: it excludes the agents that lack the
+    // spread's property.
     if (terms.spread_max > 0) {
       set.spread = {{instances_of_service(service), terms.spread, 0, terms.spread_max}};
     } else if (!terms.spread.empty() && terms.spread != "hostname") {
@@ -193,7 +199,8 @@ void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnaps
     service.rules = into.add_rules(std::move(set));
   }
   task.rules = service.rules;
-  // An instance with `instances: all` ends with its agent, and a new agent gets new data.
+  // A service with `instances: all` is not bound to its volumes: an instance ends with its agent,
+  // and a new agent gets new data.
   task.has_volume = terms.bound && !terms.everywhere;
 }
 
@@ -225,7 +232,7 @@ void MasterServices::finish(ClusterSnapshot& into) const {
                             service.healthy - std::min(service.healthy, service.at_least)});
   }
   std::map<std::string, std::map<std::string, std::string>>
-      attributes;  // Indexed by the id of an agent.
+      attributes;  // The attributes to add, keyed by agent id.
   for (const auto& [group, abilities] : lacks_) {
     for (const std::string& agent : (*groups_)[group].agents) {
       for (const services::Ability one : abilities)

@@ -1,4 +1,5 @@
-// MasterServices are the services of a master's namespaces, as rules and budgets of a snapshot.
+// MasterServices converts the services in a master's namespaces to the placement rules and
+// disruption budgets of a snapshot.
 //
 //     /abilities, /services --> rules for the tasks of /state --> attributes of the agents
 //
@@ -21,10 +22,10 @@
 
 namespace meseta::planning {
 
-// The agents that have reported the same abilities.
+// A group of agents that have reported the same abilities.
 struct AbilityGroup {
   services::Abilities abilities;
-  std::vector<std::string> agents;  // Their ids.
+  std::vector<std::string> agents;  // The ids of the agents in the group.
 };
 
 // Returns true if the rules come from a service's definition, and were not guessed from `/state`.
@@ -36,34 +37,41 @@ class MasterServices {
     std::string space;
     std::string name;
     services::PlacementTerms terms;
-    std::uint32_t at_least = 0;  // The healthy instances that a drain must leave.
+    std::uint32_t at_least = 0;  // The number of healthy instances that a drain must leave running.
     std::uint32_t healthy = 0;
-    std::uint32_t instances = 0;  // The instances that have been added to the snapshot.
-    std::uint32_t rules = 0;      // It is 0 until the first instance is added.
+    // The number of instances that have been added to the snapshot so far.
+    std::uint32_t instances = 0;
+    // The index of the service's rules in the snapshot, or 0 until the first instance is added.
+    std::uint32_t rules = 0;
   };
 
-  // Reads the page `/services?placement=true`. `groups` is absent if the master has not told them.
+  // Reads the page `/services?placement=true`. `groups` is nullopt if the master has not reported
+  // the agents' abilities.
   void read(Json page, std::optional<std::vector<AbilityGroup>> groups, ClusterSnapshot& into);
 
-  // Returns the service of this task, or null if the task is no instance of a known service.
+  // Returns the service of this task, or null if the task is not an instance of a known service.
   [[nodiscard]] Service* find(const std::string& framework_id, const std::string& task_id);
-  // Gives the task of one instance the rules of its service.
+  // Counts `task` as an instance of `service`, and gives the task the service's placement rules.
   void add_instance(Service& service, SeenTask& task, ClusterSnapshot& into);
-  // Notes the ports that any task holds, as in `[80-80]`. `service` is the result of find().
+  // Records the ports that a task holds, such as `[80-80]`. Call it for every task with ports, also
+  // outside services. `service` is what find() returns for the task.
   void add_ports(const std::string& ports, const Service* service, const SeenTask& task,
                  ClusterSnapshot& into);
-  // Adds the budgets, the attributes and the losses. The snapshot must have all agents and tasks.
+  // Adds the services' budgets, the agents' attributes and the import losses to the snapshot. The
+  // snapshot must already have all agents and tasks.
   void finish(ClusterSnapshot& into) const;
 
  private:
   void avoid_unable_agents(const Service& service, placement::Rules& set);
 
-  std::map<std::pair<std::string, std::string>, Service> services_;  // By framework id and name.
+  // The services, keyed by framework id and service name.
+  std::map<std::pair<std::string, std::string>, Service> services_;
   std::optional<std::vector<AbilityGroup>> groups_;
-  std::set<std::uint32_t> fixed_ports_;  // The ports for which agents can get an attribute.
-  // By the id of an agent: the fixed ports of services that other tasks hold there.
+  // The services' fixed ports for which an agent can get a `lacks-port-N` attribute.
+  std::set<std::uint32_t> fixed_ports_;
+  // For each agent id, the services' fixed ports that other tasks already hold on that agent.
   std::map<std::string, std::set<std::uint32_t>> taken_ports_;
-  // For each group of agents, by its index: the abilities whose lack keeps a service away.
+  // For each index into `groups_`, the abilities that the group lacks and that some service needs.
   std::map<std::size_t, std::set<services::Ability>> lacks_;
 };
 

@@ -86,7 +86,7 @@ class MasterSnapshot final : public MasterStateHandler {
     note_left_out(resources, {Errs::Optimistic, 1});
     std::string& ports =
         resources.reserved_ports.empty() ? resources.ports : resources.reserved_ports;
-    // The first task of an executor stands for it.
+    // Add an executor's resources to the first of its tasks.
     const ExecutorKey key = {task.framework, made.agent, std::move(task.executor)};
     if (auto executor = executors_.extract(key)) {
       made.needs += executor.mapped().total;
@@ -115,9 +115,11 @@ class MasterSnapshot final : public MasterStateHandler {
   }
 
  private:
-  using ExecutorKey = std::array<std::string, 3>;  // The ids of framework, agent and executor.
+  // The ids of the framework, the agent and the executor.
+  using ExecutorKey = std::array<std::string, 3>;
 
-  // An instance moves with its sidecars, so they are one task.
+  // Adds a task of a service. An instance and its sidecars move together, so they are merged into
+  // one task.
   void add_to_instance(MasterServices::Service& service, SeenTask task, SeenFramework& part) {
     task.name = services::instance_of(Text(task.name)).str();
     const auto [known, fresh] =
@@ -135,7 +137,9 @@ class MasterSnapshot final : public MasterStateHandler {
     into_.lose("left out resources that are revocable, sets or ranges", resources.left_out, extent);
   }
 
-  // A framework of a scenario has one role, so there is one for each role of a real framework.
+  // Returns the snapshot's framework for this framework id and role, creating it if necessary. A
+  // framework in a scenario has only one role, so a real framework with several roles becomes
+  // several frameworks.
   SeenFramework& part_of(const std::string& id, std::string role) {
     const auto [known, unlisted] = frameworks_.try_emplace(id);
     MasterFramework& framework = known->second;
@@ -153,10 +157,11 @@ class MasterSnapshot final : public MasterStateHandler {
 
   MasterServices& services_;
   ClusterSnapshot& into_;
-  // The position of each instance among the tasks of its framework, by namespace, role and name.
+  // The index of each instance in its framework's tasks, keyed by namespace, role and name.
   std::map<std::array<std::string, 3>, std::size_t> instances_;
-  std::map<std::string, MasterFramework> frameworks_;  // By id.
-  std::map<ExecutorKey, MasterResources> executors_;   // Those without a task so far.
+  std::map<std::string, MasterFramework> frameworks_;  // The real frameworks, keyed by id.
+  // The executors for which no task has been seen so far.
+  std::map<ExecutorKey, MasterResources> executors_;
   std::set<ExecutorKey> busy_executors_;
 };
 

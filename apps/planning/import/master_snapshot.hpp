@@ -1,4 +1,5 @@
-// The snapshot of a master is what a scenario can have of the master's pages, and what it loses.
+// add_master_page() adds the content of a master's page to a ClusterSnapshot, and records as losses
+// whatever a scenario cannot represent.
 #pragma once
 
 #include "planning/import/cluster_snapshot.hpp"
@@ -7,7 +8,8 @@
 
 namespace meseta::planning {
 
-// Returns false, and changes nothing, if the JSON is none of those in master_pages.hpp.
+// Returns false, and changes nothing, if `page` is not one of the pages or API answers that
+// master_pages.hpp lists.
 bool add_master_page(Json page, MasterServices& services, ClusterSnapshot& into);
 
 }  // namespace meseta::planning

@@ -14,7 +14,8 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::size_t kOfferedTypesMax = 12;  // For each architecture and capacity type.
+// The maximum number of offered types for each architecture and capacity type.
+constexpr std::size_t kOfferedTypesMax = 12;
 constexpr const char* kNodeArchitecture = "kubernetes.io/arch";
 
 struct OfferedType {
@@ -27,8 +28,9 @@ std::string node_label(const SeenAgent& agent, const char* key, const char* othe
   return value == nullptr ? otherwise : content_key(*value);
 }
 
-// `m7g.large` of AWS, `t2a-standard-4` of Google, `Standard_D4ps_v5` of Azure, `cax21` of Hetzner,
-// `VM.Standard.A1.Flex` of Oracle.
+// Returns true if the lower-case name looks like an ARM instance type. Examples are `m7g.large`
+// (AWS), `t2a-standard-4` (Google), `Standard_D4ps_v5` (Azure), `cax21` (Hetzner) and
+// `VM.Standard.A1.Flex` (Oracle).
 bool has_name_of_arm(const std::string& name) {
   for (const char* const family :
        {"a1.", "t2a-", "c4a-", "n4a-", "cax", "vm.standard.a", "bm.standard.a"}) {
@@ -40,7 +42,9 @@ bool has_name_of_arm(const std::string& name) {
                                        : name[at] == 'g' && name.find('.', at) != std::string::npos;
 }
 
-// Spot nodes often have a taint, and new ones get it too.
+// Returns true if the agent is a general-purpose worker that can serve as a model for new nodes. A
+// spot node qualifies even with a taint, because spot nodes often have one and new spot nodes get
+// it too.
 bool is_ordinary_worker(const SeenAgent& agent) {
   const auto repels = [](const placement::Taint& taint) {
     return taint.effect != placement::Effect::PreferNoSchedule;
@@ -54,7 +58,7 @@ bool is_ordinary_worker(const SeenAgent& agent) {
          std::ranges::none_of(agent.terms.labels, sets_apart);
 }
 
-// One for each zone.
+// Returns the most common ordinary worker of each zone, among the spot nodes or the other nodes.
 std::vector<const SeenAgent*> model_nodes(const std::vector<SeenAgent>& agents, bool spot) {
   std::map<std::string, std::size_t> counts;
   std::map<std::string, std::pair<std::size_t, const SeenAgent*>> commonest;
@@ -93,8 +97,9 @@ void drop_dominated(std::vector<OfferedType>& offers, ClusterSnapshot& snapshot)
   offers = std::move(kept);
 }
 
-// By turns the cheapest for work in the proportions of the model, with half and with twice the
-// memory.
+// Keeps at most kOfferedTypesMax offers. It repeatedly picks the offer that is cheapest for a
+// workload, and cycles through three workloads: with the memory per CPU of `model`, with twice that
+// memory, and with half of it.
 void keep_best_value(std::vector<OfferedType>& offers, const SeenAmounts& model,
                      ClusterSnapshot& snapshot) {
   std::vector<OfferedType> kept;
@@ -156,15 +161,16 @@ class TypeOfferer {
         }
         for (const SeenAgent* const model : models) {
           SeenAgent& made = to.emplace_back(node_like(*model, offer, architecture));
-          made.id = made.name =
-              "zz-offer-" + std::to_string(to.size());  // Anonymous names are in order.
+          // This prefix sorts the offers last, because anonymous names are assigned in sorted
+          // order.
+          made.id = made.name = "zz-offer-" + std::to_string(to.size());
         }
       }
     }
   }
 
  private:
-  // By architecture.
+  // Returns the types of the price list that can be offered, grouped by architecture.
   std::map<std::string, std::vector<OfferedType>> candidates(bool spot, bool has_model) {
     std::map<std::string, std::vector<OfferedType>> found;
     for (const auto& [key, type] : types_) {
@@ -228,7 +234,8 @@ class TypeOfferer {
   ClusterSnapshot& snapshot_;
   const PriceTable& prices_;
   std::map<std::string, PriceTable::Type> types_;
-  std::set<std::pair<std::string, bool>> present_;  // Types and nodes, and whether they are spot.
+  // The instance types and node names that the cluster has, each paired with whether it is spot.
+  std::set<std::pair<std::string, bool>> present_;
   std::set<std::string> architectures_;
 };
 

@@ -1,5 +1,6 @@
-// Offered types are the instance types of a price list that a cluster lacks. Each becomes a class
-// without agents in each zone, modelled on the commonest ordinary node there.
+// Offered types are the instance types in a price list that the cluster does not have. In each
+// zone, each offered type becomes an agent class without agents, modelled on the most common
+// ordinary node of that zone.
 #pragma once
 
 #include "planning/import/cluster_snapshot.hpp"
@@ -7,10 +8,12 @@
 
 namespace meseta::planning {
 
-// By the labels of Karpenter, EKS, GKE and AKS.
+// Returns true if the agent is a spot instance, according to the labels of Karpenter, EKS, GKE or
+// AKS.
 [[nodiscard]] bool is_spot(const SeenAgent& agent);
 
-// Adds agents with `offered`. Remarks say which types are left out.
+// Adds one agent with `offered` set for each offered type and zone. Records a remark for each type
+// that is left out.
 void add_offered_types(ClusterSnapshot& snapshot, const PriceTable& prices);
 
 }  // namespace meseta::planning

@@ -24,7 +24,7 @@ constexpr std::pair<std::string_view, std::int64_t> kPricePeriods[] = {
 constexpr std::string_view kCurrencyCodes =
     " usd eur gbp chf jpy cny inr cad aud nzd sgd hkd sek nok dkk pln czk brl mxn krw zar ";
 
-// In lower case, also of `PricePerHour`.
+// Splits the text into lower-case words. Camel case such as `PricePerHour` is split too.
 std::vector<std::string> price_words(std::string_view text) {
   std::vector<std::string> words;
   int last = ' ';
@@ -39,7 +39,8 @@ std::vector<std::string> price_words(std::string_view text) {
   return words;
 }
 
-// The first word of the text that is in `list` between blanks, or an empty one.
+// Returns the first word of `text` that occurs in `list`, or an empty string. Each word in `list`
+// must have a space on both sides.
 std::string listed_word(std::string_view text, std::string_view list) {
   for (const std::string& word : price_words(text)) {
     if (list.find(' ' + word + ' ') != std::string_view::npos) return word;
@@ -47,7 +48,7 @@ std::string listed_word(std::string_view text, std::string_view list) {
   return "";
 }
 
-// 0 if the text names no period.
+// Returns the length in hours of the period that the text names, or 0 if it names none.
 std::int64_t period_hours(std::string_view text) {
   for (const auto& [words, hours] : kPricePeriods) {
     if (!listed_word(text, words).empty()) return hours;
@@ -64,7 +65,8 @@ std::string named_currency(std::string_view text) {
   return code;
 }
 
-// Empty if the rest of the cell is more than a currency and a period.
+// Returns the number in a price cell. Returns an empty string if the cell contains anything besides
+// the number, a currency and a period.
 std::string_view price_number(std::string_view cell) {
   const std::size_t first = cell.find_first_of("0123456789.,");
   const std::size_t last = cell.find_last_of(kPriceDigits);
@@ -81,7 +83,8 @@ std::string_view price_number(std::string_view cell) {
   return is_plain ? cell.substr(first, last + 1 - first) : "";
 }
 
-// `.` or `,`. 0 for `12` and `1,234`, which do not tell.
+// Returns the number's decimal mark, `.` or `,`. Returns 0 if the number does not reveal the mark,
+// as with `12` or `1,234`.
 char decimal_mark_of(std::string_view number) {
   const std::size_t first = number.find_first_of(".,");
   const std::size_t last = number.find_last_of(".,");
@@ -92,7 +95,8 @@ char decimal_mark_of(std::string_view number) {
   return may_group ? '\0' : number[last];
 }
 
-// Points, commas, blanks and apostrophes can stand before groups of three digits.
+// Parses a number whose decimal mark is `mark`. A point, comma, space or apostrophe may precede
+// each group of three digits.
 std::optional<TraceNumber> grouped_number(std::string_view number, char mark) {
   std::string plain;
   for (std::size_t at = 0; at < number.size(); ++at) {
@@ -113,7 +117,8 @@ bool tells_of_spot(std::string_view text) {
   return !listed_word(text, " spot preemptible ").empty();
 }
 
-// `CPU model` and `GPU memory` are no sizes.
+// Returns the detail that a column with this heading holds, if any. A heading with further words,
+// such as `CPU model` or `GPU memory`, does not match.
 std::optional<PriceTable::Detail> detail_in(std::string_view heading) {
   using enum PriceTable::Detail;
   constexpr std::string_view kFillers =
@@ -134,7 +139,8 @@ std::optional<PriceTable::Detail> detail_in(std::string_view heading) {
   return std::nullopt;
 }
 
-// The thousandths of the number in `16 GiB`. 0 if there is none, or if it can be read in two ways.
+// Returns the number in a cell such as `16 GiB`, in thousandths. Returns 0 if there is no number,
+// or if its decimal mark is ambiguous.
 std::int64_t size_milli(std::string_view cell, const std::string& decimal_marks) {
   constexpr std::int64_t kSizeMax = 100'000'000;
   cell = cell.substr(0, cell.find_last_of(kPriceDigits) + 1);
@@ -148,7 +154,8 @@ std::int64_t size_milli(std::string_view cell, const std::string& decimal_marks)
              : number->whole * 1000 + number->billionths / 1'000'000;
 }
 
-// 0 if the text names no unit. Vendors write GB for GiB.
+// Returns the size in MiB of the unit that the text names, or 0 if it names none. GB is read as
+// GiB, because vendors use it that way.
 std::int64_t unit_mebibytes(std::string_view text) {
   if (!listed_word(text, " m mi mb mib ").empty()) return 1;
   if (!listed_word(text, " t ti tb tib ").empty()) return 1 << 20;
@@ -157,7 +164,8 @@ std::int64_t unit_mebibytes(std::string_view text) {
 
 struct PriceHeadings {
   std::map<PriceTable::Detail, std::string_view> details;
-  std::string_view spot_price;  // Beside a column with other prices.
+  // The heading of the spot prices, if the table also has a column of regular prices.
+  std::string_view spot_price;
   std::vector<std::string_view> prices;
   std::vector<std::string_view> names;
   std::vector<std::string_view> notes;
@@ -177,7 +185,8 @@ PriceHeadings price_headings(std::string_view row) {
       heading = trimmed(heading.substr(1, heading.size() - 2));
     const auto has = [&](std::string_view list) { return !listed_word(heading, list).empty(); };
     if (const auto detail = detail_in(heading)) {
-      // A core can be two of the CPUs that Kubernetes counts.
+      // Prefer a column of vCPUs to a column of cores, because Kubernetes can count one core as two
+      // CPUs.
       if (!found.details.contains(*detail) || has(" v vcpu vcpus "))
         found.details[*detail] = heading;
       continue;
@@ -195,7 +204,7 @@ PriceHeadings price_headings(std::string_view row) {
   return found;
 }
 
-// A title can come first.
+// Finds the row with the column headings. Title rows may come before that row.
 Result<PriceHeadings> find_price_headings(meseta::Rows& rows, const std::string& file) {
   constexpr std::size_t kTitleRowsMax = 20;
   while (rows.number() <= kTitleRowsMax && rows.next().value_or(false)) {
@@ -206,7 +215,7 @@ Result<PriceHeadings> find_price_headings(meseta::Rows& rows, const std::string&
       found.spot_price = *spot;
       std::erase_if(found.prices, tells_of_spot);
     }
-    // The same price can be there for several periods.
+    // Several price columns are allowed only if they give the price for different periods.
     for (std::size_t i = 1; i < found.prices.size(); ++i) {
       const std::int64_t hours = period_hours(found.prices[i]);
       if (hours != 0 && hours != period_hours(found.prices[0])) continue;
@@ -233,7 +242,8 @@ Result<PriceTable> PriceTable::read(std::string_view text, const std::string& fi
   columns.insert(columns.end(), headings->notes.begin(), headings->notes.end());
   const std::size_t first_name = columns.size();
   columns.insert(columns.end(), headings->names.begin(), headings->names.end());
-  std::string body(rows.number() - 1, '\n');  // Rows keep their numbers. Footnotes become empty.
+  // Title rows and footnotes become empty lines, so that all rows keep their line numbers.
+  std::string body(rows.number() - 1, '\n');
   do {
     body.append(rows.row().find_first_of(",;\t") == std::string_view::npos ? "" : rows.row()) +=
         '\n';
@@ -269,7 +279,8 @@ Result<PriceTable> PriceTable::read(std::string_view text, const std::string& fi
 }
 
 PriceTable::Type PriceTable::type_of(Entry entry) const {
-  constexpr std::int64_t kMebibytesPerCpuMax = 256 << 10;  // More shows a wrong unit.
+  // More memory per CPU than this means that the unit was read wrongly.
+  constexpr std::int64_t kMebibytesPerCpuMax = 256 << 10;
   constexpr std::int64_t kTypeCpusMilliMax = 2'000'000;
   const auto size = [&](Detail detail) {
     return size_milli(entry.details[detail], decimal_marks_);

@@ -13,7 +13,7 @@ namespace meseta::planning {
 
 namespace {
 
-// What placement::RuleIndex::property() will be.
+// Returns the value that placement::RuleIndex::property() will return for this agent and property.
 std::optional<std::string> seen_property(const SeenAgent& agent, const std::string& name) {
   for (const placement::Label& label : agent.terms.labels) {
     if (label.name == name) return label.value == placement::kOwnName ? agent.name : label.value;
@@ -29,7 +29,8 @@ std::optional<std::string> seen_property(const SeenAgent& agent, const std::stri
   return found == agent.attributes.end() ? std::nullopt : std::optional(found->second);
 }
 
-// By the old value. Agents of the same name have got different ones.
+// Maps each old value of a property to its new values. There can be several, because agents that
+// had the same name have been given different names.
 using NewValues = std::map<std::string, std::set<std::string>, std::less<>>;
 
 void list_new_values(placement::Condition& condition, const NewValues& values,
@@ -50,7 +51,8 @@ void list_new_values(placement::Condition& condition, const NewValues& values,
     }
   }
   condition.kind = listed.size() > 1 ? Test::In : Test::Equals;
-  condition.text = listed.empty() ? "_none" : separated(listed, ",");  // No name begins so.
+  // No name begins with an underscore, so `_none` matches no agent.
+  condition.text = listed.empty() ? "_none" : separated(listed, ",");
 }
 
 }  // namespace

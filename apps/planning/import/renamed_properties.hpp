@@ -1,5 +1,5 @@
-// Renamed properties are the names, labels and attributes of agents after rename_snapshot(). The
-// rules have to select the same agents as before.
+// follow_renamed_properties() updates the placement rules after rename_snapshot() has changed the
+// names, labels and attributes of agents, so that the rules select the same agents as before.
 #pragma once
 
 #include <map>
@@ -10,8 +10,9 @@
 
 namespace meseta::planning {
 
-// `before` has the same agents with their old texts. `names` has the new name of each property of
-// the rules. With `anonymous`, no old value remains, so comparisons and patterns become lists.
+// `before` holds the snapshot's agents as they were before the renaming. `names` maps each property
+// that the rules use to its new name. If `anonymous` is true, no old value may remain, so
+// comparisons and patterns are replaced with lists of the matching new values.
 void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<SeenAgent>& before,
                                const std::map<std::string, std::string>& names, bool anonymous);
 

@@ -62,7 +62,7 @@ class RuleWriter {
 
   void add(const placement::Selector& alternative) {
     text += "{all: ";
-    // The list must not be empty, and each agent has a host name.
+    // An empty list is not allowed, so write `[hostname]`, which every agent matches.
     alternative.empty() ? void(text += "[hostname]") : add_all(alternative);
     text += '}';
   }

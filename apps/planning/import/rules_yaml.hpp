@@ -1,4 +1,5 @@
-// The YAML of rules is the fields of a scenario that have placement rules. Defaults are left out.
+// These functions write the placement fields of a scenario as YAML. Fields with default values are
+// omitted.
 #pragma once
 
 #include <span>
@@ -8,12 +9,14 @@
 
 namespace meseta::planning {
 
-// In quotes, unless YAML reads it as the same text without.
+// Returns the text as a YAML scalar. It is quoted unless YAML would read the unquoted text
+// unchanged.
 [[nodiscard]] std::string yaml_word(const std::string& text);
 
-// Lines for a class of agents.
+// Returns the YAML lines for an agent class's labels, taints, task limit and cordon.
 [[nodiscard]] std::string terms_yaml(const placement::AgentTerms& terms);
-// Each is empty for an empty list.
+// These two functions return a scenario's `rules` and `budgets` sections, or an empty string for an
+// empty list.
 [[nodiscard]] std::string rules_yaml(std::span<const placement::Rules> sets);
 [[nodiscard]] std::string budgets_yaml(std::span<const placement::Budget> budgets);
 

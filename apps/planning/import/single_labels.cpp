@@ -12,7 +12,8 @@ namespace meseta::planning {
 
 namespace {
 
-// With whether its values differ from the names of the agents.
+// Returns the keys of the labels that differ from agent to agent. Each key maps to true if the
+// label's values are not simply the agents' names. `asked` holds the keys that rules use.
 std::map<std::string, bool> single_labels_of(const std::vector<SeenAgent>& agents,
                                              const std::set<std::string>& asked) {
   constexpr std::size_t kValuesKept = 16;

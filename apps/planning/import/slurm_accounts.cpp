@@ -1,4 +1,4 @@
-// The accounts, users and QOS of a SlurmSite, with their limits and their usage.
+// This file imports the accounts, users and QOS of a SlurmSite, with their limits and their usage.
 #include <algorithm>
 #include <utility>
 
@@ -36,7 +36,8 @@ class SlurmAccounts {
   }
 
  private:
-  using Key = std::pair<std::string, std::string>;  // The account, and its user or nothing.
+  // An account and a user. The user is empty in the key of the account itself.
+  using Key = std::pair<std::string, std::string>;
 
   [[nodiscard]] SlurmLimits limits_in(const SlurmListing& row, const char* jobs,
                                       const std::string& tres) const {
@@ -63,7 +64,8 @@ class SlurmAccounts {
     return made;
   }
 
-  // Limits on one job or on submissions have already shaped the log.
+  // Records losses for the limits that the simulation does not model. Limits on a single job or on
+  // submissions need no loss, because the logged jobs have already passed them.
   void note_other_limits(const SlurmListing& row, const std::string& name) const {
     for (const std::string column :
          {"GrpTRESMins", "GrpTRESRunMins", "GrpWall", "GrpJobsAccrue", "MaxJobsAccrue",
@@ -117,7 +119,8 @@ class SlurmAccounts {
   }
 
   void add_shares(const std::vector<SlurmListing>& rows) {
-    std::map<std::size_t, std::string> above;  // Accounts, by their indents.
+    // The ancestors of the present row's account, keyed by their indentation.
+    std::map<std::size_t, std::string> above;
     for (const SlurmListing& row : rows) {
       SlurmAssociation& one = association_of(row, "RawShares");
       if (one.user) {
@@ -142,12 +145,13 @@ class SlurmAccounts {
     note_other_limits(row, one.name);
   }
 
-  // sshare has the usage of today. What the jobs of the log do not explain of it is older.
+  // Computes each association's usage at the start of the log. `sshare` shows the present usage, so
+  // this subtracts what the logged jobs have added, and undoes the decay of the remainder.
   void rewind_usage() {
     const Duration half_life = to_.decay_half_life;
     const Duration listed = seconds(site_.listed_at - site_.period.first);
     const Duration counted = listed - (listed + to_.calc_period - to_.first_calc) % to_.calc_period;
-    // Slurm decays new usage as if it were from the beginning of its period.
+    // Slurm decays new usage as if it had occurred at the start of its calculation period.
     const auto left_of = [&](Duration at) {
       return usage_left(std::max(counted - at + to_.calc_period / 2, Duration{}), half_life);
     };
@@ -167,7 +171,7 @@ class SlurmAccounts {
           static_cast<double>(of.billing ? *of.billing : row->cpus) *
           (qos == to_.qos.end() ? 1 : static_cast<double>(qos->usage_factor_milli) / 1000);
     }
-    // After more than four half-lives, small errors outweigh what is left.
+    // After more than four half-lives, so little old usage remains that small errors outweigh it.
     const double left = usage_left(std::max(counted, Duration{}), half_life);
     const bool decayed = left < 1.0 / 16;
     if (decayed && to_.weight_fair_share > 0)
@@ -178,7 +182,8 @@ class SlurmAccounts {
     }
   }
 
-  // Each account is followed by its users.
+  // Appends the associations to the policy. Each account comes after its parent, and is followed
+  // directly by its users.
   void list_parents_first() {
     std::multimap<std::string, std::string> children;
     for (auto& [key, one] : known_) {

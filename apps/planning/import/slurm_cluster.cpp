@@ -21,7 +21,8 @@ std::string slurm_lower(std::string text) {
   return text;
 }
 
-// Nodes that are powered down to save energy still take jobs.
+// Returns the reason why a node in this state takes no jobs, or an empty string if it takes jobs. A
+// node that is powered down to save energy still takes jobs.
 std::string why_slurm_node_is_closed(const std::string& state) {
   const std::string words = slurm_lower(state);
   const auto has = [&](const char* word) { return words.find(word) != std::string::npos; };
@@ -34,7 +35,7 @@ std::string why_slurm_node_is_closed(const std::string& state) {
   return has("futr") || has("future") ? kAgentsToCome : "";
 }
 
-// Whole units in proportion to the weights, which add up to `sum`.
+// Splits `sum` (in thousandths) into shares of whole units, in proportion to `weights`.
 std::vector<std::int64_t> split_by_weight(std::int64_t sum,
                                           const std::vector<std::int64_t>& weights) {
   std::int64_t all = std::accumulate(weights.begin(), weights.end(), std::int64_t{0});
@@ -48,7 +49,8 @@ std::vector<std::int64_t> split_by_weight(std::int64_t sum,
   return shares;
 }
 
-// Whole units, as equal as the room allows. What fits nowhere is in the share with the most room.
+// Splits `sum` (in thousandths) into shares of whole units that are as equal as the free capacities
+// in `room` allow. Whatever does not fit goes to the share with the most free capacity.
 std::vector<std::int64_t> split_by_room(std::int64_t sum, const std::vector<std::int64_t>& room) {
   std::vector<std::size_t> order(room.size());
   std::iota(order.begin(), order.end(), 0);
@@ -233,7 +235,8 @@ void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>
     const auto node = nodes_.find(host);
     const bool listed = node != nodes_.end();
     Room& room = rooms[host];
-    // Slurm can be configured not to count memory. Each job then lists all memory of its node.
+    // If Slurm is configured not to count memory, each job lists all memory of its node. So cap the
+    // job's memory at what the node has left.
     if (needs[i].mem > room.free.mem && listed) {
       needs[i].mem = room.free.mem;
       into_.lose("reduced the memory of jobs to what their nodes have left", job.id,
@@ -270,7 +273,8 @@ void SlurmCluster::finish() {
   std::map<std::string, Room> rooms;
   for (const auto& [name, index] : nodes_)
     rooms[name] = {into_.agents[index].total, into_.agents[index].used};
-  // Jobs whose parts are known come first, so that the others are split by what is left.
+  // Add the jobs whose resources per node are known first, so that the other jobs are split
+  // according to what the nodes have left.
   std::stable_partition(jobs_.begin(), jobs_.end(), [](const Placed& placed) {
     return placed.hosts.size() == 1 || !placed.job.parts.empty();
   });

@@ -26,7 +26,8 @@ std::string_view without_conf_comment(std::string_view row) {
   return trimmed(row);
 }
 
-// Returns no value if the line has a word without `=`, or a quote that does not end.
+// Splits a line into KEY=VALUE pairs. Returns nullopt if the line has a word without `=`, or an
+// unclosed quote.
 std::optional<ConfPairs> conf_pairs(std::string_view line) {
   ConfPairs pairs;
   while (!line.empty()) {
@@ -45,7 +46,8 @@ std::optional<ConfPairs> conf_pairs(std::string_view line) {
   return pairs;
 }
 
-// `scontrol` prints blanks around the `=` of a setting, and has counts that slurm.conf lacks.
+// Returns true if the text is slurm.conf rather than output of `scontrol`. `scontrol` prints spaces
+// around the `=` of a setting, and has totals that slurm.conf lacks.
 bool is_slurm_conf(std::string_view text) {
   if (text.find("CPUTot=") != std::string_view::npos ||
       text.find("TotalNodes=") != std::string_view::npos) {
@@ -60,7 +62,7 @@ bool is_slurm_conf(std::string_view text) {
                            "SchedulerParameters", "SelectType", "PriorityType"})) {
       return true;
     }
-    // An included file can have only nodes or partitions.
+    // An included file may contain nothing but nodes or partitions.
     if (!is_conf_word(key, {"NodeName", "PartitionName"})) continue;
     for (const auto& [name, value] : conf_pairs(row).value_or(ConfPairs())) {
       if (is_conf_word(name, {"CPUs", "Procs", "Sockets", "SocketsPerBoard", "Default"}))
@@ -70,7 +72,8 @@ bool is_slurm_conf(std::string_view text) {
   return false;
 }
 
-// Reads `M`, `M:S`, `H:M:S`, `D-H`, `D-H:M` or `D-H:M:S`.
+// Parses a time in the form `M`, `M:S`, `H:M:S`, `D-H`, `D-H:M` or `D-H:M:S`, and returns it in
+// seconds.
 std::optional<std::int64_t> conf_seconds(std::string text) {
   const auto colons = std::ranges::count(text, ':');
   const bool has_days = text.find('-') != std::string::npos;
@@ -84,7 +87,7 @@ std::string conf_upper(std::string text) {
   return text;
 }
 
-// Sets a value in the form of `scontrol`.
+// Stores a value from slurm.conf in `to`, converted to the form that `scontrol` prints.
 void set_conf_value(SlurmListing& to, std::string_view key, std::string_view value) {
   to.set(key, same_word(value, "INFINITE") ? "UNLIMITED" : value);
   if (is_conf_word(key, {"PriorityMaxAge", "PriorityDecayHalfLife", "PriorityCalcPeriod"})) {
@@ -138,7 +141,7 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   const std::string place = "line " + std::to_string(number);
   const auto pairs = conf_pairs(line);
   if (!pairs) {
-    // The line is not quoted, as it can have a password.
+    // The message does not show the line, because the line can contain a password.
     return into_.fail(place +
                       " is no setting of slurm.conf; expected KEY=VALUE with quotes around a "
                       "value that has blanks, or a comment after '#'");
@@ -166,7 +169,8 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
 SlurmListing SlurmConf::settings() const {
   SlurmListing made = settings_;
   if (!made.has("AccountingStorageEnforce")) made.set("AccountingStorageEnforce", "none");
-  // This is the default since Slurm 23.11. Without weights, it orders jobs as the older default.
+  // Multifactor is the default since Slurm 23.11. Without weights, it orders jobs in the same way
+  // as the older default.
   if (!made.has("PriorityType")) made.set("PriorityType", "priority/multifactor");
   return made;
 }

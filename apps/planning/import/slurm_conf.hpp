@@ -1,5 +1,5 @@
-// SlurmConf is what `slurm.conf` and the files that it includes say about settings, nodes and
-// partitions. It gives their values in the form in which `scontrol` prints them.
+// SlurmConf reads the settings, nodes and partitions from `slurm.conf` and the files that it
+// includes. It returns the values in the form in which `scontrol` prints them.
 #pragma once
 
 #include <map>
@@ -15,18 +15,20 @@ class SlurmConf {
  public:
   explicit SlurmConf(ClusterSnapshot& into) : into_(into) {}
 
-  // Returns false, and changes nothing, if the text is not in the format of slurm.conf. A bad line
-  // fails the snapshot.
+  // Reads one file. Returns false, and changes nothing, if the text is not in the format of
+  // slurm.conf. An invalid line sets the snapshot's error.
   bool read(std::string_view text);
 
-  // Returns true if a file has had a line with settings.
+  // Returns true if any file that was read has a line with settings.
   [[nodiscard]] bool has_settings() const { return has_settings_; }
   // Returns the settings, with Slurm's defaults where the files have none.
   [[nodiscard]] SlurmListing settings() const;
-  // Each line of nodes or of a partition has the values of the `DEFAULT` lines above it.
+  // These two functions return the node lines and the partition lines. Each line includes the
+  // values from the `DEFAULT` lines above it.
   [[nodiscard]] const std::vector<SlurmListing>& nodes() const { return nodes_; }
   [[nodiscard]] const std::vector<SlurmListing>& partitions() const { return partitions_; }
-  // Returns the hosts of a list, with the nodes of a `NodeSet` in place of its name.
+  // Expands the host list under `key` in `line`. The name of a `NodeSet` is replaced with the set's
+  // nodes.
   [[nodiscard]] std::vector<std::string> hosts(const SlurmListing& line,
                                                std::string_view key) const;
 
@@ -40,7 +42,7 @@ class SlurmConf {
   SlurmListing partition_defaults_{"", into_};
   std::vector<SlurmListing> nodes_;
   std::vector<SlurmListing> partitions_;
-  std::map<std::string, SlurmListing> node_sets_;  // By name.
+  std::map<std::string, SlurmListing> node_sets_;  // The `NodeSet` lines, keyed by name.
 };
 
 }  // namespace meseta::planning

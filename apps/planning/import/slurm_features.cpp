@@ -7,7 +7,7 @@ namespace meseta::planning {
 
 namespace {
 
-// An empty result is an error.
+// Parses a feature expression into a list of alternatives. An empty list signals an error.
 class FeatureParser {
  public:
   using Choices = std::vector<placement::Selector>;
@@ -29,7 +29,7 @@ class FeatureParser {
     return true;
   }
 
-  // Slurm works from left to right: `&` does not bind more than `|`.
+  // Slurm evaluates from left to right, so `&` does not bind more tightly than `|`.
   Choices expression(int depth) {
     Choices left = term(depth);
     while (!left.empty()) {
@@ -57,7 +57,7 @@ class FeatureParser {
     }
     if (found.empty() || !take('*')) return found;
     rest_.remove_prefix(std::min(rest_.find_first_not_of("0123456789"), rest_.size()));
-    return Choices(1);  // Only some nodes need it.
+    return Choices(1);  // With a count, only some nodes need the feature, so impose no condition.
   }
 
   std::string_view rest_;

@@ -1,4 +1,5 @@
-// Slurm features are the expression of a job's `--constraint`, as conditions on attributes.
+// slurm_features() converts the expression in a Slurm job's `--constraint` to conditions on agent
+// attributes.
 #pragma once
 
 #include <optional>
@@ -10,16 +11,19 @@
 namespace meseta::planning {
 
 struct SlurmFeatures {
-  std::vector<placement::Selector> any_of;  // Not empty.
-  bool of_whole_job =
-      false;  // It has brackets or counts, which ask more than `any_of` of several nodes.
+  // The alternatives, of which a node must match one. There is at least one.
+  std::vector<placement::Selector> any_of;
+  // True if the expression has brackets or counts. These constrain the job's nodes as a group,
+  // which `any_of` cannot express.
+  bool of_whole_job = false;
 };
 
-// Reads `a&b`, `(a|b)&c`, `[a|b]` and `[a*1&b*2]`. No value for other texts, and for more than 64
-// alternatives.
+// Parses expressions such as `a&b`, `(a|b)&c`, `[a|b]` and `[a*1&b*2]`. Returns nullopt if the text
+// is invalid or has more than 64 alternatives.
 [[nodiscard]] std::optional<SlurmFeatures> slurm_features(std::string_view text);
 
-// The alternatives that meet one of `a` and one of `b`.
+// Returns the conjunction of two lists of alternatives: each result combines one alternative from
+// `a` with one from `b`.
 [[nodiscard]] std::vector<placement::Selector> both_alternatives(
     const std::vector<placement::Selector>& a, const std::vector<placement::Selector>& b);
 

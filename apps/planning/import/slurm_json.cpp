@@ -1,5 +1,6 @@
-// The part of SlurmCluster that reads `sinfo --json`, `scontrol show nodes --json` and
-// `squeue --json`. Their fields differ between versions, so each value is looked for in all forms.
+// This file has the part of SlurmCluster that reads `sinfo --json`, `scontrol show nodes --json`
+// and `squeue --json`. Their fields differ between Slurm versions, so each value is looked up in
+// all of its known forms.
 #include <algorithm>
 #include <utility>
 
@@ -11,18 +12,19 @@ namespace meseta::planning {
 
 namespace {
 
-// A number, or since Slurm 23.02 an object that can also say that there is none.
+// Returns the number under `key`, or nullopt if it is unset or infinite. The value is a plain
+// number or, since Slurm 23.02, an object with `set`, `infinite` and `number`.
 std::optional<std::int64_t> slurm_number(Json object, std::string_view key) {
   const auto value = json_at(object, key);
   if (!value || (value->is_object() && (!is_set(*value, "set") || is_set(*value, "infinite")))) {
     return std::nullopt;
   }
   const auto number = integer_in(object_in(*value, "number"), "");
-  // The two largest numbers of 32 bits stand for "none" and "infinite".
+  // The two largest 32-bit numbers stand for "none" and "infinite".
   return number && *number >= 0 && *number < UINT32_MAX - 1 ? number : std::nullopt;
 }
 
-// A list, or a text with commas.
+// Returns the words under `key`, whose value is a JSON list or a comma-separated string.
 std::vector<std::string> slurm_words(Json object, std::string_view key) {
   return has_list(object, key) ? texts_in(object, key) : slurm_items(text_in(object, key));
 }
@@ -48,7 +50,7 @@ SlurmNodes slurm_node(Json node) {
           .instance_type = text_in(node, "instance_type")};
 }
 
-// A row of `sinfo --json` since Slurm 23.02.
+// Reads one row of `sinfo --json`, in the format used since Slurm 23.02.
 SlurmNodes slurm_row(Json row, ClusterSnapshot& snapshot) {
   SlurmNodes made{.names = texts_in(row, "/nodes/nodes"),
                   .state = separated(slurm_words(row, "/node/state"), "+"),
@@ -156,7 +158,8 @@ SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   return made;
 }
 
-// The file does not say when it was written. This is the latest moment that it knows of.
+// Estimates when the file was written, which the file does not say. Returns the latest time that
+// the file mentions, in seconds since 1970.
 std::int64_t slurm_present(Json document) {
   std::int64_t now = slurm_number(document, "last_update").value_or(0);
   for (const Json job : list_in(document, "jobs")) {

@@ -21,7 +21,8 @@ std::string listing_key(std::string_view name) {
   return key == "parname" ? "parentname" : key;
 }
 
-// Slurm writes no quotes, but a spreadsheet does.
+// Splits a row into cells. Quotes are supported because a spreadsheet writes them, although Slurm
+// does not.
 std::vector<std::string> listing_cells(std::string_view row, char separator) {
   std::vector<std::string> cells(1);
   bool in_quotes = false;
@@ -138,7 +139,8 @@ void SlurmListings::read(meseta::Rows rows, ClusterSnapshot& snapshot) {
     }
     CHECK(table != nullptr);
     const std::vector<std::string> cells = listing_cells(rows.row(), headings.separator);
-    // The names of Slurm are in lower case.
+    // Slurm's names are in lower case, so only a capitalized word such as `Total` marks a row of
+    // sums.
     if (is_total_word(cells[0]) && cells[0][0] >= 'A' && cells[0][0] <= 'Z') {
       snapshot.remark("left out rows of sums", cells[0]);
       continue;

@@ -1,4 +1,5 @@
-// A SlurmListing is the named values of one thing, such as a row of `sacctmgr` or `sshare`.
+// A SlurmListing holds the named values of one Slurm record, such as a row of `sacctmgr` or
+// `sshare`.
 #pragma once
 
 #include <cstdint>
@@ -14,30 +15,33 @@
 
 namespace meseta::planning {
 
-// Case, blanks and `_` do not count in names. A bad value fails the snapshot.
+// Names are compared without regard to case, spaces and `_`. Reading an invalid value sets the
+// snapshot's error.
 class SlurmListing {
  public:
-  // `place` begins errors.
+  // `place` says where the record comes from, and is the prefix of error messages.
   SlurmListing(std::string place, ClusterSnapshot& snapshot)
       : place_(std::move(place)), snapshot_(&snapshot) {}
 
   void set(std::string_view name, std::string_view value);
-  // Sets all values that `other` has.
+  // Copies all values from `other`, overwriting values with the same name.
   void add(const SlurmListing& other);
   [[nodiscard]] bool has(std::string_view name) const;
-  // Each is empty if the value is missing.
+  // If the value is missing, text() returns an empty string, number() and span() return nullopt,
+  // and count() returns `otherwise`.
   [[nodiscard]] std::string text(std::string_view name) const;
   [[nodiscard]] std::optional<std::int64_t> number(std::string_view name,
                                                    std::int64_t most = UINT32_MAX) const;
   [[nodiscard]] std::uint32_t count(std::string_view name, std::uint32_t otherwise) const;
   [[nodiscard]] std::optional<Duration> span(std::string_view name) const;
-  // Seconds since 1970. It must not be missing.
+  // Returns a timestamp in seconds since 1970. A missing value is an error.
   [[nodiscard]] std::int64_t moment(std::string_view name) const;
-  // Whether the list has this item.
+  // Returns true if the comma-separated value `name` contains `item`.
   [[nodiscard]] bool lists(std::string_view name, std::string_view item) const;
   void fail(std::string_view name, const std::string& expected) const;
 
-  std::size_t indent = 0;  // Of its account, which shows the tree.
+  // The indentation of the account column, which shows the account's depth in the tree.
+  std::size_t indent = 0;
 
  private:
   std::string place_;
@@ -45,19 +49,21 @@ class SlurmListing {
   std::map<std::string, std::string> values_;
 };
 
-// What the sources say about the policy of a site.
+// The tables from the input files that describe a Slurm site's scheduling policy.
 struct SlurmListings {
-  using Table = std::optional<std::vector<SlurmListing>>;  // No value: no source has it.
+  // The rows of one table, or nullopt if no source has the table.
+  using Table = std::optional<std::vector<SlurmListing>>;
 
   Table associations;
   Table qos;
   Table shares;
-  Table reservations;  // Of sacctmgr, which also has past ones.
+  Table reservations;  // The reservations from `sacctmgr`, which include past reservations.
   std::vector<SlurmListing> present_reservations;
   std::map<std::string, SlurmListing> partitions;
 
   [[nodiscard]] bool any_table() const { return associations || qos || shares || reservations; }
-  // Reads tables from the present row, which has headings, to the end.
+  // Reads all tables from the current row of `rows` to the end. The current row must have column
+  // headings.
   void read(meseta::Rows rows, ClusterSnapshot& snapshot);
 };
 

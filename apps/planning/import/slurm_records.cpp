@@ -1,6 +1,7 @@
-// The part of SlurmCluster that reads `scontrol show node`, `partition`, `reservation` and
-// `config`, also with --oneliner. One file can have them all, and then tables of sacctmgr and
-// sshare. It also takes from slurm.conf what these lack.
+// This file has the part of SlurmCluster that reads the output of `scontrol show node`,
+// `partition`, `reservation` and `config`, with or without --oneliner. One input file can contain
+// all of these, followed by tables from `sacctmgr` and `sshare`. Whatever this output lacks is
+// taken from slurm.conf.
 #include <algorithm>
 #include <utility>
 
@@ -19,7 +20,8 @@ class SlurmRecord {
   SlurmRecord(std::string_view kind, std::size_t line, ClusterSnapshot& snapshot)
       : kind_(kind), line_(line), snapshot_(snapshot) {}
 
-  // The first value of a key counts: free texts, such as the reason, come last.
+  // Adds the KEY=VALUE words of a row. If a key repeats, the first value wins, because free text
+  // such as a node's reason comes last and can contain anything.
   void add(std::string_view row) {
     while (!row.empty()) {
       const std::string_view word = row.substr(0, row.find_first_of(" \t"));
@@ -32,7 +34,7 @@ class SlurmRecord {
 
   [[nodiscard]] std::string_view kind() const { return kind_; }
   [[nodiscard]] bool has(std::string_view key) const { return fields_.contains(key); }
-  // Empty if it is missing.
+  // Returns the value of `key`, or an empty string if it is missing.
   [[nodiscard]] std::string text(std::string_view key) const {
     const std::string_view found = has(key) ? fields_.at(key) : "";
     return std::string(found == "(null)" || found == "N/A" ? "" : found);
@@ -68,7 +70,7 @@ class SlurmRecord {
                    message);
   }
 
-  std::string_view kind_;  // Its first key.
+  std::string_view kind_;  // The record's first key, such as `NodeName`.
   std::size_t line_;
   ClusterSnapshot& snapshot_;
   std::map<std::string_view, std::string_view> fields_;
@@ -124,7 +126,7 @@ SlurmNodes nodes_of_conf(const SlurmConf& conf, const SlurmListing& line) {
           .threads = threads};
 }
 
-// A setting that the listing lacks has its default.
+// Fills `to` from a partition's settings. A setting that `listing` lacks takes Slurm's default.
 void describe_partition(const SlurmListing& listing, const std::vector<std::string>& nodes,
                         SlurmPartition& to) {
   static constexpr std::pair<std::string_view, std::string_view> kWithoutLimits[] = {
@@ -200,7 +202,8 @@ bool SlurmCluster::read_records(std::string_view text) {
                  ": these are jobs; expected them from squeue, in a file of their own");
       return true;
     }
-    // A reservation lists its cores by node.
+    // A `NodeName` row with `CoreIDs` starts no new record. It lists the cores that a reservation
+    // has on that node.
     if (key == "PartitionName" || key == "ReservationName" ||
         (key == "NodeName" && row.find(" CoreIDs=") == std::string_view::npos)) {
       close();
@@ -216,7 +219,7 @@ void SlurmCluster::apply_conf() {
   if (conf_.has_settings() && !config_.has("PriorityType")) config_ = conf_.settings();
   if (nodes_.empty()) {
     for (const SlurmListing& line : conf_.nodes()) {
-      // Future nodes do not exist yet, so Slurm does not list them either.
+      // Skip future nodes. They do not exist yet, and Slurm's commands do not list them either.
       if (!line.lists("State", "FUTURE")) add(nodes_of_conf(conf_, line));
     }
   }

@@ -1,5 +1,5 @@
-// The part of SlurmCluster that makes placement rules of partitions, reservations and the wishes of
-// jobs.
+// This file has the part of SlurmCluster that turns partitions, reservations and the requirements
+// of jobs into placement rules.
 #include <algorithm>
 #include <utility>
 
@@ -10,9 +10,10 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr const char* kSlurmReserved = "reserved";  // A taint and an attribute.
+// The name of both the taint and the attribute that mark a reserved node.
+constexpr const char* kSlurmReserved = "reserved";
 
-// Adds the condition that one of the alternatives holds.
+// Adds to `to` the requirement that at least one alternative in `any_of` holds.
 void require_any(const std::vector<placement::Selector>& any_of, placement::Rules& to) {
   if (any_of.size() == 1) {
     to.constraints.insert(to.constraints.end(), any_of[0].begin(), any_of[0].end());
@@ -21,7 +22,8 @@ void require_any(const std::vector<placement::Selector>& any_of, placement::Rule
   }
 }
 
-// False if the rules cannot say it.
+// Restricts `to` to the hosts in `list`, or excludes them if `excluded` is true. Returns false if
+// placement rules cannot express the list.
 bool add_host_list(const std::string& list, bool excluded, std::uint64_t nodes,
                    placement::Rules& to) {
   constexpr std::size_t kListedHostsMax = 1000;

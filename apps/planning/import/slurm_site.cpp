@@ -26,7 +26,8 @@ void read_slurm_priority(const SlurmSite& site, SlurmPolicy& to) {
     const Duration booted = seconds(config.moment("BOOT_TIME") - site.period.first);
     to.first_calc = (booted % to.calc_period + to.calc_period) % to.calc_period;
   }
-  // The billing of each job is in the log.
+  // The MAX_TRES flags affect only billing, and the log already has each job's billing. So they
+  // cause no loss.
   for (const std::string& flag : slurm_items(config.text("PriorityFlags"))) {
     if (flag != "FAIR_TREE" && flag != "CALCULATE_RUNNING" && !flag.starts_with("MAX_TRES"))
       site.lose("left out PriorityFlags=" + job_name_of(flag));
@@ -60,7 +61,8 @@ void read_slurm_scheduler(const SlurmSite& site, SlurmPolicy& to) {
   }
   site.into.backfills =
       unused.erase("bf_interval") == 0 && site.config.text("SchedulerType") != "sched/builtin";
-  unused.erase("bf_continue");  // No simulated pass is interrupted.
+  // This flag has no effect, because a simulated backfill pass is never interrupted.
+  unused.erase("bf_continue");
   for (const std::string& name : unused)
     site.lose("left out SchedulerParameters=" + job_name_of(name));
 }

@@ -1,4 +1,5 @@
-// SlurmSite is all that the SlurmPolicy of a replay is made of. What a policy cannot say is a loss.
+// SlurmSite bundles all inputs from which the SlurmPolicy of a replay is built. Any setting that a
+// SlurmPolicy cannot represent is recorded as an import loss.
 #pragma once
 
 #include <span>
@@ -14,10 +15,11 @@ struct SlurmSite {
   const SlurmListings& listings;
   std::span<const SacctJob> jobs;
   SacctLog::Period period;
-  std::int64_t listed_at = 0;  // When the commands ran, in seconds since 1970.
+  // The time at which Slurm's commands were run, in seconds since 1970.
+  std::int64_t listed_at = 0;
   ClusterSnapshot& into;
 
-  // The rows that are not of another cluster.
+  // Returns the rows of `table`, without the rows that belong to another cluster.
   [[nodiscard]] std::vector<SlurmListing> own(const SlurmListings::Table& table) const;
   void lose(const std::string& what, const std::string& example = "",
             Errs errs = Errs::Either) const {
@@ -25,9 +27,10 @@ struct SlurmSite {
   }
 };
 
-// Sets `slurm` and `backfills` of the snapshot.
+// Builds the policy, and stores it in the snapshot's fields `slurm` and `backfills`.
 void add_slurm_policy(const SlurmSite& site);
-// Associations and QOS. `to` must have its periods.
-void add_slurm_accounts(const SlurmSite& site, SlurmPolicy& to);  // slurm_accounts.cpp
+// Adds the associations and QOS to `to`. The decay half-life and the calculation period must
+// already be set in `to`.
+void add_slurm_accounts(const SlurmSite& site, SlurmPolicy& to);  // Defined in slurm_accounts.cpp.
 
 }  // namespace meseta::planning

@@ -1,5 +1,5 @@
-// The part of SlurmCluster that reads the tables of `sinfo` and `squeue`. Their headings say what
-// the columns are, so their order does not matter.
+// This file has the part of SlurmCluster that reads the text tables of `sinfo` and `squeue`.
+// Columns are identified by their headings, so their order does not matter.
 #include <algorithm>
 #include <utility>
 
@@ -21,7 +21,8 @@ class SlurmTable {
   SlurmTable(std::string_view text, ClusterSnapshot& snapshot)
       : rows_(text, ""), snapshot_(snapshot) {}
 
-  // A date or the name of the cluster can come first.
+  // Finds the row with the column headings, and returns false if there is none. A few other rows,
+  // such as a date or the cluster's name, may come first.
   bool find_headings() {
     constexpr int kTriedMax = 5;
     for (int tried = 0; tried < kTriedMax && next_line(); ++tried) {
@@ -37,12 +38,13 @@ class SlurmTable {
       if (snapshot_.error || !next_line()) return false;
       fields_ = split();
     } while (fields_ == headings_ || skips_sums());
-    // Without bars, an empty last column cannot be seen, and a reason has several words.
+    // If spaces separate the columns, an empty last column is invisible, and a reason with several
+    // words looks like several columns.
     if (!bars_ && fields_.size() + 1 == headings_.size()) fields_.emplace_back();
     if (!bars_ && headings_.back().find("REASON") != std::string_view::npos) {
       fields_.resize(std::min(fields_.size(), headings_.size()));
     }
-    // The features of a job can have bars, too.
+    // A job's features can contain `|` too, so join the extra fields back into that column.
     if (bars_ && fields_.size() > headings_.size() && has({"JOBID"}) && has({"FEATURES"})) {
       const auto first = fields_.begin() + static_cast<std::ptrdiff_t>(column({"FEATURES"}));
       const auto last = first + (std::ssize(fields_) - std::ssize(headings_));
@@ -63,7 +65,8 @@ class SlurmTable {
     fail("there is no column " + std::string(*any.begin()) + "; expected the output of `" +
          command + "`");
   }
-  // Empty if the column is missing.
+  // Returns the current row's value in the first of these columns that exists, or an empty string
+  // if none exists.
   [[nodiscard]] std::string text(Headings any) const {
     return has(any) ? std::string(fields_[column(any)]) : "";
   }
@@ -117,7 +120,7 @@ class SlurmTable {
 
   meseta::Rows rows_;
   ClusterSnapshot& snapshot_;
-  bool bars_ = false;  // `|` separates the columns. Otherwise blanks do.
+  bool bars_ = false;  // True if `|` separates the columns, and false if whitespace does.
   std::vector<std::string_view> headings_;
   std::vector<std::string_view> fields_;
 };
@@ -128,7 +131,7 @@ std::optional<std::int64_t> allocated_cpus(std::string_view states) {
 
 SlurmNodes nodes_of_row(SlurmTable& table) {
   std::string partition = table.text({"PARTITION"});
-  if (partition.ends_with('*')) partition.pop_back();  // Marks the default partition.
+  if (partition.ends_with('*')) partition.pop_back();  // A `*` marks the default partition.
   SlurmNodes made{
       .names = table.value({"NODELIST", "HOSTNAMES"}, slurm_hosts, "hosts such as n[01-04,07]"),
       .state = table.text({"STATE"}),
@@ -147,7 +150,8 @@ SlurmNodes nodes_of_row(SlurmTable& table) {
   return made;
 }
 
-// Without the column TRES_ALLOC, which only `squeue -O` has.
+// Computes a job's total resources from a table without the column TRES_ALLOC, which only `squeue
+// -O` can print.
 SlurmResources sum_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
   SlurmResources sum;
   sum.nodes =
@@ -177,7 +181,7 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
                .excluded_hosts = table.text({"EXC_NODES"}),
                .requeues = table.text({"REQUEUE"}) != "0"};
   if (const std::size_t open = job.id.find("_["); open != std::string::npos) {
-    // Slurm cuts a long list, and its bracket with it.
+    // Slurm truncates a long list, which also removes the closing bracket.
     job.array = job.id.ends_with(']') ? job.id.substr(open + 2, job.id.size() - open - 3)
                                       : job.id.substr(open + 1);
     job.id.erase(open);

@@ -12,7 +12,7 @@ namespace meseta::planning {
 
 namespace {
 
-// A generic resource: `gpu`, `gpu:2`, `gpu:a100` or `gpu:a100:2`.
+// One Slurm generic resource (GRES), such as `gpu`, `gpu:2`, `gpu:a100` or `gpu:a100:2`.
 struct SlurmDevice {
   std::string name;
   std::string model;
@@ -36,8 +36,8 @@ SlurmDevice slurm_device(std::string text) {
 }
 
 void add_generic(const SlurmDevice& device, bool in_sums, SlurmResources& to) {
-  // Licenses belong to no node, and the next two are parts of GPUs. What is no count, such as `4G`,
-  // ends the model.
+  // Only plain counts can be imported. Licenses belong to no node, and `mps` and `shard` are parts
+  // of GPUs. A size such as `4G` is not a count, and is found at the end of `model`.
   const char last = device.model.size() < 2 ? ' ' : device.model.back();
   const bool is_count = device.name.find('/') == std::string::npos && device.name != "mps" &&
                         device.name != "shard" && SeenAmounts().find(device.name) == nullptr &&
@@ -63,11 +63,13 @@ void SlurmResources::complete_gpus(const SlurmResources& each, std::int64_t time
 
 std::optional<SlurmResources> slurm_resources(std::string_view text) {
   SlurmResources found;
-  std::optional<std::int64_t> all_gpus;  // `gres/gpu=4` includes `gres/gpu:a100=4`.
+  // The total without a model, which takes precedence: `gres/gpu=4` already includes
+  // `gres/gpu:a100=4`.
+  std::optional<std::int64_t> all_gpus;
   for (std::string item : slurm_items(text)) {
     const std::size_t note = item.ends_with(')') ? item.rfind('(') : std::string::npos;
     if (note != std::string::npos && item.compare(note, 5, "(CNT:") == 0) {
-      item.erase(note, 4).pop_back();  // `gpu(CNT:2)` is `gpu:2`.
+      item.erase(note, 4).pop_back();  // Rewrite `gpu(CNT:2)` as `gpu:2`.
     } else if (note != std::string::npos) {
       item.erase(note);
     }

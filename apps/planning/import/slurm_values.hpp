@@ -1,6 +1,6 @@
-// Slurm values are the short texts in which Slurm writes resources and devices.
+// These functions parse the short texts in which Slurm writes resources and devices.
 //
-// Functions that return no value have found an invalid text.
+// A function returns nullopt if its text is invalid.
 #pragma once
 
 #include <cstddef>
@@ -19,13 +19,16 @@ struct SlurmResources {
   SeenAmounts amounts;
   std::int64_t nodes = 0;
   std::vector<std::string> gpu_models;
-  std::string other;  // The name of a resource that `amounts` lacks, or has without its type.
+  // The name of a resource that is missing from `amounts`, or is there without its type. It is
+  // empty if there is none.
+  std::string other;
 
-  // Takes so many times the devices of `each` that it lacks, and their model. Slurm lists them in
-  // the sum of a job only if its accounting tracks them.
+  // Adds `times` copies of each device in `each` that this object lacks, and the GPU model. This is
+  // needed because Slurm includes devices in a job's total only if its accounting tracks them.
   void complete_gpus(const SlurmResources& each, std::int64_t times);
 };
-// Reads `gpu:a100:4(S:0-1)`, `gres/gpu:2` and `cpu=8,mem=16G,node=2,gres/gpu=4,gres/gpu:a100=4`.
+// Parses texts such as `gpu:a100:4(S:0-1)`, `gres/gpu:2` and
+// `cpu=8,mem=16G,node=2,gres/gpu=4,gres/gpu:a100=4`.
 [[nodiscard]] std::optional<SlurmResources> slurm_resources(std::string_view text);
 
 }  // namespace meseta::planning

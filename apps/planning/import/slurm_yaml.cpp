@@ -19,7 +19,7 @@ std::string slurm_limits_yaml(const std::string& field, const SlurmLimits& limit
   return entries.empty() ? "" : ", " + field + ": {" + separated(entries, ", ") + "}";
 }
 
-// Without its closing brace.
+// Returns an association as a YAML map, without the closing brace.
 std::string association_yaml(const SlurmAssociation& one) {
   std::string text = "{name: " + yaml_word(one.name);
   if (!one.user && !one.parent.empty()) text += ", parent: " + yaml_word(one.parent);

@@ -1,4 +1,5 @@
-// The YAML of Slurm is the section `slurm` of a scenario, and the columns that it needs of jobs.
+// These functions write a scenario's `slurm` section, and the columns of the task list that this
+// section needs.
 #pragma once
 
 #include <string>
@@ -7,7 +8,8 @@
 
 namespace meseta::planning {
 
-// Each account must be followed by its users.
+// Returns the `slurm` section as YAML. In `policy.associations`, each account must be followed
+// directly by its users.
 [[nodiscard]] std::string slurm_yaml(const SlurmPolicy& policy);
 
 inline constexpr const char* kAccountingColumns =

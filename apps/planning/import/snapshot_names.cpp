@@ -30,8 +30,10 @@ namespace meseta::planning {
 namespace {
 
 struct NameForm {
-  const char* kind;                // Begins anonymous names, and replaces empty ones.
-  std::string_view signs = "_.-";  // Allowed beside ASCII letters and digits, but not first.
+  const char* kind;  // The prefix of anonymous names. It also replaces an empty name.
+  // The characters that are allowed besides ASCII letters and digits, except at the start of a
+  // name.
+  std::string_view signs = "_.-";
   std::size_t size_max = 63;
 };
 
@@ -49,7 +51,8 @@ constexpr NameForm kBudgetForm{"budget", "_.-/", 200};
 constexpr NameForm kTypeForm{"type", "_.-", 32};
 constexpr NameForm kResourceForm{"resource", "_.-/", 128};
 
-// Such keys are the same in all clusters, and rules and manifests rely on them.
+// Returns true for a label key that is the same in all clusters. Such keys are not anonymized,
+// because rules and manifests rely on them.
 bool is_standard_key(const std::string& key) {
   if (key.starts_with('.'))
     return key.find_first_not_of("abcdefghijklmnopqrstuvwxyz", 1) == std::string::npos;
@@ -63,7 +66,7 @@ bool is_plain_byte(char c) {
   return static_cast<unsigned char>(c) < 128 && std::isalnum(static_cast<unsigned char>(c)) != 0;
 }
 
-// With one `-` for each run of other bytes.
+// Returns `name` made valid for `form`. Each run of invalid bytes inside the name becomes one `-`.
 std::string valid_name(const std::string& name, const NameForm& form) {
   std::string made;
   bool gap = false;
@@ -86,7 +89,8 @@ std::string numbered_name(const NameForm& form, std::size_t index, std::size_t c
          std::string(std::to_string(count).size() - digits.size(), '0') + digits;
 }
 
-// Numbers, ranges and sets keep their form.
+// Returns true if the attribute value is a valid range list or set. Such a value is kept, although
+// it has brackets.
 bool is_typed_value(const std::string& value) {
   if (value.empty() || value.size() > kValueForm.size_max) return false;
   const auto fits = [](char c) {
@@ -122,7 +126,8 @@ class SnapshotRenamer {
  private:
   using Table = std::map<std::string, std::string>;
 
-  // A new name for each of the names, which can repeat.
+  // Returns a valid and unique name for each entry of `names`, which may contain duplicates. If
+  // `numbered` is true, the new names are anonymous.
   std::vector<std::string> unique_names(const std::vector<std::string>& names, const NameForm& form,
                                         bool numbered) {
     std::vector<std::string> made(names.size());
@@ -135,7 +140,9 @@ class SnapshotRenamer {
         made[order[i]] = numbered_name(form, i, order.size());
       return made;
     }
-    std::unordered_map<std::string, std::size_t> taken;  // With the last number after it.
+    // The names in use, each with the last number that was appended to it to make a duplicate
+    // unique.
+    std::unordered_map<std::string, std::size_t> taken;
     for (std::size_t i = 0; i < names.size(); ++i) {
       const bool valid = names[i] == valid_name(names[i], form) ||
                          (&form == &kValueForm && is_typed_value(names[i]));
@@ -154,7 +161,7 @@ class SnapshotRenamer {
     return made;
   }
 
-  // Fills in the new names of the keys.
+  // Sets the value of each key in `table` to the key's new name.
   void fill(Table& table, const NameForm& form, bool numbered) {
     std::vector<std::string> names;
     for (const auto& [name, unset] : table) names.push_back(name);
@@ -186,7 +193,8 @@ class SnapshotRenamer {
       }
     }
     if (!snapshot_.slurm) return;
-    // A reservation of all nodes also has those that a question adds.
+    // A reservation that covers all nodes gets an empty node list, so that it also covers the nodes
+    // that a planning question adds.
     for (SlurmPolicy::Reservation& one : std::exchange(snapshot_.slurm->reservations, {})) {
       for (std::string& node : one.nodes) node = by_id[node];
       std::erase(one.nodes, "");
@@ -196,7 +204,8 @@ class SnapshotRenamer {
     }
   }
 
-  // `uses` are the names of the same kind in the policy.
+  // Renames one accounting field, such as the user, in all past jobs. `uses` points to the names of
+  // the same kind in the Slurm policy, which are renamed consistently.
   void rename_in_jobs(const NameForm& form, Text JobAccounting::*field,
                       const std::vector<std::string*>& uses) {
     std::vector<Text*> of_jobs;
@@ -256,7 +265,8 @@ class SnapshotRenamer {
     }
   }
 
-  // The parts between slashes. What is deeper than eight levels stays in the last one.
+  // Splits a path at its slashes into at most eight levels. Any deeper levels stay in the last
+  // part.
   static std::vector<std::string> levels_of(std::string_view path) {
     std::vector<std::string> levels;
     for (std::size_t slash = path.find('/');
@@ -281,7 +291,7 @@ class SnapshotRenamer {
     }
   }
 
-  // Level by level, so that roles keep their tree.
+  // Renames each level of a role's path separately, so that the role hierarchy is preserved.
   void rename_roles() {
     Table table;
     each_role([&](const std::string& role) {
@@ -291,7 +301,8 @@ class SnapshotRenamer {
     });
     fill(table, kRoleForm, anonymous_);
     if (snapshot_.system == SeenSystem::Kubernetes) {
-      table["default"] = "default";  // That of a new task without a role.
+      // Keep `default`, which is the namespace of a new task without a role.
+      table["default"] = "default";
       namespaces_ = table;
     }
     each_role([&](const std::string& role) {
@@ -395,7 +406,7 @@ class SnapshotRenamer {
   void hide_labels() {
     Table addresses;
     for (placement::Rules& set : snapshot_.rules) {
-      // It describes an object that manifests find by its name.
+      // Drop the Kubernetes facts. Manifests find a fact by its real name, which must not appear.
       if (std::ranges::any_of(set.labels, [](const auto& one) { return one.name == ".kind"; }))
         set = {};
       for (placement::HostPort& port : set.host_ports) {
@@ -498,8 +509,9 @@ class SnapshotRenamer {
 
   ClusterSnapshot& snapshot_;
   bool anonymous_;
-  Table namespaces_;  // Their roles, by which questions name them.
-  Table properties_;  // Those that rules name.
+  // Maps each Kubernetes namespace to its new role name, by which planning questions refer to it.
+  Table namespaces_;
+  Table properties_;  // Maps each agent property that the rules use to its new name.
 };
 
 }  // namespace

@@ -1,4 +1,5 @@
-// SnapshotReader makes one snapshot of several files. It tells their kinds by their content.
+// SnapshotReader builds one ClusterSnapshot from several files. It detects the format of each file
+// from its content.
 #pragma once
 
 #include <string>
@@ -18,18 +19,20 @@ class SnapshotReader {
   SnapshotReader(const SnapshotReader&) = delete;
   SnapshotReader& operator=(const SnapshotReader&) = delete;
 
-  // Errors begin with `source`. The reader must not be used after one.
+  // Adds the content of one file. An error message begins with `source`. The reader must not be
+  // used after an error.
   [[nodiscard]] Result<void> add(const std::string& content, const std::string& source);
   [[nodiscard]] Result<void> add(Json document, const std::string& source);
-  // Adds the services of a master, as MasterServices::read() does. Call it before the state is
-  // added.
+  // Adds a master's services, as MasterServices::read() does. Call it before adding the master's
+  // state.
   void add_services(Json page, std::optional<std::vector<AbilityGroup>> groups);
-  // `-` is the standard input. A file of Kubernetes can have any size.
+  // Reads and adds the file at `path`, or standard input if `path` is `-`. A file with Kubernetes
+  // objects is streamed, so it can have any size.
   [[nodiscard]] Result<void> add_file(const std::string& path);
-  // A file, or a folder with the usage of a master or with objects of Kubernetes.
+  // Adds a file, or a folder that contains a master's usage files or Kubernetes objects.
   [[nodiscard]] Result<void> add_path(const std::string& path);
 
-  // Call it once, after all files.
+  // Returns the finished snapshot. Call it once, after all files have been added.
   [[nodiscard]] ClusterSnapshot finish();
 
  private:

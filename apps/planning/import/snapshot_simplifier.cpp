@@ -29,7 +29,7 @@ namespace {
 constexpr std::size_t kSeenFrameworksMax = 10'000;
 constexpr std::int64_t kSeenCardsMilliMax = std::int64_t{Cards::kCountMax} * 1000;
 
-// The part of `wanted` that `most` has, with whole cards.
+// Returns `wanted` capped at `most`, with the GPUs rounded down to whole cards.
 SeenAmounts agent_amounts(const SeenAmounts& wanted, const SeenAmounts& most) {
   SeenAmounts part = wanted.above(wanted.above(most));
   part.gpus -= part.gpus % 1000;
@@ -76,10 +76,12 @@ void settle_cordon(SeenAgent& agent, bool all_agents, ClusterSnapshot& snapshot)
   }
 }
 
-// Offer constraints and the questions about domains see only attributes.
+// Copies the agent's labels into its attributes, because offer constraints and planning questions
+// about domains see only attributes. Also fills in the instance type.
 void take_labels(SeenAgent& agent) {
   for (const auto& [name, value] : agent.terms.labels) {
-    // The dot keeps these labels apart from the properties of the same names.
+    // The import has added a dot to these labels, to distinguish them from the agent's built-in
+    // properties with the same names.
     const bool dotted = name == ".zone" || name == ".region" || name == ".domain";
     if (name.starts_with('.') && !dotted) continue;
     agent.attributes.emplace(name.substr(dotted ? 1 : 0),
@@ -94,7 +96,7 @@ void take_labels(SeenAgent& agent) {
   }
 }
 
-// Returns the ids of the agents that were left out.
+// Simplifies and sorts the agents. Returns the ids of the agents that were left out.
 std::set<std::string> simplify_agents(ClusterSnapshot& snapshot, bool all_agents) {
   std::set<std::string> seen;
   std::set<std::string> gone;
@@ -128,7 +130,8 @@ Result<void> take_domains(ClusterSnapshot& snapshot, const std::vector<std::stri
   const std::set<std::string> asked = properties_in(snapshot.rules);
   std::set<std::string> known;
   for (SeenAgent& agent : snapshot.agents) {
-    // The constraints of frameworks mean the real domain.
+    // The frameworks' constraints refer to the agent's real domain, so keep that domain as labels
+    // before replacing it.
     for (std::size_t level = 0; snapshot.system == SeenSystem::Mesos && level < agent.domain.size();
          ++level) {
       const char* const name = level == 0 ? "region" : "zone";
@@ -156,7 +159,8 @@ Result<void> take_domains(ClusterSnapshot& snapshot, const std::vector<std::stri
   return {};
 }
 
-// Labels that Kubernetes and its add-ons put on all nodes, and that say nothing new.
+// Returns true for labels that Kubernetes and its add-ons put on all nodes, and that add no
+// information.
 bool is_routine_label(const std::string& name) {
   return name == "kubernetes.io/hostname" ||
          name.find("beta.kubernetes.io/") != std::string::npos ||
@@ -164,7 +168,8 @@ bool is_routine_label(const std::string& name) {
          name.starts_with("feature.node.kubernetes.io/") || name.starts_with("nvidia.com/");
 }
 
-// An attribute such as a serial number would give each agent a class of its own.
+// Removes attributes that differ on most agents, unless a rule uses them. An attribute such as a
+// serial number would put each agent into its own class.
 void simplify_attributes(ClusterSnapshot& snapshot) {
   constexpr std::size_t kValuesKept = 16;
   std::map<std::string, std::pair<std::size_t, std::set<std::string>>> uses;
@@ -190,7 +195,8 @@ void simplify_attributes(ClusterSnapshot& snapshot) {
   }
 }
 
-// Why the task is left out, or null.
+// Brings the task's values into the ranges that a task list allows. Returns the reason why the task
+// must be left out, or null if it can be kept.
 const char* round_task(SeenTask& task) {
   constexpr std::int64_t kTaskCpusMilliMax = 100'000'000;
   constexpr std::uint32_t kTaskCountMax = 1'000'000;
@@ -214,7 +220,8 @@ void simplify_tasks(ClusterSnapshot& snapshot, const std::set<std::string>& gone
     kept.reserve(framework.tasks.size());
     for (SeenTask& task : framework.tasks) {
       const char* loss = round_task(task);
-      // A simulation runs a task without resources only if it has rules.
+      // A simulation runs a task without resources only if the task has rules, so give it a
+      // placeholder rule set.
       if (task.rules == 0 && framework.rules == 0 && task.needs == SeenAmounts()) {
         task.rules =
             snapshot.add_rules({.name = "no-resources", .labels = {{"resources", "none"}}});
@@ -275,7 +282,8 @@ void simplify_quotas(ClusterSnapshot& snapshot) {
   snapshot.quotas = std::move(kept);
 }
 
-// A real cluster keeps its tasks when a limit is lowered. A run has to launch them.
+// Records a loss for each role that uses more than its limit. A real cluster keeps running tasks
+// when a limit is lowered, but a simulation has to launch those tasks, and the limit prevents that.
 void note_exceeded_limits(ClusterSnapshot& snapshot) {
   std::map<std::string_view, SeenAmounts> used;
   for (const auto& [key, framework] : snapshot.frameworks) {
@@ -291,7 +299,8 @@ void note_exceeded_limits(ClusterSnapshot& snapshot) {
     SeenAmounts& sum = used[role];
     if (std::any_of(quota.limits.begin(), quota.limits.end(),
                     [&](const auto& limit) { return sum[limit.first] > limit.second; })) {
-      // Pods that a quota keeps from being replaced say so themselves.
+      // For Kubernetes, restrict the loss to this role. A pod whose replacement a quota would
+      // refuse already has that recorded in its rules.
       const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
       snapshot.lose("roles use more than their limit, so some of their tasks wait in a run", role,
                     {Errs::Optimistic}, of_pods ? LossScope{.roles = {role}} : LossScope());

@@ -1,9 +1,10 @@
-// simplify_snapshot() reduces a snapshot to what a scenario can say, and notes each loss.
+// simplify_snapshot() reduces a snapshot to what a scenario can represent, and records a loss for
+// each thing that it drops.
 //
-// Afterwards:
-//  1. Agents are sorted by name. Each has resources: whole cards, and no more reserved
-//     than in total.
-//  2. Each framework has tasks. Each task waits or is on one of the agents.
+// It establishes these invariants:
+//  1. Agents are sorted by name. Each agent has some resources, has only whole GPUs, and has no
+//     more reserved than its total.
+//  2. Each framework has tasks. Each task either waits or runs on one of the snapshot's agents.
 //  3. Weights and quotas are valid, and differ from the default.
 #pragma once
 
@@ -16,8 +17,10 @@
 namespace meseta::planning {
 
 struct SimplifyOptions {
-  bool all_agents = false;               // Open the agents that take no new tasks.
-  std::vector<std::string> domain_from;  // The attributes whose values are the domain.
+  // If true, agents that take no new tasks in the real cluster take them in the scenario.
+  bool all_agents = false;
+  // The names of the attributes whose values form each agent's failure domain.
+  std::vector<std::string> domain_from;
 };
 
 [[nodiscard]] Result<void> simplify_snapshot(ClusterSnapshot& snapshot,

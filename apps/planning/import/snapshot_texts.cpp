@@ -78,13 +78,15 @@ std::string class_fields_text(const SeenAgent& agent) {
   return text + terms_yaml(agent.terms);
 }
 
-// `rack-1-32c-128g`, `96c-384g-8gpu`, `eu-1a-m5-large`
+// Returns a descriptive name for the agent's class, such as `rack-1-32c-128g`, `96c-384g-8gpu` or
+// `eu-1a-m5-large`.
 std::string class_name_of(const SeenAgent& agent) {
   constexpr std::size_t kPlaceBytesMax = 20;
   std::string name =
       agent.domain.empty() ? "" : agent.domain.back().substr(0, kPlaceBytesMax) + "-";
   name += agent.instance_type;
-  std::replace(name.begin(), name.end(), '.', '-');  // Dots separate the parts of a path of --set.
+  // Replace dots, because they separate the parts of a path in --set.
+  std::replace(name.begin(), name.end(), '.', '-');
   if (!agent.instance_type.empty()) return name;
   const std::int64_t mib = agent.total.mem / 1000;
   name += std::to_string((agent.total.cpus + 500) / 1000) + "c-";
@@ -98,11 +100,12 @@ struct SeenClass {
   std::vector<const SeenAgent*> agents;
 };
 
-// In the order of their first agents.
+// Groups the agents into classes, ordered by the position of each class's first agent.
 std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
   std::vector<SeenClass> classes;
   std::unordered_map<std::string, std::size_t> known;
-  // A class must not have the name of an agent, and neither must the agents that are added to it.
+  // A class name must differ from every agent's name. Agents that are later added to a class are
+  // named after it, so their names must not collide with existing agents either.
   std::unordered_map<std::string, std::size_t> taken;
   for (const SeenAgent& agent : agents) {
     std::string fields = class_fields_text(agent);
@@ -113,7 +116,8 @@ std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
     taken.emplace(agent.name.substr(0, agent.name.rfind('-')), 1);
   }
   for (SeenClass& one : classes) {
-    constexpr std::size_t kCordonedBytesMax = 48;  // Leaves room for the word and a number.
+    // This length leaves space for the suffix `-cordoned` and a number.
+    constexpr std::size_t kCordonedBytesMax = 48;
     std::string base = class_name_of(*one.agents.front());
     if (one.agents.front()->terms.cordoned) base = base.substr(0, kCordonedBytesMax) + "-cordoned";
     if (one.agents.front()->offered && is_spot(*one.agents.front())) base += "-spot";
@@ -185,7 +189,8 @@ bool has_further_resources(const SeenTask& task) {
   return task.needs.mem % 1000 != 0 || task.needs.disk % 1000 != 0 || !task.needs.others.empty();
 }
 
-// What the other columns cannot have.
+// Formats the resources that the task list's other columns cannot hold: fractions of a MiB, and
+// other scalars.
 std::string further_resources_text(const SeenAmounts& needs) {
   std::vector<std::string> entries;
   add_amount_entries({.mem = needs.mem % 1000, .disk = needs.disk % 1000, .others = needs.others},
@@ -233,7 +238,7 @@ std::string seen_policy_text(const ClusterSnapshot& snapshot) {
   const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
   if (snapshot.weights.empty() && snapshot.quotas.empty() && !preempts && !of_pods) return "";
   std::string text = "\npolicy:\n";
-  // A pod can take the last bit of a node.
+  // Lower the minimum offer size, because a pod can use even the last small remainder of a node.
   if (of_pods) text += "  min_allocatable_resources: \"cpus:0.001|mem:0.001\"\n";
   if (preempts) {
     text += "  preemption: true\n";
@@ -262,8 +267,8 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
   for (const auto& [key, framework] : snapshot.frameworks) {
     const std::string name = yaml_word(framework.name);
     text += "  - name: " + name + "\n    role: " + yaml_word(framework.role) + "\n";
-    // Only such frameworks use reservations, lend and preempt. Kubernetes and Slurm make no offers
-    // at all.
+    // Only frameworks with `offers: on_demand` use reservations, borrow and preempt. Kubernetes and
+    // Slurm make no offers at all, so their frameworks are always on demand.
     bool on_demand = snapshot.system != SeenSystem::Mesos || snapshot.preemption.value_or(false);
     for (std::string_view role = framework.role; !role.empty(); role = parent(role)) {
       on_demand = on_demand || reserving.contains(role);
@@ -278,7 +283,7 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
   return text;
 }
 
-// The columns from `duration` to `failed`.
+// Formats the task list's columns from `duration` to `failed`.
 std::string past_fields(const SeenPast& past) {
   std::string text;
   for (const auto time : {std::optional(past.duration), std::optional(past.submit), past.wait,
@@ -288,7 +293,8 @@ std::string past_fields(const SeenPast& past) {
   return text + (past.failed ? "1" : "0");
 }
 
-// The columns `cards`, `card_milli` and `models`. A task has equal parts of its cards.
+// Formats the task list's columns `cards`, `card_milli` and `models`. A task uses an equal share of
+// each of its GPUs.
 std::string card_fields(const SeenTask& task) {
   const std::int64_t cards = (task.needs.gpus + 999) / 1000;
   if (cards == 0) return "0,,";

@@ -1,7 +1,8 @@
-// Snapshot texts are the two files of an imported cluster: its scenario and its list of tasks.
+// These functions produce the text of an imported cluster's two files: the scenario and the task
+// list.
 //
-// The snapshot must be simplified and renamed. Nothing here is ordered by names, so that the
-// anonymous texts of a cluster have the same order as its other ones.
+// The snapshot must already be simplified and renamed. Nothing is sorted by name here, so an
+// anonymous import lists everything in the same order as a normal import of the same cluster.
 #pragma once
 
 #include <cstddef>
@@ -14,21 +15,24 @@ namespace meseta::planning {
 
 struct ScenarioHead {
   std::string name;
-  std::string task_file;              // Relative to the scenario.
-  std::vector<std::string> comments;  // Lines without control characters.
+  std::string task_file;  // The path of the task list, relative to the scenario.
+  // The comment lines at the top of the scenario. They must not contain control characters.
+  std::vector<std::string> comments;
 };
 
 struct ScenarioText {
   std::string yaml;
   std::size_t classes = 0;
-  bool within_limits = true;  // Of the size of the file, its classes and their attributes.
+  // True if the file's size, the number of classes and the classes' attributes are within the
+  // limits of a scenario.
+  bool within_limits = true;
 };
 
 [[nodiscard]] ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot,
                                              const ScenarioHead& head);
-// The name of the class of each agent.
+// Returns the name of each agent's class, in the order of `agents`.
 [[nodiscard]] std::vector<std::string> class_names_of(const std::vector<SeenAgent>& agents);
-// Empty if there are no tasks.
+// Returns the task list as CSV, or an empty string if there are no tasks.
 [[nodiscard]] std::string snapshot_task_list(const ClusterSnapshot& snapshot);
 
 }  // namespace meseta::planning

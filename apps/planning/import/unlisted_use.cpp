@@ -12,7 +12,8 @@ namespace {
 
 struct ListedUse {
   SeenAmounts sum;
-  std::map<std::string, SeenAmounts> unused;  // Of the reservations.
+  // The part of each role's reservation that no listed task uses.
+  std::map<std::string, SeenAmounts> unused;
   std::uint64_t tasks = 0;
 
   void add(const SeenAmounts& needs, std::string_view role) {
@@ -27,7 +28,8 @@ struct ListedUse {
   }
 };
 
-// Only a task of its role can use a reservation.
+// Adds tasks for the agent's unlisted use. Unreserved resources are taken first. A reservation can
+// be used only by its own role, so each reserved part becomes a task in that role.
 void add_unlisted_tasks(const SeenAgent& agent, const ListedUse& listed,
                         ClusterSnapshot& snapshot) {
   SeenAmounts missing = agent.used.above(listed.sum);
