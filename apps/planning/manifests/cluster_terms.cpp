@@ -10,7 +10,8 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-// Without those of preferences, which make no answer wrong.
+// Returns the required conditions on nodes. The conditions of preferences are left out, because
+// they cannot make an answer wrong.
 std::vector<Condition*> node_conditions(placement::Rules& rules) {
   std::vector<Condition*> all;
   const auto add = [&](Selector& selector) {
@@ -23,7 +24,8 @@ std::vector<Condition*> node_conditions(placement::Rules& rules) {
   return all;
 }
 
-// A scenario that is not from Kubernetes has names and domains in place of the usual labels.
+// Rewrites the well-known Kubernetes node labels in `rules` to built-in agent properties. A
+// scenario that is not from Kubernetes has host names and domains instead of these labels.
 void use_own_properties(placement::Rules& rules, const Scenario& cluster) {
   const auto translate = [&](std::string& key) {
     for (const AgentClass& agents : cluster.cluster) {
@@ -60,7 +62,8 @@ void check_node_labels(PodShape& pod, const Scenario& cluster) {
 void check_pod_labels(PodShape& pod, const Facts& facts) {
   const auto check = [&](const Selector& selector) {
     for (const Condition& one : selector) {
-      // No pod of the cluster has the new pod's revision.
+      // A dropped label does no harm if the condition tests for the new pod's own value, such as
+      // its revision, because no existing pod has that value.
       const std::string* const own = find_label(pod.rules.labels, one.property);
       if (facts.find(kDroppedLabelFact, one.property) == nullptr ||
           (own != nullptr && *own == one.text))

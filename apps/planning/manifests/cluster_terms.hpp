@@ -1,5 +1,6 @@
-// adapt_to_cluster() puts a resolved pod into the terms of a scenario, and adds a loss for each
-// thing that the pod tests and the scenario has not kept.
+// adapt_to_cluster() translates a resolved pod to the property and resource names of a scenario. It
+// adds a loss to the pod for each thing that the pod's rules depend on and that the scenario has
+// not kept.
 #pragma once
 
 #include "planning/import/kubernetes_facts.hpp"

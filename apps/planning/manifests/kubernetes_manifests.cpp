@@ -20,7 +20,7 @@ bool is_workload(Field object, std::string_view kind) {
                           "ReplicationController", "Job", "CronJob", "Pod"});
 }
 
-// Whether objects of this kind are known to start no pods, and to change none.
+// Returns true if objects of this kind are known to neither start nor change pods.
 bool is_without_pods(Field object, std::string_view kind) {
   const std::string_view version = object["apiVersion"].text();
   const std::string_view group = version.substr(0, version.find('/'));
@@ -39,7 +39,7 @@ bool is_without_pods(Field object, std::string_view kind) {
                           "NetworkPolicy"});
 }
 
-// The pods that run at the same time.
+// Returns the number of pods that the workload runs at the same time.
 std::int64_t wanted_pods(Field spec, std::string_view kind) {
   if (!kind.ends_with("Job")) return spec["replicas"].integer(0, kReplicasMax).value_or(1);
   return std::min(spec["parallelism"].integer(0, kReplicasMax).value_or(1),
@@ -69,7 +69,8 @@ Labels controller_labels(std::string_view kind, const std::string& name) {
   return {};
 }
 
-// A rule at the wrong depth would count as no rule. kubectl refuses it too.
+// Records an error for scheduling fields that are nested at the wrong level. They would otherwise
+// be ignored silently, and kubectl refuses them too.
 void check_depth_of_rules(Field spec, Field pod, bool has_template) {
   std::vector<Field> others = pod["spec"]["containers"].items();
   if (others.empty()) pod["spec"]["containers"].refuse("a pod with containers, not a patch");
@@ -152,7 +153,7 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
   } else if (is_workload(object, kind)) {
     if (name.empty()) metadata["name"].refuse("metadata.name");
     if (!validate_role(space)) metadata["namespace"].refuse("a name such as shop");
-    // An object that is applied again replaces the earlier one.
+    // If the same object appears again, the later definition replaces the earlier one.
     std::size_t at = waiting_.size();
     if (metadata["name"])
       at = positions_.try_emplace(std::string(kind) + "/" + space + "/" + name, at).first->second;
@@ -198,7 +199,8 @@ std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodSha
     pods = 0;
     for (const AgentClass& agents : cluster_.cluster) pods += agents.count;
   }
-  // A scenario does not say what an old pod gives back to a quota.
+  // If a workload in this namespace replaces existing pods, the quota's use is uncertain, because a
+  // scenario does not record how much an old pod frees in a quota.
   const auto blurs_use = [&](const Waiting& other) {
     return other.space == pod.space &&
            (other.kind == "DaemonSet" || old_pods_max(other.space, other.name) > 0);

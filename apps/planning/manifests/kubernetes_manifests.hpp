@@ -1,5 +1,5 @@
-// ManifestReader makes workloads of manifests. It does to the template of a pod what controllers
-// and the API server would do before the scheduler sees the pod.
+// ManifestReader converts Kubernetes manifests to workloads. It applies to each pod template what
+// the controllers and the API server would do before the scheduler sees the pod.
 #pragma once
 
 #include <map>
@@ -16,11 +16,12 @@ class ManifestReader {
   ManifestReader(const Scenario& cluster, std::string space, Manifests& into);
 
   [[nodiscard]] Result<void> read(const std::string& text, const std::string& source);
-  // Call it once, after all files.
+  // Converts the workloads that have been read. Call it once, after all files.
   [[nodiscard]] Result<void> finish();
 
  private:
-  // A workload waits for the objects that it refers to.
+  // A workload whose conversion is deferred until finish(), because the objects that it refers to
+  // may come later.
   struct Waiting {
     std::string source;
     std::string kind;
@@ -31,9 +32,10 @@ class ManifestReader {
 
   void add(Field object, std::string_view kind, const std::string& source);
   void add_workload(Field object, const Waiting& workload, Admission& admission);
-  // At least the number of the cluster's pods that the workload replaces.
+  // Returns an upper bound on the number of existing pods that this workload replaces.
   [[nodiscard]] std::int64_t old_pods_max(const std::string& space, const std::string& name) const;
-  // Returns the refusal, or an empty text.
+  // Charges the workload's pods to `quotas`. Returns the reason why a quota refuses the workload,
+  // or an empty string.
   [[nodiscard]] std::string charge_quotas(const WantedWorkload& workload, PodShape& pod,
                                           Admission::Quotas& quotas) const;
   void lose(const std::string& what, Errs errs, std::uint64_t tasks);
@@ -43,8 +45,9 @@ class ManifestReader {
   Manifests& into_;
   Facts facts_;
   std::vector<Waiting> waiting_;
-  std::map<std::string, std::size_t> positions_;  // By `kind/namespace/name`.
-  std::map<std::string, std::uint64_t> skipped_;  // By kind.
+  // The index of each workload in `waiting_`, keyed by `kind/namespace/name`.
+  std::map<std::string, std::size_t> positions_;
+  std::map<std::string, std::uint64_t> skipped_;  // The number of skipped objects of each kind.
   std::vector<std::string> without_requests_;
 };
 

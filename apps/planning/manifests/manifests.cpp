@@ -36,14 +36,16 @@ Result<void> read_wanted_services(const ServicesFile& file, Manifests& into) {
     made.unavailable_max = terms.update.unavailable;
     if (terms.update.order == services::UpdateTerms::Order::StopFirst)
       made.unavailable_max = std::max(terms.update.unavailable, terms.update.at_once);
-    // An instance with data must stop before its replacement can have them.
+    // An instance with data must stop before its replacement can use the data. So only a service
+    // without data limits how many instances may be missing.
     if (task.data.megabytes == 0) made.unavailable_percent = 0;
     into.workloads.push_back(std::move(made));
   }
   return {};
 }
 
-// As for kubectl, folders in the folder do not count.
+// Returns `path` if it is a file, or else the sorted manifest files in that folder. As with
+// kubectl, subfolders are skipped.
 Result<std::vector<std::string>> manifest_files(const std::string& path, Manifests& into) {
   namespace fs = std::filesystem;
   std::error_code error;

@@ -1,5 +1,5 @@
-// Manifests are the workloads that somebody wants to add to a cluster: objects of Kubernetes, or
-// the services and jobs of a services file.
+// Manifests holds the workloads that a user wants to add to a cluster. They come from Kubernetes
+// objects, or from the services and jobs of a services file.
 #pragma once
 
 #include <cstdint>
@@ -15,40 +15,57 @@
 
 namespace meseta::planning {
 
-// Kubernetes cuts the name of a pod to this length before it adds five random characters.
+// Kubernetes truncates a generated pod name to this length before it appends five random
+// characters.
 inline constexpr std::size_t kGeneratedBaseMax = 58;
 
-// Equal tasks.
+// A group of identical tasks that the user wants to run.
 struct WantedWorkload {
-  std::string kind;  // `Deployment`, `Pod`, `service`, `job` and so on.
+  std::string kind;  // The kind of workload, such as `Deployment`, `Pod`, `service` or `job`.
   std::string name;
-  std::string role;         // In Kubernetes, the namespace.
-  std::uint32_t count = 1;  // It can be 0. With `rules.every_agent` it has no meaning.
-  DemandShape needs;        // With `cards`, `ports` and `priority`. The resources can be empty.
+  std::string role;  // The tasks' role. For Kubernetes, this is the namespace.
+  // The number of tasks, which can be 0. It is ignored if `rules.every_agent` is set.
+  std::uint32_t count = 1;
+  // What each task needs, including `cards`, `ports` and `priority`. The resources can be empty.
+  DemandShape needs;
   placement::Rules rules;
-  bool autoscaled = false;  // If more than `count` tasks run, that is their number.
-  // How many tasks can be missing during an update: the larger of the two, rounded down.
+  // True if the number of tasks is set elsewhere, as by an autoscaler. If more than `count` tasks
+  // already run, their number is used instead of `count`.
+  bool autoscaled = false;
+  // These two fields limit how many tasks may be missing during an update. The larger of the number
+  // and the percentage (rounded down) applies.
   std::uint32_t unavailable_max = 0;
   std::uint32_t unavailable_percent = 100;
-  std::string refusal = {};     // Why the API server makes none of its pods, as a clause. Or empty.
-  std::uint32_t count_max = 0;  // The maximum of its autoscaler. 0: it has none.
-  std::vector<placement::Label> selected = {};  // The labels that all its pods have, also old ones.
+  // A clause that says why the API server creates none of the workload's pods, or empty if it
+  // creates them.
+  std::string refusal = {};
+  // The maximum number of tasks that the workload's autoscaler allows, or 0 if there is no
+  // autoscaler.
+  std::uint32_t count_max = 0;
+  // The labels that all of the workload's pods have, including the pods of older versions.
+  std::vector<placement::Label> selected = {};
 };
 
 struct Manifests {
-  std::vector<WantedWorkload> workloads;  // Services, then objects, as the files order them.
-  std::vector<ImportLoss> losses;         // In addition to those of the scenario.
-  std::vector<std::string> notes;         // Sentences, as in `Skipped: 2 ConfigMap, 1 Service.`
+  // The workloads from services files, followed by those from Kubernetes objects, each in file
+  // order.
+  std::vector<WantedWorkload> workloads;
+  // The losses from reading the manifests, which apply in addition to the scenario's losses.
+  std::vector<ImportLoss> losses;
+  // Sentences for the user, such as `Skipped: 2 ConfigMap, 1 Service.`
+  std::vector<std::string> notes;
 };
 
-// A path is a file, a folder with such files, or `-` for the standard input. `cluster` has what the
-// manifests refer to, such as priority classes. `space` is the namespace of objects without one.
+// Reads the workloads from `paths`. Each path is a manifest file, a folder with manifest files, or
+// `-` for standard input. `cluster` provides the objects that the manifests refer to, such as
+// priority classes. `space` is the namespace for objects that name none.
 [[nodiscard]] Result<Manifests> read_manifests(const std::vector<std::string>& paths,
                                                const Scenario& cluster, FileReader& files,
                                                const std::string& space = "default");
 
-// `cpus:0.5;mem:1024` for `cpus:500m;mem:1Gi` and for `cpu=500m,memory=1Gi`. What parse_resources()
-// reads stays as it is, and so does each entry that has no quantity.
+// Converts resources in Kubernetes notation to Meseta's notation. For example, both
+// `cpus:500m;mem:1Gi` and `cpu=500m,memory=1Gi` become `cpus:0.5;mem:1024`. A text that
+// parse_resources() accepts is returned unchanged, and so is each entry without a valid quantity.
 [[nodiscard]] std::string with_plain_amounts(std::string_view resources);
 
 }  // namespace meseta::planning

@@ -1,4 +1,4 @@
-// with_plain_amounts() lets people write resources as they do in Kubernetes.
+// with_plain_amounts() lets users write resources in Kubernetes notation.
 #include <algorithm>
 #include <cctype>
 #include <cmath>
@@ -21,7 +21,8 @@ std::string plain_entry(std::string_view entry) {
   if (!number) return std::string(entry);
   const bool has_unit = std::isalpha(static_cast<unsigned char>(value.back())) != 0;
   const bool is_size = name == "mem" || name == "disk" || kubernetes::is_in_bytes(name);
-  // `mem:512m` is half a byte, and `memory=512` is 512 bytes. That is never meant.
+  // In Kubernetes notation, `mem:512m` is half a byte and `memory=512` is 512 bytes. Users never
+  // mean such tiny sizes, so these entries are not converted.
   const bool in_bytes = is_size && (has_unit || name != kubernetes::scenario_name(name));
   if (in_bytes && *number > 0 && *number < (has_unit && !value.ends_with('m') ? 1024 : 0x1p20))
     return std::string(entry);
