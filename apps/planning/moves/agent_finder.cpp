@@ -13,7 +13,8 @@ namespace meseta::planning {
 
 namespace {
 
-// A task that needs more than this share of a mean agent does not fit into the gaps of others.
+// A task that needs more than this share of an average agent is considered too large for the gaps
+// that other tasks leave.
 constexpr double kDifficultShare = 0.25;
 constexpr std::uint32_t kSkippedPlacesMax = 1024;
 constexpr std::size_t kPriorityLevelsMax = 64;
@@ -23,7 +24,7 @@ constexpr std::uint64_t bit_of_position(std::size_t position) {
   return 1ULL << (position % kWordBits);
 }
 
-// SIZE_MAX if there is none.
+// Returns the first position at or after `from` whose bit is set, or SIZE_MAX if there is none.
 std::size_t first_position_in(const AgentFinder::Bits& bits, std::size_t from) {
   std::uint64_t wanted = ~(bit_of_position(from) - 1);
   for (std::size_t word = from / kWordBits; word < bits.size(); ++word, wanted = UINT64_MAX) {
@@ -209,7 +210,8 @@ void AgentFinder::set_bound(Level& level, std::size_t position) {
     any = true;
     for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += traits(shape).needs[i];
   }
-  sums[4] = sums[3];  // All of it may be on one card.
+  // Assume that all of this GPU capacity is on one card, which gives an upper bound.
+  sums[4] = sums[3];
   level.tree.set(position, any ? sums : FreeTree::kClosed);
   level.unbounded[position] = false;
 }
@@ -265,7 +267,8 @@ void AgentFinder::skip_place(Sweep& sweep, placement::RuleViolation violation,
   if (sweep.places == nullptr || sweep.places->members.empty()) return;
   if (sweep.left.empty()) sweep.left = suitable(sweep.shape);
   const Bits& members = sweep.places->members[sweep.places->of_agent[agent]];
-  // Often only a lost zone remains, and its agents need not be tried one by one.
+  // Also drop all agents that are not open. Often only a lost zone remains, and its agents then
+  // need not be tried one by one.
   for (std::size_t word = 0; word < members.size(); ++word)
     sweep.left[word] &= open_[word] & ~members[word];
 }
@@ -289,7 +292,8 @@ bool AgentFinder::victims_can_end(std::uint32_t shape, placement::RuleViolation 
   return lowest->second < wanted.priority;
 }
 
-// The first position with enough in the tree that no rule forbids. `end` if there is none.
+// Returns the first position in [from, end) whose agent has enough resources in the sweep's tree
+// and is not forbidden by a rule. Returns `end` if there is none.
 std::size_t AgentFinder::next_allowed(Sweep& sweep, std::size_t from, std::size_t end) {
   using enum placement::Rule;
   Bits& lasting = suitable(sweep.shape);
@@ -339,7 +343,7 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
     for (; (next = next_allowed(sweep, next, end)) < end; ++next) {
       const auto taken = cluster_.cut(shape, agents()[next]);
       if (!taken) continue;
-      // Without reservations, a quota that forbids one agent forbids all.
+      // No reservations are involved here, so a quota that forbids this agent forbids all agents.
       search.refusal = cluster_.forbids(shape, *taken);
       return search.refusal.empty() ? agents()[next] : kNowhere;
     }
@@ -351,7 +355,7 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
 
 void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& position,
                                     const std::function<bool(std::uint32_t agent)>& enough) {
-  // A loan is called back from tasks of any priority.
+  // To take back a loan, tasks of any priority can be preempted.
   const bool calls_loan = !lender_for(cluster_, shape).empty();
   Level& level = level_of(calls_loan ? kPriorityMax + 1 : state_.shapes[shape].priority);
   Sweep sweep{shape, level.tree, true};

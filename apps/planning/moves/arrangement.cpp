@@ -35,7 +35,8 @@ std::set<ResourceName> wanted_resources(const ClusterState& state) {
   return wanted;
 }
 
-// The largest of each kind. A kind with a replacement needs no task.
+// Returns the largest shape of each kind that has `every_agent`. A kind whose rules have a
+// `replacement` is included even if it has no task.
 std::vector<std::uint32_t> shapes_for_every_agent(const ClusterState& state) {
   std::map<std::uint32_t, std::uint32_t> by_kind;
   for (const auto* const tasks : {&state.tasks, &state.pending}) {
@@ -83,7 +84,8 @@ Arrangement::Arrangement(const ClusterState& state)
 
 Arrangement::~Arrangement() = default;
 
-// Without ports and other resources that no task wants, as these make each step much slower.
+// Copies the agents from the state. Ports and other resources that no task needs are left out,
+// because they make each step much slower.
 void Arrangement::add_agents() {
   const auto is_wanted = [names = wanted_resources(state_)](const Resource& entry) {
     return names.contains(entry.name);
@@ -242,7 +244,7 @@ void Arrangement::leave(std::uint32_t task, std::uint32_t origin) {
   update_free(agent, task);
 }
 
-// Exactly one of the old and the new value has an agent.
+// Moves the task onto or off an agent. Exactly one of the task's old value and `now` has an agent.
 void Arrangement::set_task(std::uint32_t task, const Task& now) {
   const Task old = tasks_[task];
   const bool enters = now.agent != kNowhere;
@@ -262,13 +264,16 @@ void Arrangement::set_task(std::uint32_t task, const Task& now) {
   if (!enters) finder_->start_over();
   if (!has_rules_) return;
   enters ? rule_index_.add(shape.kind, placed.agent) : rule_index_.remove(shape.kind, placed.agent);
-  // A task with `every_agent` has no origin when it ends with its agent, but `at_least` counts it.
+  // Update the budgets only for evictions and their reversal, which change the origin. The
+  // exception is a task with `every_agent`: it has no origin when it ends with its agent, but
+  // `at_least` counts it.
   if (old.origin == now.origin && (at_least_of(task) == kNowhere || !rules_of(task).every_agent))
     return;
   for (const std::uint32_t budget : budgets_[shape.kind]) left_[budget] += enters ? 1 : -1;
 }
 
-// On an overcommitted agent, a task that leaves can free less than it holds.
+// Updates the agent's free resources after `task` has entered or left. On an overcommitted agent
+// they are recomputed, because a task that leaves can free less than it held.
 void Arrangement::update_free(std::uint32_t agent, std::uint32_t task) {
   if (!open(agent)) return;
   const ClusterState::Host& host = state_.agents[agent];

@@ -1,8 +1,10 @@
-// Arrangement is a cluster that can be changed, and changed back: which agents it has, and which
-// task runs where. It allows only what resources, quotas and placement rules allow.
+// Arrangement is a model of a cluster that can be changed and rolled back. It tracks which agents
+// exist and which task runs on which agent. It allows only placements that resources, quotas and
+// placement rules allow.
 //
-// Agents, shapes and tasks have the indices of the state, and new tasks follow. A change costs the
-// same in a cluster of any size. moves.hpp has place(), drain() and lose(), which take many steps.
+// Agents, shapes and tasks have the same indices as in the ClusterState, and new tasks get the
+// following indices. The cost of a change does not depend on the size of the cluster. For
+// operations with many steps, see place(), drain() and lose() in moves.hpp.
 #pragma once
 
 #include <cstddef>
@@ -26,16 +28,18 @@ class Arrangement {
  public:
   using Mark = std::size_t;
 
-  // It is told during a change, also of a roll-back, and must look at the agent only afterwards.
+  // Receives a notification for each change, including those of a roll-back. The calls occur in the
+  // middle of a change, so the watcher must not inspect the agent until the change is complete.
   class Watcher {
    public:
     virtual ~Watcher() = default;
-    // `change` is 1 or -1.
+    // `change` is 1 if a task of this shape enters the agent, and -1 if it leaves.
     virtual void task_counted(std::uint32_t shape, std::uint32_t agent, int change) = 0;
     virtual void agent_changed(std::uint32_t agent) = 0;
   };
 
-  // The state must outlive the arrangement, and must not change. Its spare agents begin as gone.
+  // `state` must outlive the arrangement, and must not change. The state's spare agents are
+  // initially gone, until add() is called for them.
   explicit Arrangement(const ClusterState& state);
   Arrangement(const Arrangement&) = delete;
   Arrangement& operator=(const Arrangement&) = delete;
@@ -43,7 +47,7 @@ class Arrangement {
 
   [[nodiscard]] const ClusterState& state() const { return state_; }
   [[nodiscard]] bool has_rules() const { return has_rules_; }
-  // It counts tasks only if there are rules.
+  // Returns the index of placement rules. Tasks are counted in it only if has_rules() is true.
   [[nodiscard]] const placement::RuleIndex& rule_index() const { return rule_index_; }
   [[nodiscard]] const QuotaBooks& books() const { return books_; }
   [[nodiscard]] const Limits& max_offer() const { return max_offer_; }
@@ -53,77 +57,90 @@ class Arrangement {
   [[nodiscard]] bool gone(std::uint32_t agent) const {
     return rule_index_.standing(agent) == placement::Standing::Gone;
   }
-  // An agent that the scenario has cordoned is open, but only to tasks that tolerate that.
+  // Returns true if the agent takes new tasks. An agent that is cordoned in the scenario counts as
+  // open, but admits only tasks that tolerate the cordon.
   [[nodiscard]] bool open(std::uint32_t agent) const { return agents_[agent].open; }
-  // Both are valid only for open agents.
+  // free() and usable() are valid only for open agents.
   [[nodiscard]] const Resources& free(std::uint32_t agent) const { return agents_[agent].free; }
   [[nodiscard]] Resources usable(std::uint32_t agent, const std::string& role) const;
   [[nodiscard]] bool reserves(std::uint32_t agent) const { return agents_[agent].reserves; }
-  // How many more tasks `tasks_max` allows.
+  // Returns how many more tasks the agent's `tasks_max` allows, or nullopt if there is no limit.
   [[nodiscard]] std::optional<std::uint32_t> slots(std::uint32_t agent) const;
-  // Each change can invalidate the span.
+  // Returns the tasks on the agent. Any change to the arrangement can invalidate the span.
   [[nodiscard]] std::span<const std::uint32_t> tasks_on(std::uint32_t agent) const {
     return agents_[agent].tasks;
   }
 
   [[nodiscard]] std::uint32_t agent_of(std::uint32_t task) const { return tasks_[task].agent; }
-  // The agent that it has left, while it has no other.
+  // Returns the agent from which the task was evicted, as long as the task has no new agent.
+  // Otherwise, returns kNowhere.
   [[nodiscard]] std::uint32_t origin_of(std::uint32_t task) const { return tasks_[task].origin; }
-  // The only agent for a task with `every_agent` that has none. kNowhere for other tasks.
+  // For an unplaced task with `every_agent`, returns the only agent on which it may run. Returns
+  // kNowhere for a task without `every_agent`.
   [[nodiscard]] std::uint32_t home_of(std::uint32_t task) const;
   [[nodiscard]] std::uint32_t shape_of(std::uint32_t task) const { return tasks_[task].shape; }
-  // That of what it holds now. Until a task moves, its replacement can have another.
+  // Returns the shape of the resources that the task holds now. Until the task moves, this can
+  // differ from shape_of(), which is the shape of its replacement.
   [[nodiscard]] std::uint32_t held_shape_of(std::uint32_t task) const;
   [[nodiscard]] const placement::Rules& rules_of(std::uint32_t task) const {
     return state_.rules(state_.shapes[shape_of(task)].kind);
   }
   [[nodiscard]] const std::vector<PlanBudget>& budgets() const { return all_budgets_; }
-  // Indices in budgets().
+  // Returns the disruption budgets that apply to the task, as indices into budgets().
   [[nodiscard]] std::span<const std::uint32_t> budgets_of(std::uint32_t task) const {
     return budgets_[state_.shapes[shape_of(task)].kind];
   }
-  // How many more of its tasks may be evicted. Each that has no new agent yet counts.
+  // Returns how many more tasks the budget allows to be evicted. Each evicted task counts against
+  // the budget until it has a new agent.
   [[nodiscard]] std::int64_t budget_left(std::uint32_t budget) const { return left_[budget]; }
-  // Returns the budget that is the `at_least` of the task's service, or kNowhere.
+  // Returns the index of the budget that comes from the `at_least` of the task's service, or
+  // kNowhere if there is none.
   [[nodiscard]] std::uint32_t at_least_of(std::uint32_t task) const;
-  // Returns true if any budget is the `at_least` of a service.
+  // Returns true if any budget comes from a service's `at_least`.
   [[nodiscard]] bool has_at_least() const { return has_at_least_; }
-  // One shape for each kind of task with `every_agent`.
+  // Returns one shape for each kind of task that has `every_agent`.
   [[nodiscard]] std::span<const std::uint32_t> every_agent_shapes() const { return everywhere_; }
 
   [[nodiscard]] std::optional<placement::RuleViolation> violation(std::uint32_t shape,
                                                                   std::uint32_t agent) const;
-  // The free resources that a task would take, whatever rules and quotas say.
+  // Returns the free resources that a task of this shape would take on the agent, or nullopt if it
+  // does not fit. Ignores rules and quotas.
   [[nodiscard]] std::optional<Resources> cut(std::uint32_t shape, std::uint32_t agent) const;
-  // `max-offer`, `quota-limit`, `quota-guarantee`, or empty.
+  // Returns the limit that forbids a task of this shape to take `taken`: `max-offer`, `quota-limit`
+  // or `quota-guarantee`. Returns an empty string if no limit does.
   [[nodiscard]] std::string_view forbids(std::uint32_t shape, const Resources& taken) const;
   [[nodiscard]] bool admits(std::uint32_t shape, std::uint32_t agent) const;
-  // An agent that admits the shape, see agent_finder.hpp. kNowhere only if none does.
+  // Returns an agent that admits the shape, or kNowhere only if no agent does. agent_finder.hpp
+  // describes the search.
   [[nodiscard]] std::uint32_t find(std::uint32_t shape);
 
-  // It has no agent yet.
+  // Creates a task that has no agent yet, and returns its index.
   std::uint32_t new_task(std::uint32_t shape, std::uint32_t home = kNowhere);
-  // The task must have no agent. False, and no change, if this one does not admit it.
+  // Places the task, which must have no agent, on `agent`. Returns false, and changes nothing, if
+  // the agent does not admit the task.
   bool put(std::uint32_t task, std::uint32_t agent);
-  // The same for an agent that is known to admit it.
+  // Like put(), but skips the checks. The agent must be known to admit the task.
   void put_admitted(std::uint32_t task, std::uint32_t agent);
-  // Whatever its budgets say.
+  // Removes the task from its agent, even if its disruption budgets forbid that.
   void evict(std::uint32_t task);
-  // Undoes an eviction, whatever the rules say. No new task must have come to the agent since.
+  // Returns an evicted task to its former agent, without checking the rules. No new task may have
+  // been placed on that agent since the eviction.
   void put_back(std::uint32_t task);
-  // The agent gets no more tasks, whatever they tolerate. It still counts for `spread`.
+  // Closes the agent to all new tasks, whatever they tolerate. The agent still counts for `spread`
+  // rules.
   void cordon(std::uint32_t agent);
-  // Cordons it. Its tasks with `every_agent` end, and the others are evicted.
+  // Cordons the agent and empties it. Its tasks with `every_agent` end, and all others are evicted.
   void clear(std::uint32_t agent);
-  // Clears it, and it is gone.
+  // Empties the agent like clear(), and then marks it as gone.
   void remove(std::uint32_t agent);
-  // An agent that is gone joins, and gets its tasks with `every_agent`. False if one has no room.
+  // Adds an agent that is gone to the cluster, and starts the tasks with `every_agent` on it.
+  // Returns false if one of these tasks does not fit.
   bool add(std::uint32_t agent);
 
   [[nodiscard]] Mark mark() const { return journal_.size(); }
-  // Later marks become invalid.
+  // Undoes all changes made since `mark`. Marks that were taken later become invalid.
   void roll_back(Mark mark);
-  // The agents that have changed, in increasing order.
+  // Returns the agents that have changed since `mark`, in increasing order.
   [[nodiscard]] std::vector<std::uint32_t> changed_since(Mark mark) const;
 
  private:
@@ -132,14 +149,14 @@ class Arrangement {
     std::vector<std::uint32_t> tasks;
     std::optional<std::uint32_t> tasks_max;
     bool open = false;
-    bool counted = false;  // Its reservations count for quotas.
+    bool counted = false;  // True if the agent's reservations count toward quotas.
     bool reserves = false;
   };
   struct Task {
     std::uint32_t shape = 0;
     std::uint32_t agent = kNowhere;
     std::uint32_t origin = kNowhere;
-    std::uint32_t position = 0;  // In Agent::tasks.
+    std::uint32_t position = 0;  // The task's index in Agent::tasks.
     std::uint32_t home = kNowhere;
   };
   struct Status {
@@ -147,7 +164,7 @@ class Arrangement {
     bool open = false;
     bool counted = false;
   };
-  // With the values from before it.
+  // A journal entry for one change. It holds the values from before the change.
   struct Change {
     enum class Kind : std::uint8_t { Made, Moved, Free, Held, Status };
 
@@ -179,15 +196,17 @@ class Arrangement {
   QuotaBooks books_;
   Limits max_offer_;
   std::vector<Agent> agents_;
-  std::vector<Resources> totals_;  // By class.
+  std::vector<Resources> totals_;  // The total resources of one agent in each class.
   std::vector<Task> tasks_;
-  std::vector<Resources> held_;                      // By task.
-  std::vector<std::vector<std::uint32_t>> budgets_;  // By kind.
-  std::vector<std::int64_t> left_;                   // By budget.
+  std::vector<Resources> held_;  // The resources that each task holds.
+  // The indices of the budgets that apply to each kind of task.
+  std::vector<std::vector<std::uint32_t>> budgets_;
+  std::vector<std::int64_t> left_;  // The number of evictions that each budget still allows.
   std::vector<PlanBudget> all_budgets_;
   std::vector<std::uint32_t> everywhere_;
   std::vector<Change> journal_;
-  std::vector<Resources> saved_;  // For each change of the kinds Free and Held.
+  // The old resources for each journal entry of kind Free or Held, in journal order.
+  std::vector<Resources> saved_;
   std::unique_ptr<AgentFinder> finder_;
   Watcher* watcher_ = nullptr;
 };

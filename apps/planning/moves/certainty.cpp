@@ -1,18 +1,20 @@
-// The method. A task is stranded only if the other tasks spoil each agent that admits it now. They
-// can do that in two ways:
+// The proof works as follows. A task is stranded, that is, left without an agent, only if the other
+// tasks spoil every agent that admits it now. They can spoil an agent in two ways:
 //
-//  1. They fill the agent. Its Slack says how many tasks, and how much of their needs, that takes.
+//  1. They fill the agent. The agent's Slack says how many tasks that takes, and what share of
+//     their total needs.
 //  2. One of them forbids the agent or its whole place, by anti-affinity, spread or a host port.
-//     Such a task is a conflict, whatever its size.
+//     Such a task is called a conflict, whatever its size.
 //
-// The proof assumes the worst: the conflicts take the places with the most slack, and each other
-// task is as large as the largest. If the remaining agents have more slack than the other tasks can
-// use up, one agent is left in any order.
+// The proof assumes the worst case: the conflicts take the places with the most slack, and every
+// other task is as large as the largest task. If the remaining agents have more slack than the
+// other tasks can use up, at least one agent stays available in any order.
 //
 // Example: three tasks need 2 CPUs each, and two agents have 5 and 3 CPUs free. It takes two tasks
-// to leave less than 2 CPUs on the first agent, and one on the second. That makes three, but each
-// task has only two others, so each gets a place. With anti-affinity between the three, the two
-// others are conflicts that take both agents, and nothing is proved.
+// to leave less than 2 CPUs on the first agent, and one task on the second. That makes three tasks,
+// but only two can be placed before any given task, so every task gets an agent. With anti-affinity
+// between the three tasks, the other two are conflicts that take both agents, and nothing is
+// proved.
 #include "planning/moves/certainty.hpp"
 
 #include <algorithm>
@@ -27,18 +29,20 @@ namespace meseta::planning {
 
 namespace {
 
-// A step is a look at one agent or one kind of task. Beyond this number the proof fails. Unlike a
-// time limit, it gives the same answer on each machine.
+// The proof fails after this many steps, where a step examines one agent or one kind of task.
+// Unlike a time limit, a step limit gives the same answer on every machine.
 constexpr std::int64_t kProofStepsMax = 3'000'000;
-// More agents only add slack, so a few empty ones often prove enough. Each further look takes four
-// times as many.
+// The number of agents that the first attempt at a proof considers. More agents can only add slack,
+// so a few empty agents are often enough. Each further attempt considers four times as many.
 constexpr std::size_t kProofAgentsFirst = 16;
 
-// The least that it takes to leave agents without room for a task, in two measures. Each can give a
-// proof: the first if the tasks are of similar size, the second if a few are much larger.
+// The minimum load that leaves a set of agents without enough free resources for a task, in two
+// measures. Either measure can give a proof: `tasks` if the tasks are of similar size, and `volume`
+// if a few tasks are much larger than the rest.
 struct Slack {
-  std::int64_t tasks = 0;  // The number of other tasks.
-  double volume = 0;       // 1 is what all tasks together need of one resource.
+  std::int64_t tasks = 0;  // The load as a number of other tasks.
+  // The load as a share, where 1 is the total need of all tasks for one resource.
+  double volume = 0;
 
   void operator+=(const Slack& other) {
     tasks += other.tasks;
@@ -46,7 +50,8 @@ struct Slack {
   }
 };
 
-// A part of a card can spoil all of it.
+// Returns the resources that a task can make unusable for other tasks. A fraction of a GPU is
+// rounded up, because it can make the whole card unusable.
 Quantities spoiled_by(const DemandShape& needs) {
   Quantities amounts = quantities_of(needs);
   const std::int64_t cards = (needs.resources.gpus().milli + 999) / 1000;
@@ -64,11 +69,13 @@ class PlaceProof {
     for (const auto& [shape, count] : shapes) add_rivals(state_.shapes[shape], count);
   }
 
-  // Whether a task of the shape surely gets a place. With `home`, no other agent counts.
+  // Returns true if a task of this shape is proved to get an agent. If `home` is not kNowhere, only
+  // that agent is considered.
   [[nodiscard]] bool holds_for(std::uint32_t shape, std::uint32_t home) {
     const std::uint32_t kind = state_.shapes[shape].kind;
     const placement::Rules& rules = state_.rules(kind);
-    // The task may have its turn before the neighbours that it needs.
+    // With affinity, the task may be scheduled before the neighbours that it needs, so nothing can
+    // be proved.
     for (const placement::Neighbours& near : rules.affinity) {
       if (others_in(near.tasks, kind) > 0) return false;
     }
@@ -77,7 +84,8 @@ class PlaceProof {
     for (const placement::SpreadRule& rule : rules.spread) {
       const std::int64_t others = others_in(rule.tasks, kind);
       const AgentFinder::Places& places = cluster_.finder().places(rule.per);
-      // The emptiest place is always allowed, but it can be any.
+      // A rule that only limits the skew always allows the emptiest place, but that can be any
+      // place.
       const bool levels = rules.spread.size() == 1 && rules.affinity.empty() && !places.single &&
                           rule.tasks_max == 0 && rule.places_min <= 1;
       if (others > 0 && levels) levelled = &places;
@@ -87,25 +95,27 @@ class PlaceProof {
       return conflicts.empty() && !cluster_.violation(shape, home) &&
              outlasts(slack_of(shape, home));
     }
-    // The finder has the fullest agents first, and those have the least slack.
+    // Reverse the finder's order, because it lists the fullest agents first, and they have the
+    // least slack.
     std::vector<std::uint32_t> agents(cluster_.finder().agents().rbegin(),
                                       cluster_.finder().agents().rend());
     if (some_agent_is_left(shape, agents, conflicts, false)) return true;
     if (levelled == nullptr) return false;
-    // Spread leaves some place open, so it is enough if each place keeps an agent.
+    // The spread rule always allows some place, so it is enough to prove that every place keeps an
+    // available agent.
     std::map<std::uint32_t, std::vector<std::uint32_t>> by_place;
     for (const std::uint32_t agent : agents) {
       if (!cluster_.gone(agent)) by_place[levelled->of_agent[agent]].push_back(agent);
     }
-    by_place.erase(0);  // These agents lack the property.
+    by_place.erase(0);  // Place 0 holds the agents that lack the property.
     return std::ranges::all_of(by_place, [&](const auto& place) {
       return some_agent_is_left(shape, place.second, conflicts_of(kind), true);
     });
   }
 
  private:
-  // The number of other tasks that can each forbid a whole place, by its property. The key for
-  // single agents is empty.
+  // Maps each property that defines places to the number of other tasks that can each forbid a
+  // whole place. The empty key is for conflicts that forbid a single agent.
   using Conflicts = std::map<std::string, std::int64_t>;
 
   void add_rivals(const ClusterState::Shape& shape, std::int64_t count) {
@@ -120,7 +130,8 @@ class PlaceProof {
     if (!rules.host_ports.empty()) listeners_ += count;
     for (const placement::Neighbours& apart : rules.anti_affinity) {
       for (const std::uint32_t kind : cluster_.rule_index().kinds_of(apart.tasks)) {
-        // Among tasks of one kind, the rule counts as the task's own.
+        // Skip the task's own kind, because conflicts_of() already counts the rule for tasks of
+        // that kind.
         if (--steps_ > 0 && kind != shape.kind) add_conflict(repelled_[kind], apart.per, count);
       }
     }
@@ -140,7 +151,8 @@ class PlaceProof {
     return sum;
   }
 
-  // The conflicts by anti-affinity, in both directions, and by host ports. Spread is left out.
+  // Returns the conflicts of a task of this kind that come from anti-affinity, in both directions,
+  // and from host ports. Spread is not included.
   [[nodiscard]] Conflicts conflicts_of(std::uint32_t kind) {
     const placement::Rules& rules = state_.rules(kind);
     Conflicts conflicts = repelled_[kind];
@@ -151,7 +163,8 @@ class PlaceProof {
     return conflicts;
   }
 
-  // The slack in the resource that runs out first. It ignores rules other than `tasks_max`.
+  // Returns the agent's slack for this shape, measured in the resource that runs out first. Ignores
+  // all rules except `tasks_max`.
   [[nodiscard]] Slack slack_of(std::uint32_t shape, std::uint32_t agent) const {
     const ClusterState::Shape& wanted = state_.shapes[shape];
     if (!cluster_.open(agent) || !state_.suits(wanted, agent) || !cluster_.cut(shape, agent)) {
@@ -159,7 +172,8 @@ class PlaceProof {
     }
     const bool counted_alike = wanted.needs.resources.non_scalars().empty() &&
                                (wanted.needs.cards == 0 || !cluster_.reserves(agent));
-    // Sums say nothing about fixed ports or reserved cards: one other task may take these.
+    // Sums say nothing about fixed ports or reserved GPUs, because a single other task may take
+    // them.
     if (!counted_alike) return {1, 0};
     const Resources free = cluster_.usable(agent, state_.tenants[wanted.tenant].role);
     Quantities has = free.quantities();
@@ -173,7 +187,8 @@ class PlaceProof {
     spoiled_by(wanted.needs).for_each([&](const ResourceName& name, Quantity need) {
       const std::int64_t slack = has.get(name).milli - need.milli;
       const double all = sums_.at(name);
-      if (static_cast<double>(has.get(name).milli) >= all) return;  // It never runs out.
+      // The agent has enough of this resource for all tasks together.
+      if (static_cast<double>(has.get(name).milli) >= all) return;
       least.tasks =
           std::min(least.tasks, std::max<std::int64_t>(slack, 0) / largest_.get(name).milli + 1);
       least.volume = std::min(least.volume, std::max(static_cast<double>(slack), 0.0) / all);
@@ -181,15 +196,16 @@ class PlaceProof {
     return least;
   }
 
-  // Whether the other tasks cannot use up this slack. They are one fewer than `tasks_`. Their
-  // volume is at most 1 for each resource, and the number of tasks counts as one more resource.
+  // Returns true if the other tasks cannot use up the slack `sum`. There are `tasks_` - 1 other
+  // tasks. Their volume is at most 1 for each resource, and the number of tasks counts as one more
+  // resource.
   [[nodiscard]] bool outlasts(const Slack& sum) const {
     return steps_ > 0 &&
            (sum.tasks >= tasks_ || sum.volume > static_cast<double>(sums_.size() + 1));
   }
 
-  // The slack that remains if each conflict forbids the place with the most. `slacks` has that of
-  // the first agents.
+  // Returns the slack that remains if each conflict forbids the place with the most slack.
+  // `slacks[i]` is the slack of `agents[i]`, and may cover only the first agents.
   [[nodiscard]] Slack slack_after(const Conflicts& conflicts, std::span<const std::uint32_t> agents,
                                   const std::vector<Slack>& slacks) {
     Slack left;
@@ -209,7 +225,7 @@ class PlaceProof {
       spent = std::ranges::count_if(std::span(sums).first(taken),
                                     [](const Slack& one) { return one.tasks > 0; });
     }
-    // A task that takes a place cannot fill another one.
+    // A task that is spent on forbidding one place cannot also fill another place.
     if (conflicts.size() == 1) left.tasks += spent;
     return left;
   }
@@ -234,16 +250,18 @@ class PlaceProof {
   Arrangement& cluster_;
   const ClusterState& state_;
   std::int64_t steps_ = kProofStepsMax;
-  // The following fields sum up all tasks that want a place.
+  // The following fields summarize all tasks that need an agent.
   std::int64_t tasks_ = 0;
-  std::int64_t listeners_ = 0;  // They have host ports.
+  std::int64_t listeners_ = 0;  // The number of tasks with host ports.
   Quantities largest_;
   std::map<ResourceName, double> sums_;
   std::map<std::uint32_t, std::int64_t> kinds_;
-  std::map<std::uint32_t, Conflicts> repelled_;  // By kind: the anti-affinity of others against it.
+  // For each kind, the conflicts that come from the anti-affinity of other kinds against it.
+  std::map<std::uint32_t, Conflicts> repelled_;
 };
 
-// Whether a quota could stop a task, if all of them counted for its role.
+// Returns true if a quota could block one of the tasks, assuming that all tasks counted against
+// that task's role.
 bool quotas_can_bind(const Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   const ClusterState& state = cluster.state();
   if (!cluster.books().any() && state.scenario.policy.max_offer.empty()) return false;
@@ -262,7 +280,8 @@ bool quotas_can_bind(const Arrangement& cluster, std::span<const std::uint32_t> 
   });
 }
 
-// Whether more than the known tasks and their agents can decide.
+// Returns true if something that the proof does not model can affect the placement: waiting tasks
+// of unknown shape, preemption by pending tasks, or quotas that may bind.
 bool has_unknown_rivals(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   const ClusterState& state = cluster.state();
   if (state.waiting > state.pending.size()) return true;
@@ -290,7 +309,8 @@ bool surely_placed(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   });
 }
 
-// A task that a budget still holds on its agent spoils no more than one that has moved.
+// The proof evicts all tasks at once. This covers budgets too, because a task that a budget still
+// keeps on its agent spoils no more agents than a task that has moved.
 bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents) {
   const Arrangement::Mark before = cluster.mark();
   std::vector<std::uint32_t> tasks;

@@ -1,11 +1,13 @@
-// certainty.hpp proves that tasks get a place in any order, whichever agents a scheduler chooses.
+// These functions try to prove that tasks can be placed in any order, whichever agents a scheduler
+// chooses.
 //
-// A task can be stranded only if the other tasks, with those that wait in the state, spoil each
-// agent that admits it. The proof shows that they are too few or too small for that. Its work is
-// bounded, so `false` says nothing.
+// A task can be left without an agent only if the other tasks, including the pending tasks of the
+// state, fill or block every agent that admits it. The proof shows that the other tasks are too few
+// or too small for that. The proof's work is bounded, so a result of `false` does not mean that
+// placement can fail.
 //
-// Both functions leave the arrangement as it is. Ask only about tasks for which a placement without
-// victims exists from this arrangement: that settles budgets and quotas.
+// Both functions leave the arrangement unchanged. They do not check budgets and quotas, so call
+// them only for tasks that are known to have a placement without preemption in this arrangement.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +17,8 @@
 
 namespace meseta::planning {
 
-// The tasks must have no agent.
+// Returns true if it is proved that all `tasks` get an agent in any order. The tasks must not have
+// an agent yet.
 [[nodiscard]] bool surely_placed(Arrangement& cluster, std::span<const std::uint32_t> tasks);
 [[nodiscard]] bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents);
 

@@ -13,7 +13,9 @@ namespace meseta::planning {
 
 namespace {
 
-// Tasks take the cards with the least that is enough, and stay with them until one is full.
+// Returns how many tasks fit on the GPUs in `free`, if each task needs `milli` thousandths of
+// `count` cards. Tasks take the fullest cards that still suffice, and keep taking the same cards
+// until one of them is full.
 std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t milli) {
   std::int64_t copies = 0;
   while (const std::optional<Cards> chosen = free.tightest(count, milli)) {
@@ -30,7 +32,8 @@ std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t mill
   return copies;
 }
 
-// Takes those out of `away` that get a place. False if none does.
+// Tries to place the evicted tasks in `away`, and removes the placed tasks from that list. Returns
+// false if no task could be placed.
 bool restart_victims(Arrangement& cluster, std::vector<std::uint32_t>& away, Copies& made) {
   if (away.empty()) return false;
   const Moves moves = place(cluster, away, {.tolerated = UINT64_MAX});
@@ -46,7 +49,8 @@ Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
                     KubeScheduler* scheduler) {
   cluster.finder().start_over();
   if (preempt && cluster.finder().outranks_any(shape)) cluster.finder().focus(shape);
-  // In a larger cluster, comparing victims for each copy would take too long.
+  // Victims on different agents are compared only up to this cluster size. In a larger cluster,
+  // comparing them for each copy would take too long.
   constexpr std::size_t kComparedMax = 100;
   const ClusterState& state = cluster.state();
   const bool choice_matters =
@@ -139,7 +143,7 @@ std::int64_t CopyCounter::copies(const Resource& need, const Resources& free) co
   const std::uint32_t cards = shape_.needs.cards;
   const auto milli = static_cast<std::uint32_t>(need.scalar.milli / cards);
   if (free.simple()) return copies_on_cards(free.cards(), cards, milli);
-  // A task takes all its cards from one reservation, or from none.
+  // A task takes all of its cards from a single reservation, or all from unreserved resources.
   std::int64_t sum = 0;
   free.for_each([&](const Resource& entry) { sum += copies_on_cards(entry.cards, cards, milli); });
   return sum;
@@ -191,7 +195,9 @@ void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
   }
 }
 
-// Reservations count for a quota whether they are used or not, so tasks get them in addition.
+// Adds the bounds that quotas and `max_offer` put on the count. Reservations count against a quota
+// whether they are used or not, so the tasks that fit into reservations are added to what the quota
+// allows.
 void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& fit) const {
   const QuotaBooks::Allowance allowed = cluster_.books().allowance(shape_.tenant);
   const auto add = [&](const char* name, const Limits& limits, bool for_each_task) {
@@ -248,7 +254,7 @@ FitCount CopyCounter::room(KubeScheduler* scheduler) {
   const std::uint64_t with_all_victims = fit.tasks;
   const Arrangement::Mark before = cluster_.mark();
   fit.tasks = place_copies(cluster_, index_, preempt_, order_decides_ ? scheduler : nullptr).count;
-  // The limit is the rule that forbids the most agents with room.
+  // Report as the limit the rule that forbids the most agents with enough free resources.
   std::array<std::uint32_t, kRules> agents{};
   for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
     if (!cluster_.open(agent) || !cluster_.cut(index_, agent)) continue;
@@ -263,7 +269,8 @@ FitCount CopyCounter::room(KubeScheduler* scheduler) {
     fit.limit = "protected";
   }
   cluster_.roll_back(before);
-  // Quotas were read before victims had given back their part.
+  // Drop the bounds that the count has exceeded. The quota bounds were computed before the victims
+  // had freed their share of the quota.
   std::erase_if(fit.bounds, [&](const FitCount::Bound& bound) { return bound.tasks < fit.tasks; });
   return fit;
 }

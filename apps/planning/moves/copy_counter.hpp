@@ -1,7 +1,9 @@
-// CopyCounter is the number of tasks of one shape that fit into an arrangement, and what limits it.
+// CopyCounter counts how many tasks of one shape fit into an arrangement, and finds what limits
+// that number.
 //
-// If no rule reaches beyond one agent, the number is a sum over the agents, and after a change only
-// the changed agents are counted again. Otherwise copies are placed until none fits.
+// If no rule spans more than one agent, the number is a sum over the agents, and after a change
+// only the changed agents are counted again. Otherwise, copies of the task are placed until no more
+// fit.
 #pragma once
 
 #include <cstdint>
@@ -15,11 +17,11 @@ namespace meseta::planning {
 
 class KubeScheduler;
 
-// The most copies that are placed one by one.
+// The maximum number of copies that are placed one by one.
 inline constexpr std::uint64_t kPlacedCopiesMax = 1'000'000;
 
 struct Copies {
-  // The victims end, and then the agent gets so many copies.
+  // One step of the placement: `victims` are evicted, and then `agent` gets `count` copies.
   struct Step {
     std::uint32_t agent = 0;
     std::uint64_t count = 0;
@@ -28,33 +30,40 @@ struct Copies {
 
   std::vector<Step> steps;
   std::uint64_t count = 0;
-  std::vector<Move> restarted;  // Victims of groups, whose new start lets further ones go.
+  // The moves of victims that were restarted elsewhere. Their group or service limits how many
+  // tasks may be away, so each restart allows another eviction.
+  std::vector<Move> restarted;
 };
 
-// Places copies until none fits. Their other victims stay without an agent.
+// Places copies of `shape` until no more fit. Victims stay without an agent, except for those in
+// Copies::restarted.
 Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
                     KubeScheduler* scheduler = nullptr);
 
 class CopyCounter {
  public:
-  // The cluster must outlive the counter, and must not be rolled back beyond its present state. The
-  // counter leaves it as it finds it.
+  // `cluster` must outlive the counter, and must not be rolled back beyond its present state.
+  // Counting leaves the cluster unchanged.
   CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt);
 
   [[nodiscard]] bool sums_agents() const { return sums_agents_; }
-  // Another order of the placements can give another number.
+  // Returns true if a different order of placements can give a different count.
   [[nodiscard]] bool order_decides() const { return order_decides_; }
   [[nodiscard]] bool preempts() const { return preempt_; }
 
-  // If the order decides, a `scheduler` chooses the agents.
+  // Returns how many copies fit, and what limits them. If order_decides() is true and `scheduler`
+  // is set, the scheduler chooses the agents.
   [[nodiscard]] FitCount room(KubeScheduler* scheduler = nullptr);
-  // The sum over the agents. Unless sums_agents(), it leaves out rules between tasks.
+  // Returns the count as a sum over the agents. If sums_agents() is false, the sum ignores the
+  // rules between tasks.
   [[nodiscard]] FitCount summed();
 
  private:
-  // Suitable agents, agents that are large enough, tasks that fit, those that `tasks_max` allows,
-  // and by rule those that it forbids. Then two for each resource: the tasks that it allows, and
-  // the tasks that its reservations can serve.
+  // Counters for one agent, or their sums, indexed by Index. They count the suitable agents, the
+  // agents that are large enough, the tasks that fit, and the tasks that `tasks_max` allows. From
+  // Rulewise on, there is one counter for each rule, with the tasks that the rule forbids. From
+  // Resourcewise on, there are two for each resource: the tasks that the resource allows, and the
+  // tasks that its reservations can serve.
   using Counts = std::vector<std::int64_t>;
   static constexpr std::size_t kRules = static_cast<std::size_t>(placement::Rule::Affinity) + 1;
   enum Index : std::uint8_t {
@@ -62,7 +71,7 @@ class CopyCounter {
     LargeEnough,
     Fitting,
     Slots,
-    Unlimited,  // Agents without `tasks_max`.
+    Unlimited,  // The number of agents without `tasks_max`.
     Rulewise,
     Resourcewise = Rulewise + kRules,
   };
@@ -81,11 +90,12 @@ class CopyCounter {
   const std::string& role_;
   Arrangement::Mark start_;
   bool preempt_;
-  bool repels_itself_;  // A copy can forbid the next one.
+  bool repels_itself_;  // True if one copy can forbid the placement of the next copy.
   bool sums_agents_ = true;
   bool order_decides_ = false;
   std::vector<Resource> needs_;
-  std::vector<bool> large_enough_;  // By class.
+  // For each agent class, true if an empty agent can hold one copy.
+  std::vector<bool> large_enough_;
   std::vector<Counts> of_agent_;
   Counts sums_;
 };

@@ -1,7 +1,9 @@
-// FreeBlocks is the free CPUs and memory of a row of agents, which it compares 64 at a time.
+// FreeBlocks holds the free CPUs and memory of a sequence of agents, and compares them with a
+// task's needs in blocks of 64 agents.
 //
-// It keeps the amounts as floats, so that the processor compares several at once. Rounding keeps
-// their order: an agent with enough always passes, and one that lacks very little can pass too.
+// The amounts are stored as floats, so that the processor can compare several at once. Rounding
+// preserves their order, so an agent with enough resources always passes the comparison. An agent
+// that lacks a tiny amount can pass too.
 #pragma once
 
 #include <array>
@@ -21,7 +23,7 @@ class FreeBlocks {
     double mem = 0;
   };
 
-  // At first nothing passes.
+  // Initially, no position passes the comparison.
   explicit FreeBlocks(std::size_t positions) : blocks_(positions / kBlock + 1) {
     for (Block& block : blocks_) block.cpus.fill(-1);
   }
@@ -37,7 +39,7 @@ class FreeBlocks {
     block.mem[position % kBlock] = static_cast<float>(free.mem);
   }
 
-  // A bit for each position of the block that passes.
+  // Returns a mask with one bit for each position in `block` that has at least `needs` free.
   [[nodiscard]] std::uint64_t passing(std::size_t block, Amounts needs) const {
     const Block& of = blocks_[block];
     const auto cpus = static_cast<float>(needs.cpus);
@@ -47,7 +49,8 @@ class FreeBlocks {
       passes[i] = static_cast<std::uint8_t>(static_cast<int>(of.cpus[i] >= cpus) &
                                             static_cast<int>(of.mem[i] >= mem));
     }
-    // The product gathers the lowest bits of eight bytes in its highest byte.
+    // Multiplying by this constant gathers the lowest bits of eight bytes in the product's highest
+    // byte.
     constexpr std::uint64_t kGather =
         std::endian::native == std::endian::little ? 0x0102040810204080 : 0x8040201008040201;
     const auto words = std::bit_cast<std::array<std::uint64_t, kBlock / 8>>(passes);

@@ -18,14 +18,15 @@ constexpr Site kOwnerTurn{"plan.owner_turn"};
 constexpr Site kTaskTurn{"plan.task_turn"};
 constexpr Site kEqualScores{"plan.equal_scores"};
 constexpr std::uint64_t kWorkOfChange =
-    40;  // A task that comes or goes costs as much as so many looks.
+    40;  // Adding or removing one task costs as much work as examining this many agents.
 
-// The addition keeps a product such as 3000 * 0.025 from ending just below its whole number.
+// Rounds points down to an integer. The small addend keeps a product such as 3000 * 0.025 from
+// falling just below its exact integer value.
 std::int32_t whole_points(double points) { return static_cast<std::int32_t>(points + 1e-11); }
 
-// The first agent of each zone, then the second of each, and so on. The scheduler has the agents of
-// a zone in the order in which it has learned of them, which after its start is that of their
-// names.
+// Returns all agents in the scheduler's order: the first agent of each zone, then the second of
+// each, and so on. kube-scheduler keeps a zone's agents in the order in which it learned of them.
+// After it has started, that is the order of their names.
 std::vector<std::uint32_t> zones_in_turn(Arrangement& cluster) {
   const auto& agents = cluster.state().agents;
   const AgentFinder::Places& zones = cluster.finder().places("topology.kubernetes.io/zone");
@@ -41,7 +42,7 @@ std::vector<std::uint32_t> zones_in_turn(Arrangement& cluster) {
   return order;
 }
 
-// Whether CPUs, memory and rules alone decide which agents admit it.
+// Returns true if only CPUs, memory and placement rules decide which agents admit the shape.
 bool is_plain_shape(const ClusterState& state, const ClusterState::Shape& shape) {
   const Resources& needs = shape.needs.resources;
   const ClusterState::Tenant& tenant = state.tenants[shape.tenant];
@@ -109,7 +110,8 @@ void KubeScheduler::each_seed(const SchedulerSeeds& seeds, const std::function<v
     use_seed(seeds.first + done);
     look();
     cluster_.roll_back(start);
-    // Each answer also goes once through the state.
+    // Estimate the work per seed from the first seed. Each seed's answer also needs one pass over
+    // the state's tasks.
     if (done == 0) count = seeds.count_for(work() - before + 4 * state_.tasks.size());
     if (!seeds.count && enough && enough()) return;
   }
@@ -119,9 +121,10 @@ bool KubeScheduler::is_of_manifest(std::uint32_t task) const {
   return task < state_.tasks.size() && state_.tasks[task].framework >= frameworks_;
 }
 
-// Controllers work on some owners at once, and make the pods of each in batches. So the tasks of
-// manifests come in the order of their workloads, but the seed mixes those of 1 to 6 neighbours.
-// Other tasks come in any order, and with each third seed owner by owner.
+// Kubernetes controllers work on several owners at once, and create each owner's pods in batches.
+// So tasks from manifests arrive in the order of their workloads, but the seed mixes the tasks of 1
+// to 6 neighbouring workloads. All other tasks arrive in random order, and with every third seed
+// they arrive owner by owner.
 std::uint64_t KubeScheduler::turn_of(std::uint32_t task) const {
   constexpr std::uint64_t kMixedWorkloadsMax = 6;
   constexpr std::uint64_t kTurnsOfWorkload = 1U << 24U;
@@ -135,7 +138,8 @@ std::uint64_t KubeScheduler::turn_of(std::uint32_t task) const {
                         : choices.choose(kTaskTurn, task, 0);
 }
 
-// Half of a small cluster, and a twentieth of one with 5,625 agents or more.
+// The share falls from half of a small cluster to one twentieth of a cluster with 5,625 or more
+// agents. The result is at least 100.
 std::size_t KubeScheduler::candidates_among(std::size_t agents) {
   const std::size_t percent = 50 - std::min<std::size_t>(agents / 125, 45);
   return std::max<std::size_t>(agents * percent / 100, 100);
@@ -194,7 +198,8 @@ bool KubeScheduler::tasks_allow(std::uint32_t kind, std::size_t position, bool b
   return !violation;
 }
 
-// Adds candidates until there are so many. Returns the first position that it has not looked at.
+// Searches the positions [from, end), and adds candidates until there are `wanted` of them. Returns
+// the first position that was not examined.
 std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::size_t end,
                                   std::size_t wanted) {
   const ClusterState::Shape& of = state_.shapes[shape];
@@ -243,7 +248,9 @@ void KubeScheduler::find_candidates(std::uint32_t shape) {
   work_ = work_ + next_ - first;
 }
 
-// Only the first score counts containers without requests. A task without any has no second score.
+// Gives each candidate two scores: for its free resources, and for the balance of CPUs and memory.
+// Only the first score includes the assumed requests of containers without requests. A task with no
+// requests at all gets no balance score.
 void KubeScheduler::score_resources(std::uint32_t shape) {
   const ClusterState::Shape& wanted = state_.shapes[shape];
   const double cpus = thousandths_of(wanted.needs.resources, KnownName::Cpus);
@@ -274,7 +281,8 @@ std::uint32_t KubeScheduler::choose(std::uint32_t task) {
   score_resources(shape);
   preferences_.add_to(candidates_, state_.shapes[shape].kind);
   const std::int32_t best = std::ranges::max(candidates_, {}, &ScoredAgent::score).score;
-  // The draw names the task and the agent, so that agents which take no part change no choice.
+  // Break ties with a random number that depends only on the task and the agent, so that agents
+  // which are not tied cannot change the choice.
   const Choices choices(seed_);
   std::pair<std::uint64_t, std::uint32_t> chosen{UINT64_MAX, kNowhere};
   for (const ScoredAgent& one : candidates_) {

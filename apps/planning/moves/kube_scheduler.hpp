@@ -1,11 +1,12 @@
-// KubeScheduler is the choice of an agent that kube-scheduler 1.34 makes in its default profile.
+// KubeScheduler chooses an agent for a task as kube-scheduler 1.34 does in its default profile.
 //
-// It goes round the agents, the zones in turn, until enough of them admit the task. Each of these
-// gets points for its free share of CPUs and memory, for the balance of the two, and for what the
-// task prefers (preference_scores.hpp). The seed decides what a dump cannot show: ties, where the
-// round begins, and the order in which tasks of one priority reach the queue.
+// It visits the agents in a circle, alternating between zones, until enough of them admit the task.
+// Each of these candidates is scored for its free share of CPUs and memory, for the balance between
+// the two, and for the task's preferences (see preference_scores.hpp). A random seed decides what a
+// cluster dump cannot show: how ties are broken, where in the circle the search begins, and the
+// order in which tasks of equal priority reach the queue.
 //
-// It does not know which agents have a task's images already.
+// Unlike the real scheduler, it does not know which agents already have a task's images.
 #pragma once
 
 #include <cstdint>
@@ -23,18 +24,20 @@ namespace meseta::planning {
 struct SchedulerSeeds {
   static constexpr std::uint64_t kCountMin = 2;
   static constexpr std::uint64_t kCountMax = 100;
-  static constexpr std::uint64_t kWork = 40'000'000;  // Of all together. See KubeScheduler::work().
+  // The work budget for all seeds together, in the unit of KubeScheduler::work().
+  static constexpr std::uint64_t kWork = 40'000'000;
 
   std::uint64_t first = 1;
-  std::optional<std::uint64_t> count;  // Without: as many as the work allows.
-  unsigned jobs = 1;                   // The most that run at once.
+  // The number of seeds. If it is nullopt, as many seeds are used as kWork allows.
+  std::optional<std::uint64_t> count;
+  unsigned jobs = 1;  // The maximum number of seeds that run in parallel.
 
   [[nodiscard]] std::uint64_t count_for(std::uint64_t work_of_one) const;
 };
 
 class KubeScheduler final : private Arrangement::Watcher {
  public:
-  // It follows the changes of the cluster, which must outlive it.
+  // The scheduler tracks all changes to `cluster`, which must outlive it.
   explicit KubeScheduler(Arrangement& cluster);
   KubeScheduler(const KubeScheduler&) = delete;
   KubeScheduler& operator=(const KubeScheduler&) = delete;
@@ -42,43 +45,49 @@ class KubeScheduler final : private Arrangement::Watcher {
 
   void use_seed(std::uint64_t seed);
   [[nodiscard]] std::uint64_t seed() const { return seed_; }
-  // Calls `look` with each seed in use, and undoes what it does to the cluster. If the seeds have
-  // no count, it ends early once `enough` says so.
+  // Calls `look` once for each seed, and rolls back its changes to the cluster after each call. If
+  // `seeds.count` is not set, stops early once `enough` returns true.
   void each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look,
                  const std::function<bool()>& enough = {});
 
-  // With half of the seeds it is faster than the controllers. Its queue is then empty, so a high
+  // Returns true if, for the current seed, the scheduler is faster than the controllers that create
+  // pods. This holds for half of the seeds. The scheduler's queue then stays empty, so a high
   // priority does not let a task go first.
   [[nodiscard]] bool keeps_up() const { return (seed_ - 1) / 2 % 2 == 1; }
   [[nodiscard]] bool is_of_manifest(std::uint32_t task) const;
-  // The lowest number is first: among all tasks if it keeps up, else among those of one priority.
+  // Returns the task's position in the queue, where the lowest number goes first. If keeps_up() is
+  // true, this orders all tasks. Otherwise, it orders tasks of equal priority.
   [[nodiscard]] std::uint64_t turn_of(std::uint32_t task) const;
-  // kNowhere only if no agent admits the task.
+  // Returns the agent chosen for the task, or kNowhere only if no agent admits the task.
   [[nodiscard]] std::uint32_t choose(std::uint32_t task);
-  // The fewest agents that it has chosen from so far.
+  // Returns the smallest number of candidates that any choice so far has had.
   [[nodiscard]] std::size_t fewest_candidates() const { return fewest_candidates_; }
-  // So far, in looks at an agent.
+  // Returns the work done so far, where examining one agent counts as one unit.
   [[nodiscard]] std::uint64_t work() const { return work_ + preferences_.looks(); }
 
-  // How many agents that admit a task it looks for, in a cluster with so many.
+  // Returns how many admitting agents the scheduler collects before it scores them, in a cluster
+  // with `agents` agents.
   [[nodiscard]] static std::size_t candidates_among(std::size_t agents);
 
  private:
-  using Amounts = FreeBlocks::Amounts;  // In thousandths.
-  using Bits = AgentFinder::Bits;       // By position in the order of all agents.
+  using Amounts = FreeBlocks::Amounts;  // CPUs and memory, in thousandths.
+  using Bits = AgentFinder::Bits;  // A set of agents, with one bit for each position in `order_`.
 
   struct Node {
-    Amounts free;  // Negative if it is closed, or has as many tasks as it may.
+    // The free CPUs and memory. They are negative if the agent is closed or has reached its
+    // `tasks_max`.
+    Amounts free;
     Amounts assumed;
-    Amounts percent;  // Of its total, for one thousandth.
+    // The factors that convert an amount in thousandths to a percentage of the agent's total.
+    Amounts percent;
     std::uint32_t of_class = 0;
     std::uint32_t position = 0;
     bool open = false;
     bool gone = true;
-    bool plain = false;  // It has no reservations and no cordon.
+    bool plain = false;  // True if the agent has no reservations and is not cordoned.
     bool stale = false;
   };
-  // What is known so far of the agents that some rules allow.
+  // Caches which agents a set of rules is known to allow (`yes`) or to forbid (`no`).
   struct Verdicts {
     Bits yes;
     Bits no;
@@ -96,20 +105,26 @@ class KubeScheduler final : private Arrangement::Watcher {
 
   Arrangement& cluster_;
   const ClusterState& state_;
-  std::uint32_t frameworks_ = framework_count(state_.scenario);  // Workloads follow them.
+  // The number of frameworks in the scenario. A task with this or a higher framework index comes
+  // from a manifest.
+  std::uint32_t frameworks_ = framework_count(state_.scenario);
   PreferenceScores preferences_;
-  std::vector<Amounts> assumed_;  // By kind.
-  std::vector<Verdicts> suits_;   // By filter.
-  std::vector<Node> nodes_;       // By agent.
+  // For each kind, the extra requests that scoring assumes for containers without requests.
+  std::vector<Amounts> assumed_;
+  // The cached verdicts of the rules that never change, indexed by RuleIndex::filter_of().
+  std::vector<Verdicts> suits_;
+  std::vector<Node> nodes_;  // The state of each agent.
   std::vector<std::uint32_t> stale_;
-  std::vector<std::uint32_t> order_;  // Of all agents.
-  std::vector<std::uint32_t> round_;  // The positions of the open ones.
+  // All agents, in the order in which the scheduler visits them.
+  std::vector<std::uint32_t> order_;
+  std::vector<std::uint32_t> round_;  // The positions in `order_` of the open agents.
   FreeBlocks free_{order_.size()};
-  // By class: the blocks that have its agents, with their bits.
+  // For each agent class, the blocks that contain its agents, each with a mask of those agents.
   std::vector<std::vector<std::pair<std::size_t, std::uint64_t>>> members_;
-  std::size_t present_ = 0;  // Agents that are not gone.
-  std::size_t next_ = 0;     // In the round.
-  Verdicts allowed_;         // What the other tasks mean for the present one.
+  std::size_t present_ = 0;  // The number of agents that are not gone.
+  std::size_t next_ = 0;     // The index in `round_` at which the next search begins.
+  // For the task being placed, the cached verdicts of the rules that depend on other tasks.
+  Verdicts allowed_;
   std::vector<ScoredAgent> candidates_;
   std::size_t fewest_candidates_ = SIZE_MAX;
   std::uint64_t seed_ = 0;

@@ -8,7 +8,8 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::uint32_t kVictimSteps = 256;  // To improve the greedy choice on one agent.
+// The number of search steps that may be spent on improving the greedy choice on one agent.
+constexpr std::uint32_t kVictimSteps = 256;
 
 }  // namespace
 
@@ -105,7 +106,8 @@ std::optional<MasterVictims::Found> MasterVictims::on(std::uint32_t shape, std::
   pose(state_.shapes[shape].needs.resources.scalars() -
        cluster_.usable(agent, role_of(shape)).scalars());
   if (tasks_.empty()) return std::nullopt;
-  // The sums usually decide. If a rule, a quota or a card is in the way, each set is tried.
+  // Comparing resource sums is usually enough. If a rule, a quota or the layout of GPUs rejects
+  // that result, search again and test each set of victims.
   std::uint32_t steps = kVictimSteps;
   auto victims = choice_.choose(problem_, to_beat, steps);
   if (victims && !passes(victims->candidates)) {

@@ -1,8 +1,9 @@
-// MasterVictims is the tasks that a master ends on one agent to make room for another task.
+// MasterVictims finds the tasks that a master would preempt on one agent to free resources for
+// another task.
 //
-// It puts the question to the engine's own search (engine/master/preemption/victim_choice.hpp). So
-// `away_max`, `at_least` and guarantees protect tasks, and a role can call back what it has lent.
-// A state has no times, so a task that it lists later counts as younger.
+// It uses the engine's own search (engine/master/preemption/victim_choice.hpp). So `away_max`,
+// `at_least` and guarantees protect tasks, and a role can take back what it has lent. A
+// ClusterState has no start times, so a task that is listed later counts as younger.
 #pragma once
 
 #include <cstdint>
@@ -26,11 +27,13 @@ class MasterVictims final : private master::VictimTest {
 
   explicit MasterVictims(Arrangement& cluster) : cluster_(cluster), state_(cluster.state()) {}
 
-  // Nothing unless some set is cheaper than `to_beat`, which can be null. The cluster stays as it
-  // is.
+  // Returns the cheapest set of victims found on `agent` that lets it admit `shape`. Returns
+  // nullopt if there is no such set, or if none is cheaper than `to_beat`, which may be null.
+  // Leaves the cluster unchanged.
   [[nodiscard]] std::optional<Found> on(std::uint32_t shape, std::uint32_t agent,
                                         const master::VictimCost* to_beat);
-  // The task is away until it has an agent again.
+  // Records that the task was preempted. It counts against its group's `away_max` until it has an
+  // agent again.
   void note_victim(std::uint32_t task);
 
  private:
@@ -42,17 +45,19 @@ class MasterVictims final : private master::VictimTest {
 
   Arrangement& cluster_;
   const ClusterState& state_;
-  std::map<std::uint32_t, std::vector<std::uint32_t>> victims_;  // By ClusterState::Task::group.
+  // The preempted tasks of each group, keyed by ClusterState::Task::group.
+  std::map<std::uint32_t, std::vector<std::uint32_t>> victims_;
   master::VictimChoice choice_;
-  // Of the present question.
+  // The remaining fields belong to the current call of on().
   std::uint32_t shape_ = 0;
   std::uint32_t agent_ = 0;
   master::VictimProblem problem_;
-  std::vector<std::uint32_t> tasks_;  // By candidate.
+  std::vector<std::uint32_t> tasks_;  // The task for each candidate in `problem_`.
   std::map<std::string, std::uint32_t> allowances_;
 };
 
-// The role whose loans a task of the shape can call back now. Empty: none.
+// Returns the role whose loans a task of this shape can take back now, or an empty text if there is
+// none.
 [[nodiscard]] Text lender_for(const Arrangement& cluster, std::uint32_t shape);
 
 }  // namespace meseta::planning

@@ -17,10 +17,12 @@ namespace {
 
 constexpr Site kMixedOrder{"plan.mixed_order"};
 constexpr Site kOtherAgent{"plan.other_agent"};
-// Attempt 0 goes by size, and attempt 1 mixes the small tasks. The others choose other agents too.
+// The number of attempts that only vary the order of the tasks. Attempt 0 orders them by size, and
+// attempt 1 shuffles the small tasks. Later attempts also choose different agents.
 constexpr std::uint32_t kPlainAttempts = 2;
 constexpr std::uint32_t kAttemptsMax = 16;
-// Tasks times agents, up to which all attempts are made: for one answer, and for one step of many.
+// All attempts are made only if the number of tasks times the number of agents is within a limit.
+// The first limit is for a final answer, and the second is for one step in a longer search.
 constexpr std::size_t kThoroughAnswerMax = 200'000;
 constexpr std::size_t kThoroughStepMax = 500;
 constexpr std::size_t kVictimAgentsMax = 100;
@@ -28,10 +30,11 @@ constexpr std::size_t kVictimAgentsMax = 100;
 struct Attempt {
   std::uint32_t number = 0;
   bool thorough = false;
-  std::unordered_set<std::uint32_t> first = {};  // Shapes that an earlier attempt has stranded.
+  // The shapes to place first, because the previous attempt could not place them without victims.
+  std::unordered_set<std::uint32_t> first = {};
 };
 
-// Makes one attempt.
+// Makes one attempt to place a group of tasks.
 class Mover {
  public:
   Mover(Arrangement& cluster, const MoveOptions& options, const Attempt& attempt)
@@ -40,7 +43,8 @@ class Mover {
         attempt_(attempt),
         choice_(cluster, attempt.thorough ? kVictimAgentsMax : 1, options.scheduler) {}
 
-  // Tasks that still have an agent are evicted when their budgets allow it.
+  // Places the tasks. A task that still has an agent is first evicted, as soon as its budgets allow
+  // that.
   Moves run(std::span<const std::uint32_t> tasks) && {
     cluster_.finder().start_over();
     std::vector<Waiting> all;
@@ -115,7 +119,8 @@ class Mover {
     }
   }
 
-  // Gives each ready task a turn. Victims, and tasks that a budget lets go, are ready afterwards.
+  // Tries once to place each ready task. Afterwards, `ready_` holds the new victims and the tasks
+  // that a budget has released.
   void pass() {
     std::vector<Waiting> turn = std::exchange(ready_, {});
     if (!std::is_sorted(turn.begin(), turn.end())) std::sort(turn.begin(), turn.end());
@@ -141,7 +146,9 @@ class Mover {
     });
   }
 
-  // Later attempts begin with the emptiest agent, which keeps room beside a task, or with any.
+  // Returns an agent that admits the task, or kNowhere. Later attempts do not take the finder's
+  // choice. They search from the emptiest agent, which leaves free capacity next to the task, or
+  // from a random agent.
   [[nodiscard]] std::uint32_t agent_for(std::uint32_t task) {
     const std::uint32_t shape = cluster_.shape_of(task);
     const std::uint32_t home = cluster_.home_of(task);
@@ -208,12 +215,16 @@ class Mover {
   Moves moves_;
   std::vector<Waiting> ready_;
   std::vector<Waiting> stuck_;
-  std::map<std::uint32_t, std::deque<Waiting>> held_;  // By budget.
-  bool progress_ = false;  // Since a stuck task had its turn, like `evicted_`.
+  // For each budget, the tasks that wait until the budget allows their eviction.
+  std::map<std::uint32_t, std::deque<Waiting>> held_;
+  // `progress_` and `evicted_` are true if a task has been placed or evicted, respectively, since
+  // the stuck tasks were last tried.
+  bool progress_ = false;
   bool evicted_ = false;
 };
 
-// Mixing the small tasks helps only the small tasks.
+// Returns true if another attempt may give a better result. Unless `thorough` is true, the next
+// attempt only shuffles the small tasks, which cannot help a large task.
 bool worth_another_attempt(Arrangement& cluster, const Moves& moves, const MoveOptions& options,
                            bool thorough) {
   if (moves.unplaced <= options.tolerated) return thorough && moves.victims > 0;
@@ -276,7 +287,8 @@ Moves best_moves(Arrangement& cluster, std::span<const std::uint32_t> tasks, Mov
     least = harm;
     best = latest;
   }
-  // Without the order of priorities, all tasks may have room without a victim.
+  // Also try without preemption. That ignores the order of priorities, and all tasks may then fit
+  // without any victim.
   const bool peace_tried = options.explain && least.second > 0;
   if (peace_tried) {
     cluster.roll_back(start);
@@ -302,7 +314,7 @@ std::vector<std::uint32_t> held_by_at_least(const Arrangement& cluster,
                                             std::span<const std::uint32_t> agents) {
   std::vector<std::uint32_t> held;
   if (!cluster.has_at_least()) return held;
-  std::map<std::uint32_t, std::int64_t> ended;  // Indexed by budget.
+  std::map<std::uint32_t, std::int64_t> ended;  // The number of ended tasks, keyed by budget.
   for (const std::uint32_t agent : agents) {
     for (const std::uint32_t task : cluster.tasks_on(agent)) {
       const std::uint32_t budget = cluster.at_least_of(task);
@@ -352,7 +364,8 @@ std::uint64_t place_waiting(Arrangement& cluster) {
   std::vector<std::uint32_t> tasks;
   for (const ClusterState::Task& task : cluster.state().pending) {
     const std::uint32_t made = cluster.new_task(task.shape, task.home);
-    // A record does not say for which agent such a task waits.
+    // Skip a task with `every_agent` that has no home, because a recorded cluster does not say
+    // which agent such a task waits for.
     if (!cluster.rules_of(made).every_agent || task.home != kNowhere) tasks.push_back(made);
   }
   place(cluster, tasks, {.preempt = true, .tolerated = UINT64_MAX});

@@ -12,7 +12,7 @@ namespace meseta::planning {
 
 namespace {
 
-// By FreeTree::Amounts.
+// The names and the descriptions of resource shortages, in the order of FreeTree::Amounts.
 constexpr std::array<std::string_view, 5> kLacks{"no-cpus", "no-mem", "no-disk", "no-gpu-card",
                                                  "no-gpu-card"};
 constexpr std::array<std::string_view, 5> kLackTexts{
@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 5> kLackTexts{
 constexpr std::array<std::string_view, 3> kQuotaReasons{"max-offer", "quota-limit",
                                                         "quota-guarantee"};
 
-// Counts agents by their first obstacle, and makes each text once.
+// Counts agents by their first obstacle. The description of each obstacle is built only once.
 class ObstacleTally {
  public:
   ObstacleTally(const Arrangement& cluster, std::uint32_t shape,

@@ -1,4 +1,5 @@
-// An ObstacleCount is a rule or a lack that keeps a task from some agents, and their number.
+// An ObstacleCount describes a rule or a lack of resources that keeps a task off some agents, and
+// counts those agents.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +14,9 @@
 namespace meseta::planning {
 
 struct ObstacleCount {
-  std::string rule;  // `taint`, `no-cpus` and so on.
-  std::string text;  // `taint gpu=true:NoSchedule`, `too few cpus`
+  std::string rule;  // The obstacle's short name, such as `taint` or `no-cpus`.
+  // A description for users, such as `taint gpu=true:NoSchedule` or `too few cpus`.
+  std::string text;
   std::uint64_t agents = 0;
 
   template <class Self, class V>
@@ -25,13 +27,15 @@ struct ObstacleCount {
   }
 };
 
-// Each open agent counts for its first obstacle, and rules come before resources. The obstacle with
-// the most agents is first. With `only`, no other agent counts.
+// Returns the obstacles that keep `shape` off the open agents, with the most common obstacle first.
+// Each agent is counted only for its first obstacle, and rules are checked before resources. If
+// `only` is given, only that agent is counted.
 [[nodiscard]] std::vector<ObstacleCount> obstacles_to(const Arrangement& cluster,
                                                       std::uint32_t shape,
                                                       std::uint32_t only = kNowhere);
 
-// The same for many shapes. The cluster must not change.
+// Computes the same result as obstacles_to(), but is faster for many shapes. The cluster must not
+// change while the counter is in use.
 class ObstacleCounter {
  public:
   explicit ObstacleCounter(const Arrangement& cluster) : cluster_(cluster) {}
@@ -40,21 +44,24 @@ class ObstacleCounter {
 
  private:
   struct Filtered {
-    std::vector<ObstacleCount> obstacles;  // That never change.
-    std::vector<std::uint32_t> agents;     // Without such an obstacle.
+    // The obstacles that do not depend on other tasks, and so never change.
+    std::vector<ObstacleCount> obstacles;
+    std::vector<std::uint32_t> agents;  // The open agents that have no such permanent obstacle.
   };
 
   const Arrangement& cluster_;
   std::map<std::uint32_t, Filtered> filters_;
 };
 
-// One word for them: the rule that stops the agents that come nearest, or what all agents lack.
+// Summarizes the obstacles in one short name. The name is the obstacle of the agents that come
+// closest to admitting the task, or the resource that all agents lack.
 [[nodiscard]] std::string_view reason_of(Arrangement& cluster, std::uint32_t shape,
                                          const std::vector<ObstacleCount>& obstacles);
 
-// `the quota limit of the role` for `quota-limit`, and so on.
+// Returns a phrase for the name of a limit, such as `the quota limit of the role` for
+// `quota-limit`.
 [[nodiscard]] std::string limit_in_words(const std::string& limit);
-// `taint gpu=true:NoSchedule (3 agents), too few cpus (1 agent)`
+// Formats the obstacles as in `taint gpu=true:NoSchedule (3 agents), too few cpus (1 agent)`.
 [[nodiscard]] std::string obstacles_text(const std::vector<ObstacleCount>& obstacles);
 void write_obstacles(JsonWriter& json, const std::vector<ObstacleCount>& obstacles);
 

@@ -1,4 +1,5 @@
-// Packing and RoomCounter, which are an arrangement and its counter behind installed headers.
+// This file implements Packing and RoomCounter, which wrap Arrangement and CopyCounter for use
+// through the installed headers.
 #include "planning/questions/packing.hpp"
 
 #include "planning/moves/copy_counter.hpp"

@@ -10,14 +10,14 @@ namespace meseta::planning {
 
 namespace {
 
-// Returns an empty text if the rules lack the label.
+// Returns the value of the label `name`, or an empty string if the rules lack the label.
 std::string label_in_rules(const placement::Rules& rules, const char* name) {
   const auto found = std::ranges::find(rules.labels, name, &placement::Label::name);
   return found == rules.labels.end() ? "" : found->value;
 }
 
-// Returns the services at the time of the state, by name. Services without a namespace are left
-// out, because the master does not know their `at_least`.
+// Returns the services that are declared at the time of the state, keyed by name. Services without
+// a namespace are left out, because the master does not know their `at_least`.
 std::map<std::string, const services::ServiceSpec*> declared_services_of(
     const ClusterState& state) {
   std::map<std::string, const services::ServiceSpec*> all;
@@ -30,13 +30,14 @@ std::map<std::string, const services::ServiceSpec*> declared_services_of(
   return all;
 }
 
-// A task cannot have two budgets, so a budget of the scenario takes the place of `at_least`.
+// Appends a budget for each simulated service with an `at_least`. A task cannot have two budgets,
+// so tasks that a scenario's budget already protects are skipped.
 void add_service_budgets(const ClusterState& state, std::vector<PlanBudget>& budgets) {
   const auto specs = declared_services_of(state);
   if (specs.empty()) return;
   std::set<std::uint32_t> protected_kinds;
   for (const PlanBudget& one : budgets) protected_kinds.insert(one.kinds.begin(), one.kinds.end());
-  std::map<std::uint32_t, std::uint32_t> running;  // Indexed by kind.
+  std::map<std::uint32_t, std::uint32_t> running;  // The number of running tasks of each kind.
   for (const ClusterState::Task& task : state.tasks) {
     const std::uint32_t kind = state.shapes[task.shape].kind;
     if (task.agent != kNowhere && kind > state.scenario.rules.size()) ++running[kind];

@@ -22,7 +22,8 @@ const std::array<placement::SpreadRule, 2>& default_spread() {
   return kRules;
 }
 
-// The candidate with the highest value gets all points.
+// Adds points in proportion to each candidate's entry in `values`. The candidate with the highest
+// value gets the full points.
 void add_shares(std::span<ScoredAgent> candidates, const std::vector<std::int32_t>& values,
                 std::int32_t weight) {
   if (values.empty()) return;
@@ -51,7 +52,8 @@ const std::vector<std::uint32_t>& PreferenceScores::selected(const placement::Se
   return found->second;
 }
 
-// A preference works in both directions. A required affinity draws the selected tasks a little.
+// Records the affinities of this kind. A preferred term affects the scores of both its own kind and
+// the selected kinds. A required affinity attracts the selected kinds with a weight of 1.
 void PreferenceScores::add_neighbours(std::uint32_t kind) {
   const placement::Rules& rules = index_.layout().kinds[kind];
   for (const placement::PreferredNeighbours& term : rules.prefers.neighbours) {
@@ -152,7 +154,9 @@ void PreferenceScores::score_neighbours(std::span<ScoredAgent> candidates, const
   }
 }
 
-// Such an agent gets no points, and its tasks do not count. The default spread is more lenient.
+// Returns true if the agent lacks the property of one of the kind's spread preferences. Such an
+// agent gets no spread points, and its tasks are not counted. The default spread rules do not
+// exclude any agent.
 bool PreferenceScores::lacks_a_place(std::uint32_t kind, std::uint32_t agent) const {
   const std::vector<Spread>& all = kinds_[kind].spread;
   return all.front().rule != default_spread().data() &&
@@ -174,7 +178,8 @@ std::size_t PreferenceScores::places_among(std::span<const ScoredAgent> candidat
   return count;
 }
 
-// A task in the same place counts for more if the candidates have many places.
+// Adds to each candidate's crowding the matching tasks in its place, for one spread rule. Each such
+// task weighs more if the candidates span many places.
 void PreferenceScores::add_crowding(std::span<const ScoredAgent> candidates, std::uint32_t kind,
                                     const Spread& one) {
   const std::vector<std::uint32_t>& place_of = one.places->of_agent;
@@ -204,7 +209,7 @@ void PreferenceScores::score_spread(std::span<ScoredAgent> candidates, std::uint
     candidates = {candidates.begin(),
                   std::partition(candidates.begin(), candidates.end(), has_places)};
   }
-  // With a half, the cut to a whole number rounds.
+  // Start at 0.5, so that the later truncation rounds to the nearest integer.
   by_candidate_.assign(candidates.size(), 0.5);
   for (const Spread& one : kinds_[kind].spread) add_crowding(candidates, kind, one);
   std::int64_t least = INT64_MAX;

@@ -1,7 +1,9 @@
-// PreferenceScores is the points that kube-scheduler 1.34 gives agents for what a task prefers.
+// PreferenceScores computes the points that kube-scheduler 1.34 gives to agents for a task's
+// preferences.
 //
-// Each plugin gives 0 to 100 points, relative to the other candidates. Taints count three times.
-// Node affinity, pod affinity and topology spread count twice.
+// Each scheduler plugin gives an agent 0 to 100 points, relative to the other candidates. The
+// points for taints have the weight 3. The points for node affinity, pod affinity and topology
+// spread have the weight 2.
 #pragma once
 
 #include <cstdint>
@@ -21,14 +23,17 @@ struct ScoredAgent {
 
 class PreferenceScores {
  public:
-  // It begins without tasks.
+  // The object initially knows no tasks. The caller must report all tasks through count().
   explicit PreferenceScores(Arrangement& cluster);
 
-  // `change` is 1 or -1.
+  // Records that a task of this kind was added to the agent (`change` is 1) or removed from it
+  // (-1).
   void count(std::uint32_t kind, std::uint32_t agent, int change);
-  // Adds to their scores, and can reorder them. Points that all of them would get can be left out.
+  // Adds the points for a task of this kind to each candidate's score, and may reorder
+  // `candidates`. Points that all candidates would get equally may be omitted.
   void add_to(std::span<ScoredAgent> candidates, std::uint32_t kind);
-  // How often it has looked at the tasks of one kind on one agent.
+  // Returns the work done so far, where examining the tasks of one kind on one agent counts as one
+  // unit.
   [[nodiscard]] std::uint64_t looks() const { return looks_; }
 
  private:
@@ -38,7 +43,7 @@ class PreferenceScores {
     std::uint32_t agent = 0;
     std::int32_t tasks = 0;
   };
-  // Each task of this kind gives so many points to its place.
+  // Each task of `kind` adds `weight` points to the place in which it runs.
   struct Neighbour {
     std::uint32_t kind = 0;
     std::int64_t weight = 0;
@@ -48,16 +53,20 @@ class PreferenceScores {
     const Places* places = nullptr;
     const std::vector<std::uint32_t>* kinds = nullptr;
   };
-  // By agent. Empty: all have 0.
+  // The values that do not depend on other tasks, indexed by agent: the weight of the matching node
+  // affinities, and the number of untolerated PreferNoSchedule taints. An empty vector means 0 for
+  // all agents.
   struct Lasting {
     std::vector<std::int32_t> affinity;
     std::vector<std::int32_t> taints;
   };
   struct Kind {
-    std::vector<Presence> present;                             // By increasing agent.
-    std::map<std::string, std::vector<Neighbour>> neighbours;  // By the property of places.
+    // The agents that run tasks of this kind, sorted by agent index.
+    std::vector<Presence> present;
+    // The kinds that attract or repel this kind, keyed by the property that defines the places.
+    std::map<std::string, std::vector<Neighbour>> neighbours;
     std::vector<Spread> spread;
-    const Lasting* lasting = nullptr;  // Null: not computed yet.
+    const Lasting* lasting = nullptr;  // Null until lasting_of() has computed the values.
   };
 
   void add_neighbours(std::uint32_t kind);
@@ -77,10 +86,12 @@ class PreferenceScores {
   const placement::RuleIndex& index_;
   std::vector<Kind> kinds_;
   std::map<placement::Selector, std::vector<std::uint32_t>> selected_;
-  std::map<std::string, std::vector<std::uint32_t>> siblings_;  // By their encoded labels.
-  std::map<std::string, Lasting> lasting_;                      // By the encoded rules.
+  // The kinds that have identical labels, keyed by their encoded labels.
+  std::map<std::string, std::vector<std::uint32_t>> siblings_;
+  // The results of lasting_of(), keyed by the encoded node affinities and tolerations.
+  std::map<std::string, Lasting> lasting_;
   std::uint64_t looks_ = 0;
-  // Of the present call.
+  // The remaining fields are scratch space for the current call of add_to().
   std::vector<std::int64_t> by_place_;
   std::vector<std::uint32_t> used_places_;
   std::vector<double> by_candidate_;

@@ -11,14 +11,16 @@ namespace meseta::planning {
 
 namespace {
 
-// One workload on its way. One new task at a time needs the least room, whatever surge is allowed.
+// The progress of one workload's rolling update. New tasks are started one at a time, because that
+// needs the least free capacity, whatever surge the workload allows.
 struct RollingWorkload {
   std::uint64_t running_min = 0;
   std::vector<std::uint32_t> old;
   std::vector<std::uint32_t> fresh;
   std::size_t placed = 0;
 
-  // Whether a task has ended or started.
+  // Ends old tasks and starts new tasks for as long as possible. Returns true if any task has ended
+  // or started.
   bool advance(Arrangement& cluster, KubeScheduler* scheduler, std::uint64_t& victims) {
     const std::pair before(old.size(), placed);
     VictimChoice choice(cluster, 1, scheduler);
@@ -69,7 +71,8 @@ RollingUpdate roll_in_turns(Arrangement& cluster, const AddedWorkloads& added,
     for (auto& [workload, one] : rolling)
       progress |= one.advance(cluster, scheduler, update.victims);
   }
-  // Without old tasks, only this order has failed, and the caller knows a better one.
+  // A workload counts as stalled only if it still has old tasks. Otherwise, only this order of
+  // placement has failed, and the caller has found a better order.
   for (const auto& [workload, one] : rolling) {
     if (one.old.empty()) continue;
     update.stalled[workload] = obstacles_to(cluster, cluster.shape_of(one.fresh[one.placed]));
@@ -87,7 +90,8 @@ RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
   const bool side_by_side = place(cluster, added.tasks).unplaced == 0;
   cluster.roll_back(0);
   if (!side_by_side) return roll_in_turns(cluster, added, rolling, nullptr);
-  // Old tasks end in any order, so the proof takes them as rivals that can be anywhere.
+  // Old tasks can end in any order, so the proof treats them as competing tasks that may be on any
+  // agent.
   std::vector<std::uint32_t> all = added.tasks;
   for (auto task = static_cast<std::uint32_t>(state.tasks.size()); task < both.tasks.size();
        ++task) {

@@ -1,5 +1,6 @@
-// RollingUpdate is the way from the old tasks of workloads to their new ones, if an old task ends
-// only when enough others run. It can stall although all new tasks alone have room.
+// RollingUpdate is the result of replacing the old tasks of workloads with new tasks, when an old
+// task may end only while enough other tasks run. Such an update can stall even though the new
+// tasks alone would fit.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +15,17 @@ namespace meseta::planning {
 
 struct RollingUpdate {
   std::map<std::uint32_t, std::vector<ObstacleCount>>
-      stalled;  // By workload: what stops its next task.
+      stalled;  // For each stalled workload, what blocks its next new task.
   std::uint64_t victims = 0;
-  bool sure = true;  // No choice of a scheduler lets old tasks keep a new one from its place.
+  // True if it is proved that old tasks cannot block a new task, whichever agents a scheduler
+  // chooses.
+  bool sure = true;
 };
 
-// `state` is what add_workloads() has left.
+// Simulates the rolling update. `state` and `added` must be the results of add_workloads().
 [[nodiscard]] RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added);
-// The same for each seed of kube-scheduler, without `sure`. `seeds` must have its count.
+// Simulates the rolling update once for each seed of kube-scheduler, without computing `sure`.
+// `seeds.count` must be set.
 [[nodiscard]] std::vector<RollingUpdate> roll_out(const ClusterState& state,
                                                   const AddedWorkloads& added,
                                                   const SchedulerSeeds& seeds);

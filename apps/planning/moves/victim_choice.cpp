@@ -35,7 +35,8 @@ std::uint64_t VictimChoice::age_of(std::uint32_t task) const {
   return Choices(scheduler_->seed()).choose(kTaskAge, task, 0);
 }
 
-// Returns the number of the tasks whose end would break a budget.
+// Sorts `tasks` by decreasing priority, and moves the tasks whose eviction would violate a budget
+// to the front. Returns the number of those tasks.
 std::size_t VictimChoice::protected_first(std::vector<std::uint32_t>& tasks) const {
   std::ranges::sort(tasks, {}, [&](std::uint32_t task) {
     return std::tuple(-priority_of(task), ~age_of(task), task);
@@ -74,7 +75,8 @@ std::optional<VictimChoice::Candidate> VictimChoice::candidate(std::uint32_t sha
     sum += priority_of(lower[i]);
   }
   cluster_.roll_back(before);
-  // Without a victim, only another division of an overcommitted agent has made the room.
+  // Reject a result without victims. The task then fits only because an overcommitted agent's
+  // resources were divided differently among its tasks.
   return found && found->victims.tasks.empty() ? std::nullopt : found;
 }
 

@@ -1,10 +1,11 @@
-// VictimChoice is the choice of the tasks that end to make room for another one. It is that of
-// the master (master_victims.hpp), except in an import from Kubernetes.
+// VictimChoice chooses the tasks to preempt so that another task fits. It makes the master's choice
+// (see master_victims.hpp), unless the scenario was imported from Kubernetes.
 //
-// There, all tasks of a lower priority leave an agent. If the task then fits, as many as possible
-// return: first those that a budget protects, and in both groups the highest priority first. The
-// best agent breaks the fewest budgets, then has the lowest highest victim, then the fewest
-// victims.
+// For Kubernetes, it first removes all tasks of a lower priority from an agent. If the new task
+// then fits, it puts back as many tasks as possible: first the tasks that a budget protects, then
+// the others, each group in order of decreasing priority. The best agent is the one that violates
+// the fewest budgets. Ties go to the agent whose highest victim priority is lowest, and then to the
+// agent with the fewest victims.
 #pragma once
 
 #include <cstddef>
@@ -26,12 +27,14 @@ class VictimChoice {
     std::vector<std::uint32_t> tasks;
   };
 
-  // `compared`: the most agents with victims that one choice looks at. The real scheduler breaks
-  // ties by the age of tasks, which a state lacks. With a `scheduler`, its seed draws the ages.
+  // `compared` is the maximum number of agents with victims that one choice compares. The real
+  // scheduler breaks ties by the age of tasks, which a ClusterState lacks. If `scheduler` is given,
+  // random ages are drawn from its seed.
   VictimChoice(Arrangement& cluster, std::size_t compared, const KubeScheduler* scheduler = nullptr)
       : cluster_(cluster), compared_(compared), scheduler_(scheduler), master_(cluster) {}
 
-  // Evicts the victims. The agent then admits the shape. With `only`, no other agent is tried.
+  // Chooses an agent and evicts victims from it, so that the agent admits `shape`. The result's
+  // `agent` is kNowhere if that is impossible. If `only` is given, no other agent is tried.
   [[nodiscard]] Victims make_room(std::uint32_t shape, std::uint32_t only = kNowhere);
 
  private:
@@ -49,10 +52,12 @@ class VictimChoice {
   std::size_t compared_;
   const KubeScheduler* scheduler_;
   MasterVictims master_;
-  std::size_t position_ = 0;  // In the row of all agents: the next choice begins here.
+  // The position in the finder's order of all agents at which the next search begins.
+  std::size_t position_ = 0;
 };
 
-// The tasks of the agent that the shape may end, if nothing protects them.
+// Returns the tasks on `agent` that a task of this shape may preempt, ignoring anything that
+// protects them.
 [[nodiscard]] std::vector<std::uint32_t> possible_victims(const Arrangement& cluster,
                                                           std::uint32_t shape, std::uint32_t agent);
 

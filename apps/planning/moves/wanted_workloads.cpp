@@ -11,13 +11,15 @@ namespace meseta::planning {
 
 namespace {
 
-// Kubernetes makes its suffixes without vowels, so `web-cache-x7k2p` is no pod of `web`.
+// Returns true if `text` can be a random suffix from Kubernetes, with a length from `least` to
+// `most`. These suffixes have no vowels, so `web-cache-x7k2p` is not mistaken for a pod of `web`.
 bool is_generated_suffix(std::string_view text, std::size_t least, std::size_t most) {
   return text.size() >= least && text.size() <= most &&
          text.find_first_not_of("bcdfghjklmnpqrstvwxz2456789") == std::string_view::npos;
 }
 
-// `rest` is what follows the name of the workload in the name of a task.
+// Returns true if a task's name fits the naming scheme of a workload of this kind. `rest` is the
+// part of the task's name that follows the workload's name.
 bool is_named_after(const std::string& kind, std::string_view rest) {
   if (kind == "Pod" || rest.size() < 2) return kind == "Pod" && rest.empty();
   if (kind == "job" || kind.ends_with("Job")) return false;
@@ -27,7 +29,8 @@ bool is_named_after(const std::string& kind, std::string_view rest) {
     return rest.find_first_not_of("0123456789") == std::string_view::npos;
   }
   const std::size_t dash = rest.find('-');
-  if (kind == "DeploymentConfig") {  // `web-3-x7k2p` is of the third revision.
+  // In a name such as `web-3-x7k2p`, the number 3 is the revision.
+  if (kind == "DeploymentConfig") {
     return dash != std::string_view::npos && rest.find_first_not_of("0123456789") == dash &&
            is_generated_suffix(rest.substr(dash + 1), 5, 5);
   }
@@ -36,7 +39,8 @@ bool is_named_after(const std::string& kind, std::string_view rest) {
          is_generated_suffix(rest.substr(dash + 1), 5, 5);
 }
 
-// `base` is the name of a task without its random end, and was cut.
+// Returns true if a task with a truncated name can belong to `workload`. `base` is the task's name
+// without its random suffix.
 bool is_cut_from(const WantedWorkload& workload, std::string_view base) {
   const std::string& kind = workload.kind;
   const bool hashed = kind == "Deployment" || kind == "Rollout";
@@ -80,7 +84,7 @@ class WorkloadAdder {
     if (name.size() <= kGeneratedBaseMax ||
         !is_generated_suffix(name.substr(kGeneratedBaseMax), 5, 5))
       return false;
-    // Several workloads can have the same cut name.
+    // Several workloads can have the same truncated name, so compare the labels too.
     const auto has_label = [&](const placement::Label& label) {
       return std::ranges::count(state_.rules(shape.kind).labels, label) > 0;
     };
@@ -135,7 +139,7 @@ class WorkloadAdder {
     const WantedWorkload& workload = workloads_[index];
     const std::uint32_t usual = shape_with(workload, workload.rules);
     std::vector<ClusterState::Task>& old = old_[index];
-    // The lowest numbers remain, with their volumes.
+    // Sort the old tasks by their number, so that the lowest numbers remain and keep their volumes.
     std::ranges::sort(old, {}, [](const ClusterState::Task& task) {
       return std::pair(task.name.size(), std::string_view(task.name));
     });
@@ -177,7 +181,7 @@ class WorkloadAdder {
   const std::vector<WantedWorkload>& workloads_;
   std::uint32_t frameworks_ = framework_count(state_.scenario);
   std::unordered_multimap<std::string_view, std::uint32_t> by_name_;
-  std::vector<std::vector<ClusterState::Task>> old_;  // By workload.
+  std::vector<std::vector<ClusterState::Task>> old_;  // The old tasks that each workload replaces.
   AddedWorkloads added_;
 };
 
