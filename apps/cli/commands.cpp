@@ -37,26 +37,30 @@ std::vector<Command>& known() {
   return commands;
 }
 
-// Makes one argument of a name with two words, such as `quota set`.
+// If the arguments begin with a two-word subcommand, such as `quota set`, joins the two words into
+// one argument.
 void join_name(std::vector<std::string>& arguments) {
   auto first = arguments.begin();
   if (*first == "help") first += arguments.size() > 1 && arguments[1] == "--all" ? 2 : 1;
   if (arguments.end() - first < 2 || first[1].starts_with('-')) return;
-  if (first[1].find("://") != std::string::npos) return;  // No error may repeat its password.
+  // Do not treat a URL as the second word, because the error about an unknown subcommand would then
+  // print the URL's password.
+  if (first[1].find("://") != std::string::npos) return;
   const bool has_verbs = std::any_of(known().begin(), known().end(), [&](const Command& command) {
     return command.line->command.starts_with(*first + " ");
   });
   if (!has_verbs) return;
-  // The first word can have an argument of its own, as in `fault new_leader`.
+  // The second word may instead be a positional argument of the first, as in `fault new_leader`.
   const CommandLine* const group = line_named(*first, known());
   const bool is_verb =
       first[1] == "list" || line_named(*first + " " + first[1], known()) != nullptr;
   if (!is_verb && group != nullptr && !group->argument.empty()) return;
-  if (first[1] != "list") *first += " " + first[1];  // The first word alone lists.
+  // `quota list`, for example, means the same as `quota` alone, so `list` is dropped.
+  if (first[1] != "list") *first += " " + first[1];
   arguments.erase(first + 1);
 }
 
-// Beside --help, each subcommand takes --all.
+// Parses the flags like parse_flags(), but every subcommand also accepts --all if --help is given.
 Result<Flags> parse_with_help(const CommandLine& line, std::span<const std::string> arguments) {
   auto flags = parse_flags(line, arguments);
   if (flags || line.find("all") != nullptr) return flags;
@@ -66,15 +70,16 @@ Result<Flags> parse_with_help(const CommandLine& line, std::span<const std::stri
   return flags;
 }
 
-// Only `check` uses it, for its workers.
+// Runs the hidden subcommand `serve-trials`, with which `meseta check` starts its worker processes.
 int serve_as_worker(std::span<const std::string> arguments) {
   const auto loaded = parse_flags(with_authorizer_flag({.command = "serve-trials"}), arguments)
                           .and_then(load_modules);
   return loaded ? planning::serve_trials() : bad_input(loaded.error().message);
 }
 
-// Returns true if these are the arguments with which this process was started. Only then is it
-// known that main() passes its arguments on, so that the program can be started again as a worker.
+// Returns true if `arguments` are the arguments with which this process was started. Only in that
+// case do we know that main() passes its arguments to run_meseta(), so that the program can be
+// executed again to start a worker process.
 bool are_own_arguments(const std::vector<std::string>& arguments) {
   std::ifstream file("/proc/self/cmdline");
   std::vector<std::string> words;

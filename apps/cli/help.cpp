@@ -77,7 +77,8 @@ std::string help_of(const Command& command, bool with_all_flags) {
       more = "More flags (" + std::to_string(hidden) + "): meseta help " + line.command + " --all" +
              (more.empty() ? "" : "\n" + more);
     }
-    // The few flags that remain of a daemon would nearly each have a heading.
+    // Only a few of a daemon's flags are still shown, and nearly each would be alone under its
+    // heading. So the headings are dropped.
     if (line.configurable) {
       for (Flag& flag : shown.flags) flag.group.clear();
     }

@@ -1,4 +1,4 @@
-// `meseta manual`: writes the man pages, or the reference of commands.
+// `meseta manual` writes the man pages, or with --markdown the command reference.
 #include "cli/commands.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/manual/command_reference.hpp"

@@ -1,40 +1,49 @@
-// How the program allocates memory, if it is linked with jemalloc (MESETA_JEMALLOC).
+// This file configures the memory allocator if the program is linked with jemalloc
+// (MESETA_JEMALLOC).
 //
-// jemalloc reads its options once, before main(), and the size of pages cannot be changed later. So
-// the options are chosen earlier still, by the name of the command. MALLOC_CONF overrides them.
+// jemalloc reads its options once, before main(), and the page size cannot be changed later. So the
+// options are chosen even earlier, from the name of the program or subcommand. The environment
+// variable MALLOC_CONF overrides these options.
 //
-// With all of them a free range of any size is split for a small request. Else the parts of each
-// page that a master has shared would merge into a range that is not used again.
+// Every set of options has `lg_extent_max_active_fit:64`, which lets jemalloc split a free range of
+// any size to serve a small request. Without it, the freed parts of each large HTTP response of a
+// master would merge into a range that is too large to be reused, and the master would keep
+// growing.
 #include <algorithm>
 #include <array>
 #include <string_view>
 
 namespace {
 
-// A simulation reads and writes small records all over a gigabyte of memory. With small pages it
-// would wait for page walks, so large pages are used. It needs freed memory again soon, so no
-// memory is returned to the kernel. `check` runs thousands of small simulations in a row, which
-// need the same records of up to 1 MiB again, so these stay in the thread's cache.
+// The jemalloc options for simulations. A simulation reads and writes small records all over a
+// gigabyte of memory. With small pages it would wait for page table walks, so huge pages are used.
+// A simulation soon needs freed memory again, so no memory is returned to the kernel. `meseta
+// check` runs thousands of small simulations in a row, and each allocates the same records of up to
+// 1 MiB, so blocks up to that size stay in the thread's cache.
 constexpr const char* kForSimulations =
     "thp:always,metadata_thp:auto,dirty_decay_ms:-1,muzzy_decay_ms:-1,lg_tcache_max:20,"
     "lg_extent_max_active_fit:64";
 
-// A daemon waits most of the time. Each large page would cost 2 MiB for a few records, and each
-// arena has pages of its own. Freed memory goes back to the kernel within five seconds. A thread
-// does that, as an idle daemon makes no call to the allocator, and a busy one should not wait.
+// The jemalloc options for daemons, which are idle most of the time. Huge pages are off, because
+// each would cost 2 MiB for a few records. There are only two arenas, because each arena has its
+// own pages. Freed memory is returned to the kernel within five seconds. A background thread
+// returns it, because an idle daemon never calls the allocator, and a busy daemon should not have
+// to wait.
 constexpr const char* kForDaemons =
     "thp:never,narenas:2,dirty_decay_ms:5000,muzzy_decay_ms:0,lg_extent_max_active_fit:64,"
     "background_thread:true,max_background_threads:1";
 
-// The same without the thread: `up --detach` forks, and a child has no threads of its parent.
+// The jemalloc options for long-running client commands. They equal kForDaemons, except that there
+// is no background thread: `up --detach` forks, and a child process does not inherit threads.
 constexpr const char* kForClients =
     "thp:never,narenas:2,dirty_decay_ms:5000,muzzy_decay_ms:0,lg_extent_max_active_fit:64";
 
-// `daemon` is the benchmark of daemons.
+// The names of the programs and subcommands that use kForDaemons. `daemon` is the name of the
+// benchmark for daemons.
 constexpr std::array<std::string_view, 8> kDaemons{
     "master",      "agent",       "local",  "mesos-master",
     "mesos-agent", "mesos-slave", "daemon", "mesos-init-wrapper"};
-// The other commands that can wait for days.
+// The subcommands that use kForClients. They are not daemons, but they can run and wait for days.
 constexpr std::array<std::string_view, 6> kClients{"up",  "listings", "execute",
                                                    "top", "events",   "logs"};
 
@@ -46,7 +55,8 @@ const char* malloc_conf = kForSimulations;
 
 namespace {
 
-// No library is initialised yet, so it must not allocate.
+// Sets malloc_conf according to the program's name and its first argument. This runs before any
+// library is initialized, so it must not allocate memory.
 void choose_memory_options(int count, char** words, char** /*environment*/) {
   for (int at = 0; at < std::min(count, 2); ++at) {
     std::string_view name = words[at];
@@ -59,7 +69,8 @@ void choose_memory_options(int count, char** words, char** /*environment*/) {
   }
 }
 
-// The loader calls these before the constructors of shared libraries, which allocate.
+// The dynamic loader calls the functions in .preinit_array before the constructors of shared
+// libraries, which already allocate memory.
 [[gnu::used, gnu::section(".preinit_array")]] const auto kBeforeLibraries = &choose_memory_options;
 
 }  // namespace

@@ -8,12 +8,13 @@
 
 namespace meseta::cli {
 
-// tools/cmake/MesetaBuildInfo.cmake defines it.
+// Returns the Git commit from which the program was built. tools/cmake/MesetaBuildInfo.cmake
+// generates the definition.
 const char* source_commit();
 
 namespace {
 
-// Programs read the first line, so the commit has a line of its own.
+// Prints the version. Other programs parse the first line, so the commit is on a separate line.
 int version(const Flags&) {
   return print_out("meseta " MESETA_VERSION ", history format " + std::to_string(kEncoding) +
                        "\ncommit " + source_commit() + "\n",

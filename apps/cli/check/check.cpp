@@ -30,7 +30,9 @@ int check_simulation(const Flags& flags) {
   const planning::Stopwatch since;
   auto plan = plan_check(flags);
   if (!plan) return bad_input(plan.error().message);
-  std::signal(SIGPIPE, SIG_IGN);  // A worker that has crashed is a result, not an error.
+  // Ignore SIGPIPE, because the crash of a worker process is a test result and must not end this
+  // process.
+  std::signal(SIGPIPE, SIG_IGN);
 
   const Terminal screen = terminal();
   planning::Progress progress(screen.err, screen.width);
@@ -41,7 +43,8 @@ int check_simulation(const Flags& flags) {
   planning::Campaign campaign(plan->campaign);
   const auto ran = campaign.run();
   progress.clear();
-  // The failures found so far are still reported.
+  // If the runs were aborted by an error, the failures that were found until then are still
+  // reported.
   if (!ran) {
     complain(ran.error().message);
     if (campaign.failed().empty() && campaign.crashes().empty()) return BadInput;

@@ -7,7 +7,8 @@ namespace meseta::cli {
 
 Command check_command();
 
-// What runs `meseta check SCENARIO -- COMMAND`. A program that sets nothing refuses a command.
+// Sets the function that runs `meseta check SCENARIO -- COMMAND`, which tests an external
+// framework. If a program never calls this, its `check` refuses a COMMAND.
 void set_external_check(int (*run)(const Flags& flags));
 
 }  // namespace meseta::cli

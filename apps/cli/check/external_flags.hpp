@@ -1,4 +1,5 @@
-// The flags of `meseta check` that need a command.
+// external_flags() returns the flags of `meseta check` that are valid only together with `--
+// COMMAND`, which tests an external framework.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-// write_junit() is the effect of `--junit`.
+// write_junit() writes the JUnit XML file that the flag `--junit` asks for.
 #pragma once
 
 #include <string>
@@ -7,7 +7,8 @@
 
 namespace meseta::cli {
 
-// Returns `status`. If the file cannot be written: an error, and BadInput in place of Met.
+// Writes `suite` to `path` as JUnit XML and returns the exit status, which is normally `status`. If
+// the file cannot be written, prints an error, and returns BadInput if `status` is Met.
 [[nodiscard]] int write_junit(const std::string& path, const planning::JUnitSuite& suite,
                               int status);
 

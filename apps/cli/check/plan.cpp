@@ -25,7 +25,8 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::uint64_t kSeeds = 100;  // If neither --seeds nor --for is given.
+// The number of seeds to run if neither --seeds nor --for is given.
+constexpr std::uint64_t kSeeds = 100;
 constexpr std::uint64_t kExternalSeeds = 50;
 
 Result<void> read_seeds(const Flags& flags, planning::Campaign::Options& campaign) {
@@ -65,12 +66,14 @@ Result<std::vector<FaultSpec::Kind>> read_kinds(const std::string& text) {
   return kinds;
 }
 
-// Neither a misspelled goal nor a forgotten command may look like a pass.
+// Returns an error if a goal is invalid or cannot be measured in this run. Otherwise the check
+// would seem to pass when a goal is misspelled, or when the user has forgotten `-- COMMAND`.
 Result<void> check_goals(const std::string& path, const Scenario& scenario) {
   const auto goals = parse_goals(scenario);
   if (!goals) return refuse(path + ": " + goals.error().message);
   for (const Goal& goal : *goals) {
-    // A goal that is not judged is only named, so it need not be measurable.
+    // A goal that is not judged under faults is only listed in the output, so it need not be
+    // measurable.
     if (!is_external(goal) && !why_not_judged(goal).empty()) continue;
     const std::string why = planning::why_unmeasured(goal, scenario);
     if (!why.empty()) return refuse((path + ": ") += why);

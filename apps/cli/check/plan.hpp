@@ -1,4 +1,4 @@
-// plan_check() is the reader of the command line of `meseta check`.
+// plan_check() reads the command line of `meseta check`.
 #pragma once
 
 #include <optional>
@@ -11,10 +11,12 @@
 
 namespace meseta::cli {
 
-// With a command, the kinds of faults are left to the caller.
+// Reads the flags and the scenario, and returns what `meseta check` has to run. If the command line
+// has a COMMAND, the plan has no fault kinds yet, and the caller must read them from --faults.
 [[nodiscard]] Result<planning::CheckPlan> plan_check(const Flags& flags);
 
-// The names in a value of --faults. Each is that of a FaultKind, or among `names`.
+// Splits the value of --faults at its commas and returns the names. Returns an error unless each
+// name is the name of a FaultKind or is in `names`.
 [[nodiscard]] Result<std::vector<std::string>> read_kind_names(const std::string& text,
                                                                std::vector<std::string> names = {});
 

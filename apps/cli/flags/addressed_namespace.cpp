@@ -12,7 +12,8 @@ struct AddressedNamespaces {
   std::set<std::string> names;
 };
 
-// It is never destroyed, because other threads can still report errors while the program exits.
+// Returns the process-wide set of namespaces. The set is never destroyed, because other threads can
+// still report errors while the program exits.
 AddressedNamespaces& addressed_namespaces() {
   static auto* const kAll = new AddressedNamespaces();
   return *kAll;

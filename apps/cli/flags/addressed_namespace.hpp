@@ -1,16 +1,20 @@
-// The addressed namespace is the one namespace that this run of the program has talked to. Each
-// command that complain() prints gets its name, wherever the message was written.
+// The addressed namespace is the namespace to which this process has sent requests, if there is
+// exactly one. complain() adds `-n NAMESPACE` to the commands that an error message suggests, so
+// the code that writes the message does not need to know the namespace.
 #pragma once
 
 #include <string>
 
 namespace meseta::cli {
 
-// Any thread may call both functions.
+// Records that this process has sent a request to the namespace `space`. All functions in this file
+// are thread-safe.
 void note_addressed_namespace(const std::string& space);
-// Call it when the command turns out to be about a state folder, after it has looked at namespaces.
+// Clears the recorded namespaces. Call this when a command has looked at namespaces and then finds
+// that it acts on a state folder instead.
 void forget_addressed_namespaces();
-// Empty if the program has talked to no namespace, or to several.
+// Returns the only namespace to which this process has sent requests. Returns an empty string if
+// there is none, or more than one.
 [[nodiscard]] std::string addressed_namespace();
 
 }  // namespace meseta::cli

@@ -1,4 +1,4 @@
-// Command: a subcommand of meseta, with its flags and the function that runs it.
+// Command is a subcommand of `meseta`, with its flags and the function that runs it.
 #pragma once
 
 #include <cstdint>
@@ -7,14 +7,15 @@
 
 namespace meseta::cli {
 
-// What a subcommand is for. `meseta help` lists them by purpose.
+// The category of a subcommand. `meseta help` groups the subcommands by category.
 enum class Purpose : std::uint8_t { Simulate, Start, RunTasks, Inspect, Help, Operate, Services };
 
-// Its name can have two words, such as `quota set`. Then the help of the first word lists it.
+// A subcommand. Its name can have two words, such as `quota set`, in which case `meseta help quota`
+// lists it.
 struct Command {
   Purpose purpose = Purpose::Help;
   const CommandLine* line = nullptr;
-  // Returns the exit status.
+  // Runs the subcommand and returns the exit status.
   int (*run)(const Flags& flags) = nullptr;
 };
 

@@ -9,7 +9,7 @@ namespace {
 
 struct EffectRow {
   Effect effect;
-  std::string_view commands;  // A comma follows each name.
+  std::string_view commands;  // The names of the subcommands, each followed by a comma.
 };
 
 // A command with the effect Ends or Destroys must call the guard in loss_guard.hpp.

@@ -1,6 +1,6 @@
-// The effect of a subcommand is the worst that it can do to a cluster. One table has the effects of
-// all subcommands, and a test fails for a subcommand that the table lacks. The checks that prevent
-// slips follow from this table.
+// The effect of a subcommand is the worst damage that it can do to a cluster. One table lists the
+// effects of all subcommands, and a test fails if a subcommand is missing from the table. The
+// effect decides which safety checks against user mistakes apply to a subcommand.
 #pragma once
 
 #include <cstdint>
@@ -10,15 +10,20 @@
 
 namespace meseta::cli {
 
-// Each effect is worse than the one before it.
+// The worst damage that a subcommand can do, ordered from the least to the most severe.
 enum class Effect : std::uint8_t {
-  Harmless,  // The command reads or adds something, or what it replaces is kept.
-  Disrupts,  // It kills tasks or replaces settings, which can be started or set again.
-  Ends,      // It can end a whole application, or access to data. It asks at a terminal.
-  Destroys,  // Its only purpose is to end data. It asks at a terminal, and a script needs --yes.
+  Harmless,  // The command only reads or adds something, or a copy is kept of whatever it replaces.
+  Disrupts,  // The command kills tasks or replaces settings. The user can start or set them again.
+  // The command can stop a whole application or remove access to data. At a terminal, it asks for
+  // confirmation.
+  Ends,
+  // The command's only purpose is to delete data. At a terminal, it asks for confirmation, and a
+  // script must pass --yes.
+  Destroys,
 };
 
-// Returns nothing for a subcommand that a program built on this library has added.
+// Returns the effect of the subcommand. Returns nothing if the table does not list the subcommand,
+// which happens if another program that is built on this library has added it.
 [[nodiscard]] std::optional<Effect> effect_of(std::string_view command);
 [[nodiscard]] std::vector<std::string_view> commands_with(Effect effect);
 

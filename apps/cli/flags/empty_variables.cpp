@@ -18,7 +18,8 @@ std::string slip_of(const std::string& variable, const std::string& flag) {
   return variable + " is empty; is a variable of the shell not set? Unset it, or add --" + flag;
 }
 
-// Empty: no default takes the place of an empty variable.
+// Returns an error message if an environment variable is set but empty, so that a default would
+// silently be used instead. Otherwise returns an empty string.
 std::string slip_in(const CommandLine& line, const Flags& flags) {
   const bool of_services = line.find("state-dir") != nullptr;
   if (of_services && !flags.has("state-dir") && !flags.has("namespace")) {

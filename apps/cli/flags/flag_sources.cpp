@@ -21,11 +21,12 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::string_view kLibprocess = "LIBPROCESS_";  // The network library of Mesos.
-// In order of precedence.
+// The prefix of the variables of libprocess, which is the network library of Mesos.
+constexpr std::string_view kLibprocess = "LIBPROCESS_";
+// The prefixes of environment variables that set flags, with the highest precedence first.
 constexpr std::array<std::string_view, 3> kPrefixes{"MESETA_", "MESOS_", kLibprocess};
 
-// Whether the flag can have a variable with this prefix.
+// Returns true if the flag `name` can be set by an environment variable with this prefix.
 bool has_variable(std::string_view prefix, std::string_view name) {
   return !name.empty() && (prefix != kLibprocess || name.starts_with("ssl-"));
 }
@@ -38,13 +39,14 @@ std::string variable_name(std::string_view prefix, std::string name) {
   return std::string(prefix) + name;
 }
 
-// The variables of this process with such a prefix and a value, sorted.
+// An environment variable that has one of the prefixes in kPrefixes and a non-empty value.
 struct Variable {
   std::string variable;
-  std::string name;  // As of a flag.
+  std::string name;  // The name without its prefix, spelled like a flag, such as `work-dir`.
   std::string value;
 };
 
+// Returns all variables of this process that could set a flag, sorted by name.
 std::vector<Variable> variables() {
   std::vector<Variable> all;
   for (char** entry = environ; *entry != nullptr; ++entry) {
@@ -66,8 +68,9 @@ std::vector<Variable> variables() {
   return all;
 }
 
-// Mesos also reads `1` and `0`. Files with variables can have quotes and CRLF, which some programs
-// that read them leave in the values.
+// Converts the value of an environment variable to a flag value. For a boolean flag, `1` and `0`
+// are accepted, as in Mesos. Quotes and a trailing carriage return are removed, because some
+// programs that load variables from a file leave them in the values.
 std::string value_of(const Flag& flag, std::string value) {
   if (value.ends_with('\r')) value.pop_back();
   value = unquoted(std::move(value));
@@ -88,7 +91,8 @@ Result<void> add_variables(const CommandLine& line, Flags& flags) {
     }
   }
   for (const Variable& variable : variables()) {
-    if (const Flag* const flag = line.find(variable.name)) {  // By its old name.
+    // Unlike the loop above, this also finds a flag by its old Mesos name.
+    if (const Flag* const flag = line.find(variable.name)) {
       const std::string value = value_of(*flag, variable.value);
       TRY(flags.add(*flag, value, variable.variable));
       continue;
@@ -145,7 +149,8 @@ Result<void> add_file(const CommandLine& line, const std::string& path, Flags& f
   return {};
 }
 
-// The line with those of its flags that the environment and the file can set.
+// Returns a copy of `line` with only the flags that the environment and the configuration file can
+// set.
 CommandLine settable(const CommandLine& line) {
   CommandLine part = line;
   if (line.configurable) return part;
@@ -156,9 +161,11 @@ CommandLine settable(const CommandLine& line) {
   return part;
 }
 
-constexpr const char* kSourceError = "error of a source";  // No flag has such a name.
+// The key under which add_sources() stores a deferred error in Flags. No real flag has this name.
+constexpr const char* kSourceError = "error of a source";
 
-// With a state folder these commands connect to no master.
+// Returns true for the subcommands that do not connect to a master when they act on a state folder,
+// unless the user has typed --config.
 bool may_need_no_connection(const CommandLine& line, const Flags& typed) {
   constexpr std::array kCommands{"ps", "scale", "restart", "rollback", "down"};
   return !typed.has("config") && std::count(kCommands.begin(), kCommands.end(), line.command) > 0;

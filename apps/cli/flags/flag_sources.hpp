@@ -1,16 +1,18 @@
-// Flag sources: where flags can be set besides the command line.
+// Flag sources are the places where a flag can be set. They are, from the highest precedence to the
+// lowest:
 //
-//     --port 5050               takes precedence over
-//     MESETA_PORT=5050          in the environment, this over
-//     MESOS_PORT=5050           the name that Mesos uses, and this over
-//     --config FILE             which contains YAML: `port: 5050`
+//     --port 5050               the command line
+//     MESETA_PORT=5050          the environment
+//     MESOS_PORT=5050           the environment, with the name that Mesos uses
+//     --config FILE             a file that contains YAML: `port: 5050`
 //
-// Old names of Mesos are known everywhere (mesos_names.hpp), and so are the LIBPROCESS_SSL_...
-// variables for TLS. An unknown key in the file is an error, and so is a value of the wrong form.
-// Errors begin with FILE:LINE:COLUMN, or with the variable.
+// Every source accepts the old Mesos names of flags (mesos_names.hpp). The LIBPROCESS_SSL_...
+// variables for TLS are also read. An unknown key in the file is an error, and so is a malformed
+// value. An error message begins with FILE:LINE:COLUMN or with the name of the variable.
 //
-// A client command takes only its connection from there: --master, --request-timeout,
-// --credential and the TLS flags. Without them it uses the login (login_source.hpp).
+// A client command reads only its connection flags from the environment and the file: --master,
+// --request-timeout, --credential and the TLS flags. If these are not set, it uses the current
+// login (login_source.hpp).
 #pragma once
 
 #include <string>
@@ -20,18 +22,21 @@
 
 namespace meseta::cli {
 
-// Whether it is a command that connects to a cluster, and no daemon.
+// Returns true if the subcommand connects to a cluster and is not a daemon.
 [[nodiscard]] bool is_client(const CommandLine& line);
 
-// Sets the flags that the command line did not. `others` are all command lines of the program: one
-// file can be for clients and daemons, so a client passes over flags that only others have.
+// Sets the flags that are not on the command line from the environment, the configuration file and
+// the login. `others` lists all subcommands of the program. Clients and daemons can share one file,
+// so a client ignores a key that is a flag of another subcommand.
 [[nodiscard]] Result<void> add_sources(const CommandLine& line, Flags& flags,
                                        const std::vector<const CommandLine*>& others = {});
-// Before a connection: the error that add_sources() has put off, as the command might need none.
+// Returns the error that add_sources() has deferred, if any. add_sources() defers errors for
+// commands that might not need a connection, so call this before connecting.
 [[nodiscard]] Result<void> check_sources(const Flags& flags);
 
-// A warning about each variable that no flag of these command lines can be meant by. A client warns
-// only if a flag of its connection is similar.
+// Returns a warning for each environment variable that looks like a flag, such as MESETA_PROT, but
+// matches no flag of `line` or `others`. For a client command, there is a warning only if the name
+// is similar to one of the connection flags.
 [[nodiscard]] std::vector<std::string> unknown_variables(
     const CommandLine& line, const std::vector<const CommandLine*>& others);
 

@@ -1,8 +1,8 @@
-// flag_text() is the text that the value of a flag stands for.
+// flag_text() returns the value of a flag as text, and reads it from a file if necessary.
 //
-// The value `file://PATH` stands for the content of that file. Editors, spreadsheets and container
-// tools add things that do not belong to the text: a byte-order mark, the end of the last line, and
-// quotes around the whole. They are removed here.
+// The value `file://PATH` means the content of that file. Editors, spreadsheets and container tools
+// add things that are not part of the text: a byte-order mark, a final newline, and quotes around
+// the whole text. flag_text() removes these.
 #pragma once
 
 #include <string>
@@ -12,17 +12,19 @@
 
 namespace meseta::cli {
 
-// Errors begin with the name of the flag, which is given without `--`.
+// Returns the content of the file if `value` is `file://PATH`, and otherwise `value` itself. `name`
+// is the flag's name without `--`. An error message begins with the flag.
 [[nodiscard]] Result<std::string> flag_text(const std::string& name, const std::string& value);
 
-// The text without quotes around it. Unchanged if there are others between them.
+// Removes a pair of quotes around the text. Returns the text unchanged if the same quote character
+// also occurs inside it.
 [[nodiscard]] std::string unquoted(std::string text);
 
-// `true` for `1` and `false` for `0`, as Mesos reads them. Other texts are unchanged.
+// Converts `1` to `true` and `0` to `false`, as Mesos does. Returns any other text unchanged.
 [[nodiscard]] std::string bool_text(const std::string& text);
 
-// The paths in a folder of settings, sorted, without hidden files and without folders. An error
-// has only the reason.
+// Returns the sorted paths of the files in a folder of settings, skipping hidden files and
+// subfolders. An error message contains only the reason, not the folder's name.
 [[nodiscard]] Result<std::vector<std::string>> setting_files(const std::string& folder);
 
 }  // namespace meseta::cli

@@ -34,15 +34,17 @@ po::options_description parser_options(const CommandLine& line) {
   return flags;
 }
 
-// The flag X for the name `no-X`. Null: there is none, or its value is not true or false.
+// If `name` is `no-X`, returns the flag X. Returns null if there is no such flag, or if X takes a
+// value that is not boolean.
 const Flag* denied_flag(const CommandLine& line, const std::string& name) {
   if (!name.starts_with("no-") && !name.starts_with("no_")) return nullptr;
   const Flag* const flag = line.find(name.substr(3));
   return flag != nullptr && (flag->value.empty() || flag->value == kBool) ? flag : nullptr;
 }
 
-// The arguments as the parser wants them: names with `-`, no aliases, and a value after each flag
-// that is true or false. Flags without a value that are set to false are moved to `declined`.
+// Rewrites the arguments into the form that Boost's parser expects: names use `-`, aliases are
+// replaced by the main name, and each boolean flag has an explicit value. A flag that takes no
+// value and is set to false is not returned, but added to `declined`.
 std::vector<std::string> normalized(const CommandLine& line, std::span<const std::string> arguments,
                                     std::vector<const Flag*>& declined) {
   std::vector<std::string> made;
@@ -76,7 +78,7 @@ std::vector<std::string> normalized(const CommandLine& line, std::span<const std
 
 std::string see_help(const CommandLine& line) { return "see `meseta help " + line.command + "`"; }
 
-// `option` may contain its value, as in `--zk=host`.
+// Returns the error message for an unknown flag. `option` may include a value, as in `--zk=host`.
 std::string unknown_flag(const CommandLine& line, const std::string& option) {
   const std::string name = option.substr(0, option.find('='));
   std::string plain = name.substr(std::min(name.size(), std::size_t{2}));
@@ -99,7 +101,9 @@ std::string syntax_error(const CommandLine& line, const po::invalid_command_line
   return std::string(error.what()) + "; " + see_help(line);
 }
 
-// An unset variable of a shell must not stand for "all", "any" or the usual folder.
+// Returns an error if a positional argument, --framework or --state-dir is empty. An empty value
+// usually comes from an unset shell variable, and must not be taken to mean "all", "any" or the
+// default folder.
 Result<void> check_not_empty(const CommandLine& line, const Flags& flags,
                              std::span<const std::string> names) {
   const std::string hint = " is empty; is a variable of the shell not set?";
@@ -112,18 +116,21 @@ Result<void> check_not_empty(const CommandLine& line, const Flags& flags,
 
 std::string repeated(const std::string& name) { return name + " is given more than once"; }
 
-// Takes an optional command, which is what follows `--`, from the positional arguments.
+// If the subcommand accepts an optional command after `--`, removes that command from `positionals`
+// and returns it. Returns an empty list if there is no command.
 Result<std::vector<std::string>> split_command(const CommandLine& line,
                                                std::span<const std::string> arguments,
                                                std::vector<std::string>& positionals) {
   const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
   if (!line.may_take_command || dashes == arguments.end()) return {};
-  // Without a command, `--` only ends the flags, as for an argument that begins with a dash.
+  // If no command follows, `--` only marks the end of the flags, for example before an argument
+  // that begins with a dash.
   if (positionals.size() < 2) {
     if (arguments.back() == "--") complain("warning: no COMMAND follows `--`, so none is run");
     return {};
   }
-  // The parser takes `--` for the value, and would then read the flags of the command.
+  // If the flag before `--` lacks its value, the parser takes `--` as the value and reads the
+  // command's flags as ours. Report the missing value instead.
   if (dashes != arguments.begin() && dashes[-1].starts_with("--")) {
     const Flag* const flag = line.find(dashes[-1].substr(2));
     if (flag != nullptr && !flag->value.empty() && flag->value != kBool)
@@ -138,7 +145,8 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
 
 std::string unexpected_argument(const CommandLine& line, const std::string& extra,
                                 std::size_t most) {
-  const std::size_t url = extra.find("://");  // It may have a password.
+  // A URL may contain a password, so the message shows only its scheme.
+  const std::size_t url = extra.find("://");
   return "unexpected argument '" +
          (url == std::string::npos ? extra : extra.substr(0, url) + "://...") + "'; expected " +
          (most == 0 ? "only flags" : (most == 1 ? "one " : "") + line.argument) +
@@ -229,7 +237,7 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
                    style::allow_short | style::allow_dash_for_short | style::short_allow_next |
                    (line.takes_command ? style::allow_sticky : 0))
             .run();
-    po::variables_map checked;  // Refuses flags that are given twice.
+    po::variables_map checked;  // po::store() throws if a flag is given twice.
     po::store(parsed, checked);
     for (const auto& option : parsed.options) {
       auto& values = flags.given_[option.string_key].values;

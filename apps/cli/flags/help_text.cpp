@@ -8,11 +8,15 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::size_t kIndent = 2;       // Of names.
-constexpr std::size_t kColumnMax = 32;   // With longer names each text is below its name.
-constexpr std::size_t kColumnBelow = 6;  // Where it begins then.
+constexpr std::size_t kIndent = 2;  // The indentation of the names, in spaces.
+// The last column at which descriptions may start. If the names are too long for that, each
+// description starts on the line below its name.
+constexpr std::size_t kColumnMax = 32;
+// The column at which a description starts if it is below its name.
+constexpr std::size_t kColumnBelow = 6;
 
-// `-f, --follow`, `--logging-level, --log-level LEVEL`
+// Returns the flag's names as the help shows them, such as `-f, --follow` or `--logging-level,
+// --log-level LEVEL`.
 std::string label(const Flag& flag) {
   std::string text = flag.letter.empty() ? "" : "-" + flag.letter + ", ";
   text += "--" + flag.name;

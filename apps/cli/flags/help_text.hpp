@@ -1,4 +1,4 @@
-// Help text: the description of a subcommand and its flags, as a terminal shows it.
+// These functions format the description of a subcommand and its flags for a terminal.
 #pragma once
 
 #include <cstddef>
@@ -16,13 +16,13 @@ struct HelpEntry {
   std::string text;
 };
 
-// The names, indented by two, and the texts beside them.
+// Formats the entries as two columns: the names, indented by two spaces, and their descriptions.
 [[nodiscard]] std::string two_columns(const std::vector<HelpEntry>& entries, TextLayout texts);
 
-// `meseta logs TASK [FLAGS]`
+// Returns the usage line of the subcommand, such as `meseta logs TASK [FLAGS]`.
 [[nodiscard]] std::string usage_of(const CommandLine& line);
 
-// The flags of the table, and `--help`.
+// Returns the subcommand's flags, followed by `--help`.
 [[nodiscard]] std::vector<Flag> flags_with_help(const CommandLine& line);
 
 struct HelpGroup {
@@ -30,22 +30,25 @@ struct HelpGroup {
   std::vector<HelpEntry> entries;
 };
 
-// The flags below their headings, in the order in which the headings first occur.
+// Returns the flags grouped by heading. The groups are in the order in which their headings first
+// occur.
 [[nodiscard]] std::vector<HelpGroup> flag_groups(const CommandLine& line);
 
-// Explains the kinds of values, such as DURATION, that the line takes.
+// Returns an explanation of each value type, such as DURATION, that the subcommand uses.
 [[nodiscard]] std::vector<HelpEntry> value_kinds(const CommandLine& line);
 
-// A paragraph on where else flags can be set. Empty: only on the command line.
+// Returns a paragraph that explains how to set flags in the environment and in a file. Returns an
+// empty string if the subcommand takes flags only from the command line.
 [[nodiscard]] std::string other_sources(const CommandLine& line);
 
-// Usage and description.
+// Returns the first part of the help: the usage line, the summary and the longer description.
 [[nodiscard]] std::string help_head(const CommandLine& line, std::size_t width);
 
-// The flags below their headings, and the kinds of their values.
+// Returns the part of the help that lists the flags under their headings and explains their value
+// types.
 [[nodiscard]] std::string flags_help(const CommandLine& line, std::size_t width);
 
-// Both, and the other sources of flags.
+// Returns the complete help: help_head(), flags_help() and other_sources().
 [[nodiscard]] std::string help_text(const CommandLine& line, std::size_t width = 80);
 
 }  // namespace meseta::cli

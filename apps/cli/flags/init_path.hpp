@@ -1,11 +1,11 @@
-// path_of_init: where meseta-init is installed, the first process of each container.
+// path_of_init() locates meseta-init, the program that is the first process of each container.
 #pragma once
 
 #include <string>
 
 namespace meseta::cli {
 
-// In the folder of this program.
+// Returns the path of meseta-init, which is in the same folder as this program.
 [[nodiscard]] std::string path_of_init();
 
 }  // namespace meseta::cli

@@ -1,4 +1,5 @@
-// `--jobs` is the number of runs at the same time: by default the cores that this process may use.
+// `--jobs` is the flag for the number of simulations that run in parallel. The default is the
+// number of cores that this process may use.
 #pragma once
 
 #include "cli/flags/flags.hpp"

@@ -18,7 +18,8 @@ bool is_json(std::string_view value) {
   return begin != std::string::npos && (value[begin] == '{' || value[begin] == '[');
 }
 
-// Whether an error may quote the value of this flag. It may be a secret in the wrong form.
+// Returns true if an error message may quote the value of this flag. The value of a credential flag
+// may be a mistyped secret, so it is quoted only if it looks like a path.
 bool is_public(const std::string& name, const std::string& value) {
   if (name.find("credential") == std::string::npos) return true;
   return value.starts_with('/') || value.starts_with("./") || value.starts_with("../") ||
@@ -35,7 +36,7 @@ std::string JsonOfFlag::describe(const std::string& error) const {
                         : ":" + std::to_string(found.line) + ":" + std::to_string(found.column);
     return flag + ": " + file + place + ": " + found.message;
   }
-  // In a value on the command line the field is easier to find than its column.
+  // For JSON on the command line, a field's name is easier to find than a column number.
   if (found.line == 0 || found.by_field) return flag + ": " + found.message;
   const std::string line = found.line == 1 ? "" : "line " + std::to_string(found.line) + ", ";
   return flag + ": " + line + "column " + std::to_string(found.column) + ": " + found.message;

@@ -1,5 +1,5 @@
-// JSON flags: flags whose value is JSON, or the path of a file that contains it. The path may begin
-// with `file://`.
+// A JSON flag is a flag whose value is either JSON text or the path of a file that contains JSON.
+// The path may begin with `file://`.
 #pragma once
 
 #include <string>
@@ -13,25 +13,29 @@
 namespace meseta::cli {
 
 struct JsonOfFlag {
-  std::string text;  // In UTF-8.
-  std::string flag;  // `--acls`
-  std::string file;  // Empty: the value of the flag is the JSON.
+  std::string text;  // The JSON text, in UTF-8.
+  std::string flag;  // The flag's name with its dashes, such as `--acls`.
+  // The file from which the text was read, or empty if the flag's value was the JSON itself.
+  std::string file;
 
-  // An error about the text with its place: `--acls: FILE:2:17: ...`, or `--acls: column 17: ...`.
+  // Prefixes an error message about the text with the flag and the position of the error, as in
+  // `--acls: FILE:2:17: ...` or `--acls: column 17: ...`.
   [[nodiscard]] std::string describe(const std::string& error) const;
 };
 
-// The file that the value names. Empty: the value is the JSON itself.
+// Returns the path of the file that the value names, or an empty string if the value is JSON text.
 [[nodiscard]] std::string file_of_json_flag(const std::string& value);
 [[nodiscard]] Result<JsonOfFlag> json_of_flag(const std::string& name, const std::string& value);
 
-// Whether the text is JSON. Errors quote no part of it, as it may contain a secret.
+// Returns an error if the text is not valid JSON. The message does not quote the text, which may
+// contain a secret.
 [[nodiscard]] Result<void> check_json(const JsonOfFlag& json);
 
-// Prints warnings about the text with their places.
+// Prints each warning, prefixed with the flag and the position in the JSON text.
 void warn_of(const JsonOfFlag& json, const std::vector<std::string>& warnings);
 
-// Stores what a parser has read from the text, or describes its error.
+// Moves the parser's result into `to`. If parsing failed, returns the error with the flag and the
+// position added.
 template <class T>
 [[nodiscard]] Result<void> store(const JsonOfFlag& json, Result<T> parsed, T& to) {
   if (!parsed) return refuse(json.describe(parsed.error().message));
@@ -39,7 +43,8 @@ template <class T>
   return {};
 }
 
-// Parses the flag into `to`, if it was given. For flags whose value contains a secret.
+// Parses the flag `name` into `to`, if the flag was given. Use this for flags whose value contains
+// a secret, because syntax errors do not quote the value.
 template <class T>
 [[nodiscard]] Result<void> read_json_flag(const Flags& flags, const std::string& name,
                                           Result<T> (*parse)(std::string_view), T& to) {

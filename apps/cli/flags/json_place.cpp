@@ -11,7 +11,8 @@ namespace meseta::cli {
 
 namespace {
 
-// The value that `step` leads to: `[2]` or a key.
+// Returns the child of `value` that `step` names, or null if there is none. `step` is an array
+// index such as `[2]`, or a key.
 const JsonValue* step_into(const JsonValue& value, std::string_view step) {
   if (!step.starts_with('[')) return value.find(step);
   const auto index = read_number(step.substr(1, step.find(']') - 1));
@@ -19,7 +20,8 @@ const JsonValue* step_into(const JsonValue& value, std::string_view step) {
   return there ? &value.items[*index] : nullptr;
 }
 
-// The column of the field at the path, or of the last part of the path that exists.
+// Returns the byte position of the field at `path`. If that field does not exist, returns the
+// position of its deepest existing parent other than the root.
 std::optional<std::size_t> column_of_field(std::string_view json, std::string_view path) {
   const auto root = parse_json(json);
   if (!root) return std::nullopt;
@@ -27,7 +29,8 @@ std::optional<std::size_t> column_of_field(std::string_view json, std::string_vi
   for (bool first = true; !path.empty(); first = false) {
     const std::size_t end = std::min(path.find_first_of(".[", 1), path.size());
     const JsonValue* const next = step_into(*value, path.substr(0, end));
-    // The path may begin with a name for the whole text: `acls.run_tasks`.
+    // The first step may be a name for the whole text, as in `acls.run_tasks`, so it need not
+    // exist.
     if (next == nullptr && !first) break;
     if (next != nullptr) value = next;
     path.remove_prefix(end);
@@ -37,10 +40,12 @@ std::optional<std::size_t> column_of_field(std::string_view json, std::string_vi
   return value->column;
 }
 
-// Columns count characters, as editors do.
+// Converts a byte position, starting at 1, into the line and column of `error`. The column counts
+// characters, not bytes, as editors do.
 void set_place(std::string_view json, std::size_t byte, JsonError& error) {
   const std::string_view before = json.substr(0, std::min(byte - 1, json.size()));
-  const std::size_t line_begin = before.rfind('\n') + 1;  // 0 in the first line.
+  // On the first line, npos + 1 wraps around to 0.
+  const std::size_t line_begin = before.rfind('\n') + 1;
   error.line = static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n')) + 1;
   error.column = count_characters(before.substr(line_begin)) + 1;
 }

@@ -1,5 +1,5 @@
-// locate_json_error() turns an error about a JSON text into a line and a column. Parsers count
-// bytes from the start of the text, or name only the field.
+// locate_json_error() finds the line and column to which an error about a JSON text refers. The
+// parsers report only a byte offset from the start of the text, or the name of a field.
 #pragma once
 
 #include <cstddef>
@@ -9,14 +9,16 @@
 namespace meseta::cli {
 
 struct JsonError {
-  std::size_t line = 0;  // From 1. 0: the place is not known.
+  std::size_t line = 0;  // The line number, starting at 1, or 0 if the position is unknown.
   std::size_t column = 0;
-  bool by_field = false;  // The place is that of the field that `message` begins with.
-  std::string message;    // Without the place.
+  // True if the position was found from the field name with which `message` begins.
+  bool by_field = false;
+  std::string message;  // The error message, without the position.
 };
 
-// `message` has the form `column 6: ...`, `invalid JSON: column 6: ...`, `limits[0].qps: ...`, or
-// any other.
+// Returns the position in `json` to which `message` refers. The recognized forms are `column 6:
+// ...`, `invalid JSON: column 6: ...` and `limits[0].qps: ...`. For any other message, the position
+// is unknown.
 [[nodiscard]] JsonError locate_json_error(std::string_view json, const std::string& message);
 
 }  // namespace meseta::cli

@@ -10,7 +10,8 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr const char* kLoginFolder = "folder of the login";  // No flag has such a name.
+// The key under which use_login() stores the login's folder in Flags. No real flag has this name.
+constexpr const char* kLoginFolder = "folder of the login";
 
 }  // namespace
 

@@ -1,10 +1,12 @@
-// The login source is the cluster of `meseta login`, for commands whose flags name no other.
+// These functions set the connection flags from the login that `meseta login` has stored. A command
+// uses the login if its flags name no other cluster. The files are:
 //
-//     ~/.config/meseta/login            a link to the one in use
-//     ~/.config/meseta/logins/NAME/     masters, ca.pem, credential.json, secret, and perhaps
-//                                       namespace and address (that of its own --master)
+//     ~/.config/meseta/login            a link to the folder of the current login
+//     ~/.config/meseta/logins/NAME/     masters, ca.pem, credential.json, secret, and optionally
+//                                       namespace and address (the --master of `meseta login`)
 //
-// A secret goes only to its own cluster: with another --master no login counts.
+// A login's secret is sent only to its own cluster. If --master names another address, the login is
+// not used.
 #pragma once
 
 #include <string>
@@ -13,18 +15,23 @@
 
 namespace meseta::cli {
 
-// Empty: neither XDG_CONFIG_HOME nor HOME is set.
+// Returns the folder with the user's settings, normally ~/.config/meseta. Returns an empty string
+// if neither XDG_CONFIG_HOME nor HOME is set to an absolute path.
 [[nodiscard]] std::string settings_folder();
-// The folder of the login in use. Empty: there is none.
+// Returns the folder of the current login, or an empty string if there is no login.
 [[nodiscard]] std::string current_login();
-// Of a file in that folder, without the end of its line. Empty if it is missing.
+// Returns the first line of the file `name` in the folder `login`, or an empty string if the file
+// is missing.
 [[nodiscard]] std::string login_text(const std::string& login, const std::string& name);
 
-// Sets the flags of a connection.
+// Sets --master, --credential and the TLS flags from the login folder `login`. Flags that are
+// already set keep their values.
 void use_login(const std::string& login, Flags& flags);
-// The same with the login in use, unless the flags have another cluster or credential.
+// Sets the connection flags from the current login. Does nothing if the flags already name another
+// cluster, a credential, a configuration file or TLS settings.
 void add_login(Flags& flags);
-// The folder of the login that these flags have. Empty: none.
+// Returns the folder of the login from which `flags` were set, or an empty string if no login was
+// used.
 [[nodiscard]] std::string login_in(const Flags& flags);
 
 }  // namespace meseta::cli

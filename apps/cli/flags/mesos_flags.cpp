@@ -22,7 +22,7 @@ constexpr MesosFlag not_taken(Words name, Words why, Words usual = {}) {
   return {name, MesosFlag::Fate::Refused, why, usual, {}};
 }
 
-// One line for each flag.
+// Formatting is turned off so that each flag stays on one line.
 // clang-format off
 constexpr Words kOwnElection = "modules cannot elect or find the leader; use --store of the masters, and its URL in --master";
 constexpr Words kNoSaslModules = "v0 schedulers use CRAM-MD5, and all others HTTP authentication; use --credentials or --http-authenticators";

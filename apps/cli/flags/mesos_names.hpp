@@ -1,21 +1,24 @@
-// Mesos names are the names that flags had in releases of Mesos, if they are others here.
+// These functions handle flag names that come from Mesos and that Meseta has renamed or does not
+// have.
 #pragma once
 
 #include <string>
 
 namespace meseta::cli {
 
-// The name of the flag today, such as `agent-ping-timeout` for `slave-ping-timeout`. Names are
-// written with `-`. The same name if it never was another.
+// Returns the current name of a flag, such as `agent-ping-timeout` for `slave-ping-timeout`. Names
+// are written with `-`. Returns `name` unchanged if the flag was never renamed.
 [[nodiscard]] std::string present_name(const std::string& name);
 
-// What to do instead of this flag of Mesos. Empty: it is none, or Meseta has it, too.
+// Returns advice on what to use instead of this Mesos flag. Returns an empty string if `name` is
+// not a Mesos flag, or if Meseta has a flag with the same name.
 [[nodiscard]] std::string mesos_advice(const std::string& name);
 
-// Whether clients could do more if this flag were ignored.
+// Returns true if ignoring this Mesos flag would give clients more permissions.
 [[nodiscard]] bool protects_cluster(const std::string& name);
 
-// Whether Mesos sets this variable, written like a flag, for tasks and frameworks.
+// Returns true if Mesos sets this environment variable for tasks and frameworks. `name` is spelled
+// like a flag, such as `task-id` for MESOS_TASK_ID.
 [[nodiscard]] bool is_set_by_mesos(const std::string& name);
 
 }  // namespace meseta::cli

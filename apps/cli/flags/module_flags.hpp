@@ -1,4 +1,4 @@
-// Module flags: --modules and --modules-dir, which load modules into the process.
+// The module flags are --modules and --modules-dir, which load modules into the process.
 #pragma once
 
 #include <string>
@@ -9,14 +9,15 @@
 
 namespace meseta::cli {
 
-// The line with both flags added, under this heading in help.
+// Returns `line` with --modules and --modules-dir added. `group` is their heading in the help.
 [[nodiscard]] CommandLine with_module_flags(CommandLine line, const std::string& group = {});
 
-// The same with --authorizer, for commands that have a master or an agent.
+// Returns `line` with --authorizer, --modules and --modules-dir added. Use this for subcommands
+// that run a master or an agent.
 [[nodiscard]] CommandLine with_authorizer_flag(CommandLine line, const std::string& group = {});
 
-// Loads what the flags name into process_modules(), and selects its authorizer. Errors begin with
-// the flag.
+// Loads the modules that the flags name into process_modules(), and selects the authorizer that
+// --authorizer names. An error message begins with the flag.
 [[nodiscard]] Result<void> load_modules(const Flags& flags);
 
 }  // namespace meseta::cli

@@ -9,17 +9,19 @@
 
 namespace meseta::cli {
 
-// Relative to the folder of the program. tools/cmake/MesetaBuildInfo.cmake defines it.
+// Returns the folder of the installed scenarios, relative to the program's folder.
+// tools/cmake/MesetaBuildInfo.cmake generates the definition.
 const char* installed_scenarios();
 
 namespace {
 
-// Empty: there is none, as for a program that was copied alone.
+// Returns the folder of the shipped scenarios. Returns an empty path if there is none, for example
+// because only the executable was copied.
 std::filesystem::path shipped_folder() {
   std::error_code error;
   const auto program = std::filesystem::read_symlink("/proc/self/exe", error).parent_path();
   if (error) return {};
-  // The first is a link that the build makes.
+  // `shipped_scenarios` is a symbolic link that the build creates in the build tree.
   for (const char* relative : {"shipped_scenarios", installed_scenarios()}) {
     auto folder = std::filesystem::canonical(program / relative, error);
     if (!error) return folder;
@@ -43,7 +45,8 @@ std::vector<std::string> shipped_names(const std::filesystem::path& folder) {
   return names;
 }
 
-// The reader has the better error for all else, such as a path that does not exist.
+// Returns true if the text could be the name of a shipped scenario. For any other text, such as a
+// path that does not exist, the scenario reader gives a better error message.
 bool looks_like_scenario_name(const std::string& text) {
   constexpr std::size_t kLengthMax = 64;
   return !text.empty() && text.size() <= kLengthMax &&
@@ -53,13 +56,14 @@ bool looks_like_scenario_name(const std::string& text) {
 }  // namespace
 
 Result<std::string> find_scenario(const std::string& argument) {
-  // A folder does not count: that of the results often has the name of its scenario.
+  // A folder is not accepted as the file, because the results folder often has the same name as its
+  // scenario.
   std::error_code error;
   if (std::filesystem::exists(std::filesystem::symlink_status(argument, error)) &&
       !std::filesystem::is_directory(argument, error)) {
     return argument;
   }
-  // Only a name of the list becomes part of a path.
+  // The argument is appended to the folder's path only if it is in the list of shipped names.
   const std::filesystem::path folder = shipped_folder();
   const std::vector<std::string> names = shipped_names(folder);
   if (std::find(names.begin(), names.end(), argument) != names.end()) {

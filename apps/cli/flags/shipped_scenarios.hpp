@@ -1,4 +1,5 @@
-// Shipped scenarios are those that come with Meseta. A command line can name one without its path.
+// Shipped scenarios are the scenario files that are installed with Meseta. A command line can refer
+// to them by name, without a path.
 #pragma once
 
 #include <string>
@@ -7,9 +8,9 @@
 
 namespace meseta::cli {
 
-// The path of the scenario that a command line names: the argument itself if there is such a file,
-// else that of the shipped scenario with this name, such as `quickstart` or `examples/google`.
-// An unknown name is refused with a list of the shipped ones.
+// Returns the path of the scenario that `argument` names. This is `argument` itself if such a file
+// exists, and otherwise the path of the shipped scenario with this name, such as `quickstart` or
+// `examples/google`. For an unknown name, returns an error that lists the shipped scenarios.
 [[nodiscard]] Result<std::string> find_scenario(const std::string& argument);
 
 }  // namespace meseta::cli

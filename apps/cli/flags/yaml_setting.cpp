@@ -12,7 +12,8 @@ bool is_range(const YamlNode& item) {
   return !item.text.empty() && item.text.find_first_not_of("0123456789- ") == std::string::npos;
 }
 
-// `[31000-32000, 33000-34000]`, `{a, b}`
+// Formats the items as Mesos ranges, such as `[31000-32000, 33000-34000]`, or else as a set, such
+// as `{a, b}`.
 Result<std::string> list_text(const std::vector<YamlNode>& items) {
   std::string text;
   for (const YamlNode& item : items) {
@@ -35,7 +36,7 @@ Result<std::string> entry_text(const YamlEntry& entry) {
   return entry.key + ":" + *text;
 }
 
-// `rack:a;zone:b`
+// Formats a map or a list as entries that are separated by semicolons, such as `rack:a;zone:b`.
 Result<std::string> entries_text(const YamlNode& node) {
   std::string text;
   const auto add = [&](const std::string& entry) { text += (text.empty() ? "" : ";") + entry; };
@@ -56,7 +57,8 @@ Result<std::string> entries_text(const YamlNode& node) {
   return text;
 }
 
-// Resources as in the JSON of Mesos: `[{name: cpus, type: SCALAR, scalar: {value: 4}}]`.
+// Returns true if the node lists resources in the JSON format of Mesos, such as `[{name: cpus,
+// type: SCALAR, scalar: {value: 4}}]`.
 bool is_of_mesos(const YamlNode& node) {
   return node.kind == YamlNode::Kind::List && !node.items.empty() &&
          node.items.front().find("name") != nullptr && node.items.front().find("type") != nullptr;

@@ -1,9 +1,9 @@
-// yaml_setting() is the value that a configuration file sets a flag to, as one would write it on
-// the command line.
+// yaml_setting() converts a flag's value in a YAML configuration file into the text that a user
+// would write on the command line:
 //
 //     acls: {permissive: false}        {"permissive": false}
 //     attributes: {rack: a, zone: b}   rack:a;zone:b
-//     attributes: ["rack:a", "zone:b"] the same
+//     attributes: ["rack:a", "zone:b"] rack:a;zone:b
 //     port: 5050                       5050
 #pragma once
 
@@ -14,7 +14,8 @@
 
 namespace meseta::cli {
 
-// Refuses a map or list for a flag with a plain value. Errors begin with the name of the flag.
+// Returns `value` in the form that the flag takes on the command line. Returns an error if `value`
+// is a map or a list but the flag takes a single value. The message begins with the flag's name.
 [[nodiscard]] Result<std::string> yaml_setting(const Flag& flag, const YamlNode& value);
 
 }  // namespace meseta::cli

@@ -7,7 +7,8 @@ namespace meseta::cli {
 
 namespace {
 
-// It needs nothing of the package bash-completion. Bash makes three words of `--flag=value`.
+// The fixed part of the script, which does not depend on the bash-completion package. It treats `=`
+// specially, because bash splits `--flag=value` into three words.
 constexpr const char* kBashFunction = R"(
 _meseta() {
   local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]} flags='' offer=''

@@ -1,4 +1,5 @@
-// bash_completion() is the script with which bash completes subcommands, flags and their values.
+// bash_completion() returns the script with which bash completes subcommands, flags and their
+// values.
 #pragma once
 
 #include <span>

@@ -1,4 +1,4 @@
-// Candidates are what a shell offers for a flag's value or for an argument.
+// Candidates are the completions that a shell offers for a flag's value or for an argument.
 #pragma once
 
 #include <cstdint>
@@ -13,23 +13,27 @@ namespace meseta::cli {
 struct Candidates {
   enum class Kind : std::uint8_t { Words, Files, Folders };
   Kind kind = Kind::Words;
-  std::string words;  // Separated by blanks. Empty: the shell offers nothing.
+  // The words to offer, separated by spaces. With Kind::Words, empty means that the shell offers
+  // nothing.
+  std::string words;
 };
 
-// They follow from the name that the value has in help, such as FILE, DIR or `sim|linux`.
+// Returns the completions for a value. They are derived from the value's placeholder in the help,
+// such as FILE, DIR or `sim|linux`.
 [[nodiscard]] Candidates value_candidates(const std::string& name);
 
-// For the first word after a subcommand.
+// Returns the completions for the first word after a subcommand.
 [[nodiscard]] Candidates argument_candidates(const CommandLine& line,
                                              std::span<const Command> commands);
 
-// The subcommands of one word.
+// Returns the names of all one-word subcommands as completions.
 [[nodiscard]] Candidates command_candidates(std::span<const Command> commands);
 
-// Whether the next word is the flag's value.
+// Returns true if the word that follows the flag is the flag's value.
 [[nodiscard]] bool needs_value(const Flag& flag);
 
-// With dashes: the name, the alias, the letter, and `--no-NAME` of a flag that is true or false.
+// Returns all ways to write the flag, including the dashes: its name, its alias, its letter, and
+// `--no-NAME` for a boolean flag.
 [[nodiscard]] std::vector<std::string> spellings_of(const Flag& flag);
 
 }  // namespace meseta::cli

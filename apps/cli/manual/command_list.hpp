@@ -1,4 +1,5 @@
-// The command list is the subcommands as help, man pages and completion show them.
+// These functions look up and group the subcommands for the help, the man pages and shell
+// completion.
 #pragma once
 
 #include <span>
@@ -17,15 +18,16 @@ inline constexpr const char* kAboutConnections =
     "Subcommands that talk to a cluster share these flags. You need none of them after `meseta "
     "init` or `meseta login`. Without a login, most of them use the cluster of `meseta local`.";
 
-// Null: there is no such subcommand.
+// Returns the CommandLine of the subcommand `name`, or null if there is no such subcommand.
 [[nodiscard]] const CommandLine* line_named(const std::string& name,
                                             std::span<const Command> commands);
 
-// The subcommands of one word with their summaries, below a heading for each purpose. Those that
-// a newcomer needs come first, below a heading of their own.
+// Returns the one-word subcommands and their summaries, with one group for each Purpose. The
+// subcommands that a new user needs come first, in a separate group.
 [[nodiscard]] std::vector<HelpGroup> by_purpose(std::span<const Command> commands);
 
-// The subcommands whose first word is this one, such as `quota set` for `quota`.
+// Returns the two-word subcommands that begin with the name of `line`, such as `quota set` for
+// `quota`.
 [[nodiscard]] std::vector<const CommandLine*> verbs_of(const CommandLine& line,
                                                        std::span<const Command> commands);
 

@@ -14,7 +14,8 @@ namespace meseta::cli {
 
 namespace {
 
-// A description that this many sections share stands once, under Common flags.
+// If at least this many subcommands describe a flag identically, the flag is described only once,
+// in the section "Common flags".
 constexpr int kCommonUsesMin = 2;
 
 constexpr const char* kReferenceHead = R"(# Commands
@@ -25,10 +26,11 @@ This page lists each subcommand of `meseta` with examples and all its flags. `--
 `-` and `_` in the name of a flag. Where a section describes a flag and also links to a description, its own description holds.
 )";
 
-// Text by name.
+// Maps the name of a flag or value type to its description.
 using Descriptions = std::map<std::string, std::string>;
 
-// Help texts mark code with backticks, as Markdown does.
+// Escapes the Markdown characters in a help text. Text between backticks is left unchanged, because
+// help texts mark code in the same way as Markdown.
 std::string markdown(const std::string& text) {
   std::string escaped;
   bool in_code = false;
@@ -56,7 +58,7 @@ std::string described_list(const Descriptions& descriptions) {
   return text;
 }
 
-// Flags that another section describes.
+// Flags that are described in another section of the page, and the Markdown link to that section.
 struct LinkedFlags {
   std::string link;
   std::vector<Flag> flags;
@@ -82,7 +84,8 @@ std::vector<LinkedFlags> linked_flags(const CommandLine& line, std::span<const C
   return linked;
 }
 
-// A flag also stays if two links lead to different descriptions, as for --port of `local`.
+// Returns `line` without the flags that a linked section already describes identically. A flag is
+// kept if any linked section describes it differently, as happens with --port of `meseta local`.
 CommandLine without_linked_flags(CommandLine line, std::span<const Command> commands) {
   const std::vector<LinkedFlags> linked = linked_flags(line, commands);
   std::erase_if(line.flags, [&](const Flag& flag) {
@@ -106,7 +109,8 @@ std::string link_paragraph(const CommandLine& line, const LinkedFlags& linked) {
   return "\nIt takes the " + linked.link + lacking + ".\n";
 }
 
-// Of a flag with several descriptions, only the most frequent one is common.
+// Returns the flags for the section "Common flags". If subcommands describe a flag in different
+// ways, only the most frequent description counts as common.
 Descriptions common_flags(std::span<const Command> commands) {
   std::map<std::string, std::map<std::string, int>> uses;
   for (const Command& command : commands) {
@@ -124,7 +128,8 @@ Descriptions common_flags(std::span<const Command> commands) {
   return common;
 }
 
-// Returns the name of a common flag without its value, unless only the value tells it from another.
+// Returns the name of a common flag without its value placeholder. The placeholder is kept if it is
+// needed to distinguish two common flags with the same name.
 std::string shortest_name(const std::string& name, const Descriptions& common) {
   const auto without_value = [](const std::string& whole) {
     return whole.substr(0, whole.find(' ', whole.rfind("--")));
@@ -186,7 +191,8 @@ std::string values_section(std::span<const Command> commands) {
 }
 
 std::string sources_section(std::span<const Command> commands) {
-  std::map<std::string, std::string> users;  // The commands, by the paragraph that holds for them.
+  // Maps each paragraph to the names of the subcommands to which it applies.
+  std::map<std::string, std::string> users;
   for (const Command& command : commands) {
     const std::string paragraph = other_sources(*command.line);
     if (paragraph.empty()) continue;

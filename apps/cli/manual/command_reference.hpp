@@ -8,7 +8,8 @@
 
 namespace meseta::cli {
 
-// The text of docs/reference/commands.md. Flags that many subcommands share are described once.
+// Returns the text of docs/reference/commands.md. Flags that several subcommands share are
+// described only once.
 [[nodiscard]] std::string command_reference(std::span<const Command> commands);
 
 }  // namespace meseta::cli

@@ -1,4 +1,4 @@
-// The examples are the command lines that help shows. They are written in examples.txt.
+// The examples are the sample command lines that the help shows. They come from examples.txt.
 #pragma once
 
 #include <cstddef>
@@ -6,11 +6,13 @@
 
 namespace meseta::cli {
 
-// Lines for a shell: a comment and a command for each example. `topic` is what follows `meseta
-// help`. Empty: it has no examples, like a subcommand that another program has added.
+// Returns the examples for `meseta help TOPIC` as shell lines, with a comment and a command for
+// each example. Returns an empty string if the topic has no examples, as with a subcommand that
+// another program has added.
 [[nodiscard]] std::string examples_of(const std::string& topic, std::size_t indent);
 
-// The same below a heading, as a part of help.
+// Returns the topic's examples under the heading "Examples:", for use in the help. Returns an empty
+// string if there are none.
 [[nodiscard]] std::string examples_help(const std::string& topic);
 
 }  // namespace meseta::cli

@@ -11,7 +11,8 @@
 namespace meseta::cli {
 
 bool is_shown_at_once(const CommandLine& line, const Flag& flag) {
-  // Subcommands that are not listed show all flags but those of the rules below.
+  // The flags that each of these subcommands shows without --all. Any other subcommand shows all
+  // its flags, except the flags for state folders, modules and stores.
   static const std::map<std::string, std::set<std::string>> kShown{
       {"local",
        {"config", "agents", "work-dir", "logging-level", "port", "resources", "containerizers"}},
@@ -44,7 +45,8 @@ bool is_shown_at_once(const CommandLine& line, const Flag& flag) {
 }
 
 std::vector<Flag> connection_flags(std::span<const Command> commands) {
-  // They are defined in a higher layer. This client has no other flags.
+  // The connection flags are defined in a higher layer, which this file cannot include. So we take
+  // them from `deactivate`, which has no other flags.
   const CommandLine* const client = line_named("deactivate", commands);
   return client == nullptr ? std::vector<Flag>{} : client->flags;
 }

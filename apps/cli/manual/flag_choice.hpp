@@ -1,4 +1,5 @@
-// The flag choice is which flags help shows at once, which with --all, and which in one place only.
+// These functions decide which flags a subcommand's help shows by default, which it shows only with
+// --all, and which are described only in `meseta help connection`.
 #pragma once
 
 #include <span>
@@ -8,13 +9,15 @@
 
 namespace meseta::cli {
 
-// Whether help shows the flag without --all.
+// Returns true if the subcommand's help shows the flag even without --all.
 [[nodiscard]] bool is_shown_at_once(const CommandLine& line, const Flag& flag);
 
-// The flags with which clients reach a cluster. Empty: the program has no client.
+// Returns the flags with which clients connect to a cluster. The list is empty if the program has
+// no client subcommands.
 [[nodiscard]] std::vector<Flag> connection_flags(std::span<const Command> commands);
 
-// Whether one of `flags` has the same names, meaning, range and default.
+// Returns true if `flags` contains a flag with the same names, description, range and default as
+// `flag`.
 [[nodiscard]] bool is_described_in(const std::vector<Flag>& flags, const Flag& flag);
 
 }  // namespace meseta::cli

@@ -11,7 +11,7 @@ std::string foreign_word_advice(const std::string& word, std::span<const Command
   struct Advice {
     std::set<std::string> words;
     std::string command;
-    std::string rest;  // Of a sentence that begins with the command.
+    std::string rest;  // The rest of the advice, which follows "`meseta COMMAND`".
   };
   static const std::vector<Advice> kAdvice{
       {{"services", "service", "jobs", "job", "deployments", "namespaces"},

@@ -1,4 +1,5 @@
-// Foreign words are subcommands of Docker, Nomad, Kubernetes and Slurm that Meseta names otherwise.
+// Foreign words are subcommands of Docker, Nomad, Kubernetes and Slurm that have a different name
+// in Meseta.
 #pragma once
 
 #include <span>
@@ -8,7 +9,9 @@
 
 namespace meseta::cli {
 
-// What to use instead. Empty: it is no such word, or the program lacks the subcommand for it.
+// Returns a sentence that names the Meseta subcommand to use instead of `word`. Returns an empty
+// string if `word` is not a known subcommand of another tool, or if this program lacks the
+// equivalent.
 [[nodiscard]] std::string foreign_word_advice(const std::string& word,
                                               std::span<const Command> commands);
 

@@ -10,7 +10,8 @@ namespace meseta::cli {
 
 namespace {
 
-// Otherwise roff takes these characters for requests, or prints others that cannot be pasted.
+// Escapes text for roff. Without this, roff would interpret some characters as commands, or print
+// typographic variants that cannot be pasted into a shell.
 std::string roff(const std::string& text) {
   std::string escaped;
   for (const char c : text) {
@@ -52,7 +53,8 @@ std::string page_name(const std::string& command) {
   return name;
 }
 
-// Without hyphenation, which would cut the names of flags.
+// Returns the title line and the NAME section of a man page. Hyphenation is turned off, because it
+// would split the names of flags.
 std::string page_head(const HelpEntry& page, const std::string& version) {
   std::string title = page.name;
   std::transform(title.begin(), title.end(), title.begin(),

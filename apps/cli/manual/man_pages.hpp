@@ -10,11 +10,12 @@
 namespace meseta::cli {
 
 struct ManPage {
-  std::string file;  // `meseta-quota-set.1`
+  std::string file;  // The file name, such as `meseta-quota-set.1`.
   std::string text;
 };
 
-// They have no date, so each build of a version gives the same pages.
+// Returns the man pages of the program and of each subcommand. The pages contain no date, so every
+// build of a version produces identical pages.
 [[nodiscard]] std::vector<ManPage> man_pages(std::span<const Command> commands,
                                              const std::string& version);
 

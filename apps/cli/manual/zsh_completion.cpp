@@ -9,7 +9,8 @@ namespace meseta::cli {
 
 namespace {
 
-// The last lines let the script work from a folder in fpath, and with `source`.
+// The fixed part of the script. Its last line makes the script work both when zsh loads it from a
+// folder in fpath and when the user runs it with `source`.
 constexpr const char* kZshFunction = R"(
 _meseta() {
   local -a specs
@@ -31,7 +32,7 @@ _meseta() {
 if [[ $funcstack[1] == _meseta ]]; then _meseta "$@"; else compdef _meseta meseta; fi
 )";
 
-// For _arguments, to which these characters end a description.
+// Escapes the characters that would end a description in zsh's `_arguments`.
 std::string zsh_escaped(const std::string& text) {
   std::string escaped;
   for (const char c : text) {
@@ -47,13 +48,14 @@ std::string zsh_element(const std::string& text) {
   return element + "'\n";
 }
 
-// `:FILE:_files`
+// Returns the part of an `_arguments` specification that completes a value, such as `:FILE:_files`.
 std::string zsh_value(const std::string& name, const Candidates& candidates) {
   const std::string message = ":" + zsh_escaped(name) + ":";
   if (candidates.kind == Candidates::Kind::Files) return message + "_files";
   if (candidates.kind == Candidates::Kind::Folders) return message + "_files -/";
   if (!candidates.words.empty()) return message + "(" + candidates.words + ")";
-  // A plain message would keep zsh from completing a flag in the place of an argument.
+  // Use _guard, because with a plain message zsh would not complete a flag at the position of an
+  // argument.
   return message + R"(_guard "^-*" ")" + zsh_escaped(name) + "\"";
 }
 

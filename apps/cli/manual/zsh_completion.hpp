@@ -1,4 +1,4 @@
-// zsh_completion() is the script with which zsh completes subcommands, flags and their values.
+// zsh_completion() returns the script with which zsh completes subcommands, flags and their values.
 #pragma once
 
 #include <span>

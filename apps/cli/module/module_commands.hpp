@@ -1,4 +1,5 @@
-// Module commands: `meseta module`, which lists modules, and `meseta module new`.
+// The module commands are `meseta module`, which lists modules, and `meseta module new`, which
+// creates the project for a new module.
 #pragma once
 
 #include "cli/flags/command.hpp"

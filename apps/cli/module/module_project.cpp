@@ -10,7 +10,8 @@
 
 namespace meseta {
 
-// The files of modules/templates, by `KIND/FILE`. In all of them @NAME@ is the name of the module.
+// Returns the contents of the files in modules/templates, keyed by `KIND/FILE`. In each file,
+// @NAME@ is a placeholder for the module's name.
 const std::map<std::string_view, std::string_view>& module_templates();
 
 namespace cli {

@@ -1,4 +1,4 @@
-// module_project() is the set of files with which a new module begins.
+// module_project() returns the initial files of a new module's project.
 #pragma once
 
 #include <string>
@@ -13,11 +13,13 @@ struct ProjectFile {
   std::string text;
 };
 
-// Refuses an unknown kind, and a name that no module can have.
+// Returns the files for a new module of this kind and name. Returns an error if the kind is unknown
+// or the name is not a valid module name.
 [[nodiscard]] Result<std::vector<ProjectFile>> module_project(const std::string& kind,
                                                               const std::string& name);
 
-// `allocator, anonymous, ... or secret_resolver`
+// Returns the kinds of modules as a list for messages: `allocator, anonymous, ... or
+// secret_resolver`.
 [[nodiscard]] std::string module_kinds();
 
 }  // namespace meseta::cli

@@ -1,4 +1,4 @@
-// `meseta plan buy`: which agents should be bought, and where do they go?
+// `meseta plan buy` finds which agents to buy, and in which racks or zones to put them.
 
 #include <algorithm>
 #include <utility>
@@ -119,8 +119,9 @@ Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question
   return planning::buy_by_packing(question, *offers, *input, *future);
 }
 
-// Returns what is lost in a cluster with at most one domain. Losing each agent in turn takes many
-// runs, so it must be asked for. A single domain is lost only if some agents are outside it.
+// Returns the default of --failure-domain for a cluster with at most one domain. The default is
+// never "agent", because simulating the loss of each agent in turn takes many runs. The loss of the
+// only domain is simulated only if some agents are outside that domain.
 std::string default_loss(const planning::Offers& offers) {
   const auto has_agents = [&](bool in_a_domain) {
     return std::ranges::any_of(offers.columns, [&](const AgentClass& agents) {

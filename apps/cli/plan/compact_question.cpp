@@ -1,4 +1,4 @@
-// `meseta plan compact`: how many agents, drawn at random, still hold the workload?
+// `meseta plan compact` finds how few agents, chosen at random, can still hold the workload.
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// `meseta plan drain`: what happens if these agents are removed?
+// `meseta plan drain` shows what happens if the given agents are removed.
 
 #include <algorithm>
 

@@ -1,4 +1,5 @@
-// `meseta plan fit`: how many more tasks of a shape fit, now and after the loss of a domain?
+// `meseta plan fit` counts how many more tasks of a given shape fit, both in the present cluster
+// and after the loss of a failure domain.
 
 #include <utility>
 

@@ -1,4 +1,5 @@
-// Packing flags are the flags with which `plan shrink` and `plan buy` place the tasks of one state.
+// The packing flags control how `plan shrink` and `plan buy` place the tasks of one cluster state
+// on agents.
 #pragma once
 
 #include <vector>
@@ -12,7 +13,9 @@ namespace meseta::cli {
 // Returns the agents that `--keep` names.
 [[nodiscard]] Result<planning::Selection> read_kept_agents(const Scenario& scenario,
                                                            const Flags& flags);
-// The question must outlive the plan.
+// Reads the packing flags and the cluster state whose tasks are to be placed. If
+// `with_empty_classes` is true, the failure domains also cover agent classes that have no agents
+// yet. `question` must outlive the result.
 [[nodiscard]] Result<planning::PackedPlan> read_packed_plan(const planning::Question& question,
                                                             const Flags& flags,
                                                             bool with_empty_classes);

@@ -1,5 +1,5 @@
-// `meseta plan` and its questions: fit, size, drain, compact, shrink and buy. docs/planning has the
-// method of each.
+// These are `meseta plan` and its subcommands, which are called questions: fit, size, drain,
+// compact, shrink and buy. docs/planning describes how each question is answered.
 #pragma once
 
 #include "cli/flags/command.hpp"

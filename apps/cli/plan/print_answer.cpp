@@ -7,7 +7,8 @@ namespace meseta::cli {
 
 int print_answer(const Result<planning::RenderedAnswer>& answer) {
   if (!answer) return bad_input(answer.error().message);
-  // A long search is not lost if a file cannot be written.
+  // Print the answer first, so that the result of a long search is not lost if a file cannot be
+  // written.
   const int status = print_out(answer->output, answer->status);
   if (!answer->folder) return status;
   Result<void> written = make_folder(*answer->folder);

@@ -1,4 +1,4 @@
-// print_answer() is the end of each question of `meseta plan`.
+// print_answer() outputs the result of a `meseta plan` subcommand.
 #pragma once
 
 #include "engine/base/result.hpp"

@@ -79,7 +79,8 @@ Result<planning::Question> read_question(const CommandLine& line, const Flags& f
   std::vector<std::string> warnings;
   std::vector<std::string> overrides = flags.all("set");
   auto plan = planning::plan_trial(flags.argument(), overrides, &warnings);
-  // A question about one moment needs no end of the run.
+  // A subcommand with --at looks at a single moment, so it accepts a scenario without a duration.
+  // We supply a duration of one hour, or up to --at if that is later.
   if (!plan && line.find("at") != nullptr && lacks_duration(flags.argument(), overrides)) {
     const auto at = parse_duration(flags.get("at").value_or(""));
     const std::string duration = print_duration(std::max(at.value_or(0), hours(1).ns));

@@ -1,4 +1,4 @@
-// Question flags are the flags that all commands of `meseta plan` have, and their readers.
+// These functions declare and read the flags that the subcommands of `meseta plan` share.
 #pragma once
 
 #include <cstdint>
@@ -10,22 +10,28 @@
 
 namespace meseta::cli {
 
-// Adds the flags of all questions. `seeds` is the default of `--seeds`.
+// Returns `line` with the flags that every `meseta plan` subcommand has. `seeds` is the default of
+// `--seeds`.
 [[nodiscard]] CommandLine with_question_flags(CommandLine line, const std::string& seeds);
-// Reads the scenario, with the goals of `--goal`, and prints its warnings.
+// Reads the shared flags and the scenario, adds the goals from `--goal`, and prints the scenario's
+// warnings.
 [[nodiscard]] Result<planning::Question> read_question(const CommandLine& line, const Flags& flags);
 
-// Before the simulations of a question: tells the user which settings would shorten them.
+// Tells the user which settings would make the simulations faster. Call this before the simulations
+// start.
 void suggest_detail(const planning::Question& question);
 [[nodiscard]] Flag goal_flag();
 
-// The values of a repeatable flag, each of which can be a list with commas.
+// Returns all values of a repeatable flag. Each occurrence of the flag can be a comma-separated
+// list.
 [[nodiscard]] std::vector<std::string> listed_values(const Flags& flags, const std::string& name);
-// A percentage, in millionths.
+// Returns the percentage in the flag `name` in millionths, so that 100% is 1,000,000. `standard` is
+// the default value.
 [[nodiscard]] Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
                                              const std::string& standard);
 
-// `--share`, and its value in millionths.
+// seed_share_flag() declares `--share`, the fraction of seeds that must meet all goals.
+// seed_share_in() returns its value in millionths.
 [[nodiscard]] Flag seed_share_flag();
 [[nodiscard]] Result<std::uint64_t> seed_share_in(const Flags& flags);
 

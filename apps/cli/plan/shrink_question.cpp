@@ -1,4 +1,4 @@
-// `meseta plan shrink`: which agents can go, and in which order?
+// `meseta plan shrink` finds which agents can be removed, and in which order.
 
 #include <algorithm>
 #include <utility>

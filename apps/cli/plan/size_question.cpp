@@ -1,4 +1,4 @@
-// `meseta plan size`: what is the smallest value of a setting that meets the goals?
+// `meseta plan size` finds the smallest value of a setting with which the goals are met.
 
 #include <utility>
 

@@ -1,4 +1,5 @@
-// Wanted files are the workloads of `--file`, for `plan fit` and `plan buy`.
+// These functions read the workloads that `--file` adds to the cluster in `plan fit` and `plan
+// buy`.
 #pragma once
 
 #include <vector>
@@ -8,9 +9,10 @@
 
 namespace meseta::cli {
 
-// `--file` and `--namespace`.
+// Returns the flags `--file` and `--namespace`.
 [[nodiscard]] std::vector<Flag> wanted_file_flags();
-// Without `--file` there are no workloads.
+// Reads the workloads from the files that `--file` names. The result is empty if the flag is not
+// given.
 [[nodiscard]] Result<planning::Manifests> read_wanted_files(const Flags& flags,
                                                             const Scenario& scenario);
 

@@ -41,7 +41,8 @@ Result<Resources> read_task_resources(const std::string& text, const Scenario& s
   return resources;
 }
 
-// `gpus:2` and `gpus:0.5` need no other flag.
+// Sets the task's GPU cards from --cards and --card-milli. If --task already has an amount such as
+// `gpus:2` or `gpus:0.5`, the number of cards is derived from that amount instead.
 Result<void> read_task_cards(const Flags& flags, DemandShape& needs) {
   const std::int64_t gpus = needs.resources.gpus().milli;
   if (gpus > 0) {

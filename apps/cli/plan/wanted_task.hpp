@@ -1,4 +1,4 @@
-// read_wanted_task() is the reader of the flags that describe the task of `meseta plan fit`.
+// read_wanted_task() reads the flags that describe the task for `meseta plan fit`.
 #pragma once
 
 #include <vector>
@@ -9,7 +9,8 @@
 namespace meseta::cli {
 
 [[nodiscard]] std::vector<Flag> wanted_task_flags();
-// The scenario must outlive the result.
+// Returns the task that the flags describe. The result points into `scenario`, which must outlive
+// it.
 [[nodiscard]] Result<planning::WantedTask> read_wanted_task(const Flags& flags,
                                                             const Scenario& scenario);
 

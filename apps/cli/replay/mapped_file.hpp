@@ -1,4 +1,4 @@
-// MappedFile: a file mapped into memory.
+// MappedFile is a file that is mapped into memory for reading.
 #pragma once
 
 #include <memory>
@@ -11,7 +11,7 @@ namespace meseta::cli {
 
 class MappedFile {
  public:
-  // Refused if it is not a regular file.
+  // Maps the file at `path`. Returns an error if it cannot be read or is not a regular file.
   [[nodiscard]] static Result<std::unique_ptr<MappedFile>> open(const std::string& path);
   MappedFile(const MappedFile&) = delete;
   MappedFile& operator=(const MappedFile&) = delete;
@@ -22,7 +22,7 @@ class MappedFile {
  private:
   explicit MappedFile(std::string_view bytes) : bytes_(bytes) {}
 
-  std::string_view bytes_;  // Mapped, unless empty.
+  std::string_view bytes_;  // The mapped memory. If the file is empty, nothing is mapped.
 };
 
 }  // namespace meseta::cli

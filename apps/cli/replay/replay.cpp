@@ -38,7 +38,8 @@ struct Replayed {
   std::uint64_t events = 0;
   Duration simulated;
   Digest digest;
-  std::string problem;  // The error in the history, or empty.
+  // A description of the error that was found in the history, or empty if there was none.
+  std::string problem;
 };
 
 Result<Scenario> scenario_of(const HistoryHead& head) {
@@ -58,7 +59,8 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
   return scenario;
 }
 
-// `next` returns the next event of the history, if there is one.
+// Calls `next` until the history ends or plan.until is reached, and prints each event or shows the
+// progress. `next` returns the next event of the history, or nothing at the end.
 template <class Next>
 Result<Replayed> feed(const ReplayPlan& plan, planning::Progress& progress, Next next) {
   Replayed replayed;
@@ -90,7 +92,8 @@ Result<Replayed> replay_events(const ReplayPlan& plan, const Scenario& scenario,
   return replayed;
 }
 
-// The events of a direct simulation are only read. Its digest is that of a second run.
+// Replays the history of a run with `detail: placement`. The recorded events are only read, not fed
+// to components. The digest comes from simulating the scenario a second time.
 Result<Replayed> run_again(const ReplayPlan& plan, const Scenario& scenario, HistoryReader& reader,
                            planning::Progress& progress) {
   Bodies bodies;
@@ -110,7 +113,8 @@ Result<Replayed> run_again(const ReplayPlan& plan, const Scenario& scenario, His
   return replayed;
 }
 
-// Returns the change since a release that can explain another digest of this scenario, if any.
+// Returns a sentence about a known change between releases that can explain a different digest for
+// this scenario, or an empty string if there is none.
 const char* known_change(const Scenario& scenario) {
   if (!scenario.slurm) return "";
   return " Since 0.4.0, Slurm's backfilling ignores running jobs on nodes that the waiting job "
@@ -131,12 +135,14 @@ int replay_one(const ReplayPlan& plan, std::string_view bytes) {
     const bool direct = (head->features & kDirectFeature) != 0;
     return (direct ? run_again : replay_events)(plan, *scenario, reader, progress);
   }();
-  if (!replayed) return BadInput;  // stdout is closed, which was reported.
+  // Writing to stdout failed, and print_out() has already reported the error.
+  if (!replayed) return BadInput;
   const std::string outcome = scenario->name + ", seed " + std::to_string(head->seed) + ": " +
                               with_separators(replayed->events) + " events, " +
                               to_text(replayed->simulated) + " replayed\ndigest " +
                               replayed->digest.hex() + "\n";
-  if (!replayed->problem.empty()) {  // The results up to that point are valid.
+  // The history has an error, but the results up to the error are valid and are printed.
+  if (!replayed->problem.empty()) {
     complain(about(replayed->problem));
     return print_out(outcome, BadInput);
   }

@@ -1,4 +1,5 @@
-// `meseta replay`: gives the events of a recorded run to new components.
+// `meseta replay` feeds the events of a recorded run to newly created components, and compares the
+// digests.
 #pragma once
 
 #include "cli/flags/command.hpp"

@@ -1,5 +1,5 @@
-// The known backends are those that `--backend` can name. Every program has the simulator; main()
-// can add others.
+// The known backends are the backends that `--backend` can select. Every program has the simulator,
+// and main() can add other backends.
 #pragma once
 
 #include <span>
@@ -11,7 +11,7 @@ namespace meseta::cli {
 
 std::span<const planning::Backend> backends();
 void add_backend(const planning::Backend& backend);
-// Null: unknown name.
+// Returns the backend with this name, or null if there is none.
 const planning::Backend* find_backend(const std::string& name);
 
 }  // namespace meseta::cli

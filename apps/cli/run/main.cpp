@@ -1,4 +1,5 @@
-// `meseta run` as a program of its own, which a new clone can build much sooner than the whole.
+// This program contains only `meseta run`. In a fresh clone, it builds much faster than the full
+// `meseta`.
 #include <string>
 #include <vector>
 

@@ -18,7 +18,8 @@ namespace meseta::cli {
 
 namespace {
 
-// Leaves room for the other fields in the first record of a history.
+// The maximum size of the encoded scenario in a history file. It leaves 1024 bytes for the other
+// fields of the first record.
 constexpr std::size_t kConfigurationMax = kHistoryRecordMax - 1024;
 
 constexpr std::array kOutFiles{"report.html", "summary.json", "summary.txt", "timeseries.csv",
@@ -33,7 +34,8 @@ Result<const planning::Backend*> backend_of(const Flags& flags) {
   return invalid_value("--backend", name, names);
 }
 
-// Removes what the backend does not support from the scenario, or refuses it.
+// Handles the parts of the scenario that the backend does not support. With --skip-unsupported,
+// they are removed if possible. Otherwise returns an error.
 Result<void> fit_to_backend(const Flags& flags, planning::RunPlan& plan) {
   if (plan.backend->strip == nullptr) return {};
   for (const planning::Unsupported& found : plan.backend->strip(plan.scenario)) {
@@ -64,7 +66,7 @@ Result<void> check_policies(const planning::RunPlan& plan) {
   return checked;
 }
 
-// Also for paths that do not exist yet.
+// Returns true if both paths name the same file or folder, even if it does not exist yet.
 bool is_same_path(const std::filesystem::path& one, const std::filesystem::path& other) {
   std::error_code ignored;
   const auto whole = [&](const std::filesystem::path& path) {

@@ -1,4 +1,4 @@
-// plan_run() is the reader of the command line of `meseta run`.
+// plan_run() reads the command line of `meseta run`.
 #pragma once
 
 #include "cli/flags/flags.hpp"
@@ -6,7 +6,8 @@
 
 namespace meseta::cli {
 
-// Writes nothing. Errors about the scenario begin with FILE:LINE:COLUMN.
+// Reads and validates the flags and the scenario, without writing any file. An error about the
+// scenario begins with FILE:LINE:COLUMN.
 [[nodiscard]] Result<planning::RunPlan> plan_run(const Flags& flags);
 
 }  // namespace meseta::cli

@@ -37,7 +37,8 @@ struct Report {
   std::string chart;
   std::string time_series;
   bool interrupted = false;
-  std::unique_ptr<planning::RunRecorder> recorder;  // Null without --out and --trace.
+  // The data recorded for the report and the trace. Null if neither --out nor --trace is given.
+  std::unique_ptr<planning::RunRecorder> recorder;
 };
 
 Result<std::unique_ptr<planning::RunRecorder>> recorder_for(const planning::RunPlan& plan) {
@@ -72,7 +73,8 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
   if (!report.interrupted && !changed) {
     summary.replay = planning::replay_error_of(summary);
   } else if (!report.interrupted && planning::replays_imported_log(plan.scenario)) {
-    // Only an import is worth a second simulation, as a single run recommends nothing.
+    // Measuring how well the job log is reproduced takes a second simulation. A single run makes no
+    // recommendation, so this is only worth doing for an imported log.
     summary.replay = planning::measure_replay(plan.scenario_path, plan.scenario).mean;
   }
   if (screen.out || plan.chart) {
@@ -129,12 +131,14 @@ Result<Report> run_and_write(const planning::RunPlan& plan, const RunOptions& op
   return report;
 }
 
-// `2-best_fit` for the second policy, `../policies/best_fit.lua`.
+// Returns the name of the results folder for one of the compared policies. For example, the second
+// policy, `../policies/best_fit.lua`, gets `2-best_fit`.
 std::string policy_folder(std::size_t index, const std::string& allocator) {
   return std::to_string(index + 1) + "-" + std::filesystem::path(allocator).stem().string();
 }
 
-// Runs the scenario with each allocation policy. The exit status is the worst of theirs.
+// Runs the scenario once with each allocation policy and prints a comparison. Returns the worst
+// exit status of the runs.
 int compare_policies(const planning::RunPlan& plan, RunOptions options) {
   std::vector<std::string> names = plan.compare_with;
   names.insert(names.begin(), plan.scenario.policy.allocator);
@@ -185,7 +189,8 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
                                       planning::RunHistories& histories,
                                       planning::Progress& progress) {
   const planning::Stopwatch watch;
-  // Offers can come to take most of the time only after the first tasks have started.
+  // Hints are recomputed during the run, because it may turn out only after the first tasks have
+  // started that offers take most of the time. Each hint is shown once.
   const planning::Progress::Hints hints =
       [&plan, told = std::set<std::string>()](const planning::ProgressState& state) mutable {
         auto fresh = planning::speed_hints(plan.scenario, {state.tasks_launched, state.offers});

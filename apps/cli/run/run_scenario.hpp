@@ -1,4 +1,4 @@
-// run_scenario: runs a scenario, prints the results and writes the files.
+// run_scenario() runs a scenario, prints the results and writes the result files.
 #pragma once
 
 #include "backends/sim/checkers/checker.hpp"
@@ -14,15 +14,19 @@ namespace meseta::cli {
 
 struct RunOptions {
   Terminal screen;
-  Checker* checker = nullptr;  // In addition to the checkers of every run.
+  // An optional checker that runs in addition to the standard checkers.
+  Checker* checker = nullptr;
   std::uint64_t out_history_events_max = planning::kOutHistoryEventsMax;
-  planning::RunRecorder* recorder =
-      nullptr;              // For the backend: run_scenario() sets it if the plan needs one.
-  bool hints = true;        // Whether a long simulation names faster settings.
-  bool all_checks = false;  // See Simulation::Options.
+  // The recorder that the backend must use. run_scenario() sets it if the plan has --out or
+  // --trace.
+  planning::RunRecorder* recorder = nullptr;
+  bool hints = true;  // If true, a long simulation suggests settings that would make it faster.
+  // If true, all invariants of `meseta check` are checked. See Simulation::Options.
+  bool all_checks = false;
 };
 
-// Returns the exit status.
+// Runs the scenario, prints the results, writes the files that the plan asks for, and returns the
+// exit status.
 int run_scenario(const planning::RunPlan& plan, const RunOptions& options);
 
 // Runs the scenario with the backend `sim`.
@@ -30,12 +34,13 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
                                       planning::RunHistories& histories,
                                       planning::Progress& progress);
 
-// After a run. An error if it was stopped because one of its files could not be written.
+// Completes the history files after a run. Returns an error if the run was stopped because one of
+// its output files could not be written.
 [[nodiscard]] Result<void> finish_histories(planning::RunHistories& histories,
                                             const RunOptions& options,
                                             const Dispatcher& dispatcher);
 
-// The exit status for these results.
+// Returns the exit status for these results: Violated, Missed or Met.
 int status_of(const Summary& summary);
 
 }  // namespace meseta::cli

@@ -27,7 +27,7 @@ std::string sweep_html(const planning::SweepFindings& findings) {
   return planning::figure_page_html(planning::sweep_page(findings));
 }
 
-// Equal for processes that would write the same files.
+// Returns a hash that is equal in all processes that would write identical result files.
 std::string identity_of_results(const planning::SweepFindings& findings) {
   Digest digest;
   const auto fold = [&](const std::string& text) { digest.fold_bytes(text.data(), text.size()); };
@@ -37,8 +37,9 @@ std::string identity_of_results(const planning::SweepFindings& findings) {
   return digest.hex();
 }
 
-// One process at a time. The first rank always writes; the others only if none has yet, so that the
-// files exist even if the first rank has died.
+// Writes the result files while holding a claim, so that only one process writes at a time. The
+// process with MPI rank 0 always writes. The others write only if no process has written these
+// results yet, so that the files exist even if rank 0 has died.
 Result<void> write_results(const planning::SweepFindings& findings, planning::RowFolder& folder) {
   const std::string claim = "results";
   const std::string written_path = folder.path() + "/" + claim;
@@ -71,7 +72,7 @@ void warn_of_cells(const planning::SweepPlan& plan) {
       if (told.insert(warning).second) complain("warning: " + warning);
     }
   }
-  // A setting for all cells must suit each.
+  // A suggested setting would apply to all cells, so print only the hints that every cell has.
   std::istringstream hints(plan.cells.front().hint);
   for (std::string hint; std::getline(hints, hint);) {
     const auto has_it = [&](const planning::Cell& cell) {
@@ -102,7 +103,8 @@ int sweep(const Flags& flags) {
              with_separators(plan->runs()) + " runs, and found the others in " +
              plan->out.value_or(""));
   }
-  // mpirun ends all ranks as soon as one has another status than 0.
+  // Only rank 0 reports the result, because mpirun kills all ranks as soon as one of them exits
+  // with a nonzero status.
   if (!plan->speaks) return Met;
   const bool failed = std::any_of(
       findings.rows().begin(), findings.rows().end(),

@@ -1,4 +1,4 @@
-// `meseta sweep`: runs a scenario with all combinations of some values, and with many seeds.
+// `meseta sweep` runs a scenario with every combination of the given values, each with many seeds.
 #pragma once
 
 #include "cli/flags/command.hpp"

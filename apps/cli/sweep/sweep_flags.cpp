@@ -25,7 +25,8 @@ std::optional<std::uint64_t> number_of_launcher(std::initializer_list<const char
   return std::nullopt;
 }
 
-// Ranks on one computer share its cores.
+// Returns the number of parallel runs for this process. Without --jobs, the MPI ranks on one
+// machine divide its cores among themselves.
 Result<unsigned> jobs_of_rank(const Flags& flags) {
   auto jobs = jobs_of(flags);
   const auto ranks = number_of_launcher({"OMPI_COMM_WORLD_LOCAL_SIZE", "MPI_LOCALNRANKS"});
@@ -43,7 +44,7 @@ std::string command_of_sweep(const Flags& flags) {
   return "meseta sweep" + shell_words(words) + shell_words(planning::module_arguments());
 }
 
-// 0 without mpirun or srun.
+// Returns the rank that mpirun or srun has given to this process, or 0 if neither started it.
 std::uint64_t rank_of_process() {
   return number_of_launcher({"OMPI_COMM_WORLD_RANK", "PMI_RANK", "PMIX_RANK", "SLURM_PROCID"})
       .value_or(0);

@@ -1,4 +1,4 @@
-// plan_sweep() is the reader of the command line of `meseta sweep`.
+// plan_sweep() reads the command line of `meseta sweep`.
 #pragma once
 
 #include "cli/flags/flags.hpp"
@@ -6,7 +6,7 @@
 
 namespace meseta::cli {
 
-// Reads the scenario of each cell, and writes nothing.
+// Reads the flags and the scenario of each cell, without writing any file.
 [[nodiscard]] Result<planning::SweepPlan> plan_sweep(const Flags& flags);
 
 }  // namespace meseta::cli

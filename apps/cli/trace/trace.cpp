@@ -24,11 +24,13 @@ namespace {
 struct TraceDescription {
   std::string name;
   std::vector<planning::WorkloadFigure> recorded;
-  std::vector<planning::WorkloadFigure> drawn;  // Empty if a run submits the recorded jobs.
+  // The figures of the randomly generated jobs. Empty if a run submits the recorded jobs.
+  std::vector<planning::WorkloadFigure> drawn;
   std::vector<planning::WorkloadFigure> distances;
 };
 
-// Of the jobs that frameworks select, or of all if no framework uses the trace.
+// Computes the figures of the trace at `index`. They cover the jobs that frameworks select, or all
+// jobs if no framework uses the trace.
 TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
   const TraceSpec& trace = scenario.traces[index];
   std::vector<TraceLoad> loads;
@@ -39,7 +41,8 @@ TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
     loads.push_back({.trace = index});
     for (std::uint32_t job = 0; job < trace.jobs.size(); ++job) loads[0].jobs.push_back(job);
   }
-  const bool staged = !loads[0].durations.empty();  // Stages have no record to compare with.
+  // If the jobs are stages with random task durations, there are no recorded jobs to compare with.
+  const bool staged = !loads[0].durations.empty();
   std::vector<TraceJobs> owners;
   std::vector<const TraceJob*> recorded;
   std::vector<const TraceJob*> drawn;
@@ -62,7 +65,8 @@ TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
   return made;
 }
 
-// Three digits, or all before the point.
+// Formats the number with about three significant digits, but never drops a digit before the
+// decimal point.
 std::string three_digits(double number) {
   const double size = std::abs(number);
   const int decimals = size >= 100 || size == std::floor(size) ? 0

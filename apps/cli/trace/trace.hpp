@@ -1,4 +1,4 @@
-// `meseta trace`: describes the traces of a scenario, and the jobs that a run makes of them.
+// `meseta trace` describes the traces of a scenario, and the jobs that a run generates from them.
 #pragma once
 
 #include "cli/flags/command.hpp"

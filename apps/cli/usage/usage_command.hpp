@@ -1,4 +1,5 @@
-// `meseta usage` sums the record of a master by role and principal.
+// `meseta usage` reads the usage files that masters have written, and sums the tasks' resources by
+// role and principal.
 #pragma once
 
 #include "cli/flags/command.hpp"

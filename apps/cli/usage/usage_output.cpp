@@ -15,7 +15,8 @@ namespace meseta::cli {
 
 namespace {
 
-// The usual ones come first, also without use, so that their columns keep their places.
+// Returns the names of the resources to report. The four standard resources always come first, even
+// if unused, so that their columns have fixed positions.
 std::vector<std::string> summed_resources(const UsageSums& sums) {
   std::vector<std::string> names = {"cpus", "mem", "disk", "gpus"};
   for (const auto& [name, held] : sums.total.held) {
@@ -85,7 +86,8 @@ std::string usage_executors_text(const UsageSum& total) {
          counted(total.with_executor, "task") + ".\n";
 }
 
-// For JSON and CSV. An empty value is unknown.
+// Returns the names and values of the figures for JSON and CSV. An empty value means that the
+// figure is unknown.
 std::vector<std::pair<std::string, std::string>> usage_figures(const UsageSum& sum,
                                                                const UsageSums& all) {
   std::vector<std::pair<std::string, std::string>> figures = {
@@ -180,7 +182,8 @@ std::string usage_sums_csv(const UsageSums& sums, const std::vector<std::string>
     for (const auto& [name, value] : usage_figures(sum, sums)) text += "," + value;
   };
   for (const auto& [key, sum] : sums.groups) add(key, sum);
-  if (sums.groups.empty()) add(std::vector<std::string>(by.size()), {});  // It tells of the gaps.
+  // If there are no groups, write one empty row, so that the gaps are still reported.
+  if (sums.groups.empty()) add(std::vector<std::string>(by.size()), {});
   return text + "\n";
 }
 

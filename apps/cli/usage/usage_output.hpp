@@ -1,4 +1,5 @@
-// The output of `meseta usage` is its sums in one of three forms. Each tells of gaps.
+// These functions format the sums of `meseta usage` as text, JSON or CSV. Each format also reports
+// gaps in the usage record.
 #pragma once
 
 #include <string>
@@ -8,7 +9,8 @@
 
 namespace meseta::cli {
 
-// `by` names the parts of the keys of groups.
+// Formats the sums as a table. `by` names the fields by which tasks were grouped, such as role and
+// principal.
 [[nodiscard]] std::string usage_sums_text(const UsageSums& sums,
                                           const std::vector<std::string>& by);
 [[nodiscard]] std::string usage_sums_json(const UsageSums& sums,
