@@ -10,8 +10,8 @@ namespace meseta::harness {
 
 namespace {
 
-// A word with control characters is written as `$'...'`, so the command is one line that a
-// terminal can show and a comment can hold.
+// Quotes a word for the shell. A word with control characters is written as `$'...'`, so that the
+// command stays on one line, which can be shown in a terminal or put in a comment.
 std::string one_line_word(const std::string& word) {
   if (without_controls(word) == word) return shell_word(word);
   std::string quoted = "$'";

@@ -1,4 +1,4 @@
-// ExternalPlan is the valid command line of `meseta check SCENARIO -- COMMAND`.
+// ExternalPlan is the parsed and validated command line of `meseta check SCENARIO -- COMMAND`.
 #pragma once
 
 #include <cstdint>
@@ -16,19 +16,26 @@ struct ExternalPlan {
   planning::CheckPlan check;
   TrialTerms terms;
   AllowedFaults allowed;
-  std::uint32_t repetitions = 0;  // 0: nothing is shrunk.
+  // How often a shrunk scenario is repeated (--repeat). With 0, failures are not shrunk.
+  std::uint32_t repetitions = 0;
   bool kill = false;
-  bool only_repeats = false;  // As the command in a shrunk scenario: nothing is drawn or shrunk.
-  std::string trial_flags;    // Those that change a trial but not its scenario, each after a blank.
-  // For shrunk scenarios. It is read at the start, as the user may change the file meanwhile.
+  // True with `--faults none --repeat 0`, which is how a shrunk scenario is run again. No random
+  // faults are added, and nothing is shrunk.
+  bool only_repeats = false;
+  // The flags that affect a trial but not its scenario, such as --speed, each preceded by a space.
+  std::string trial_flags;
+  // The scenario's YAML, from which shrunk scenarios are made. It is read at the start, because the
+  // user may edit the file while the check runs.
   Result<YamlNode> portable;
 
   [[nodiscard]] const Scenario& scenario() const { return check.campaign.request.scenario; }
-  // The kinds of faults that are drawn, and those of the scenario.
+  // Returns the names of the fault kinds that can occur: the kinds that are drawn at random, and
+  // the kinds of the scenario's own faults.
   [[nodiscard]] std::set<std::string> kinds() const;
   [[nodiscard]] bool has_faults() const { return !kinds().empty(); }
 
-  // The commands that run one seed again: as it was, or with the faults of a shrunk scenario.
+  // These functions return the command line that runs one seed again: with its original faults,
+  // with the faults of a shrunk scenario, or without faults.
   [[nodiscard]] std::string again(std::uint64_t seed) const;
   [[nodiscard]] std::string again(std::uint64_t seed, const std::string& shrunk_path) const;
   [[nodiscard]] std::string again_without_faults(std::uint64_t seed) const;

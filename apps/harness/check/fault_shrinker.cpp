@@ -48,14 +48,15 @@ void FaultShrinker::note_unjudged(const Faults& faults) {
 
 bool FaultShrinker::minimal() const {
   if (best_.empty()) return true;
-  // If these faults can pass, fewer may have passed by luck.
+  // If the best set sometimes passes, a smaller set may have passed only by luck.
   if (!done() || tally().failures < tally().runs || !untried().empty()) return false;
   return std::ranges::none_of(tallies_, [&](const auto& tried) {
     return tried.second.unjudged == tried.second.runs && std::ranges::includes(best_, tried.first);
   });
 }
 
-// Each trial takes long, so candidates that cannot beat best() are not tried.
+// Removes the waiting trials whose faults cannot improve on best(), because each trial takes a long
+// time.
 void FaultShrinker::drop_needless() {
   const bool sure = tally().failures == options_.repetitions;
   open_ -= std::erase_if(waiting_, [&](const Faults& faults) {
@@ -72,7 +73,8 @@ void FaultShrinker::begin_round() {
   waiting_.assign(options_.repetitions - tally().runs, best_);
   if (rounds_++ < options_.rounds_max) {
     const std::vector<Faults> parts = untried();
-    // If there is room for all repetitions, the winner needs no further round.
+    // Divide the round's trials among the subsets. If each subset gets all its repetitions now, the
+    // winning subset needs no further round.
     for (const Faults& part : parts) {
       const std::size_t room = options_.round_trials_max / parts.size();
       waiting_.insert(waiting_.end(), std::min<std::size_t>(room, options_.repetitions), part);
@@ -82,7 +84,8 @@ void FaultShrinker::begin_round() {
   open_ = waiting_.size();
 }
 
-// As many as fit into a round, the most promising first.
+// Returns subsets of best() that have not been tried, with the most promising first, and at most as
+// many as fit into one round.
 std::vector<FaultShrinker::Faults> FaultShrinker::untried() const {
   std::vector<Faults> parts;
   const std::size_t size = best_.size();
@@ -104,7 +107,7 @@ std::vector<FaultShrinker::Faults> FaultShrinker::untried() const {
       add(outside);
     }
   }
-  // A third fault can hide what two show.
+  // Also try all pairs, because a third fault can hide a failure that two faults cause.
   for (std::size_t second = 1; second < size && size <= kPairedFaultsMax; ++second) {
     for (std::size_t first = 0; first < second; ++first) add({best_[first], best_[second]});
   }

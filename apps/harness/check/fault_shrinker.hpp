@@ -1,12 +1,15 @@
-// FaultShrinker is the search for the fewest faults that still show a failure, when a trial takes
-// long, many can run at once, and the same faults do not always fail.
+// FaultShrinker searches for the smallest set of faults that still causes a failure. It assumes
+// that a trial is slow, that many trials can run in parallel, and that the same faults do not fail
+// every time.
 //
-// Each round tries many parts of the best set so far, each of them several times.
+// Each round tries many subsets of the best set so far, and runs each subset several times.
 //
-// 1. best() is the smallest set that has failed, or all faults if none has.
-// 2. In the end best() has run `repetitions` times.
-// 3. If minimal(), best() is empty or has always failed, and each set that lacks just one of its
-//    faults has passed.
+// The search guarantees the following:
+//
+// 1. best() is the smallest set that has failed, or the set of all faults if no set has failed.
+// 2. When the search is done, best() has run `repetitions` times.
+// 3. If minimal() is true, best() is empty, or it has failed in every run and each subset that
+//    lacks exactly one of its faults has passed.
 #pragma once
 
 #include <cstdint>
@@ -19,12 +22,17 @@ namespace meseta::harness {
 
 class FaultShrinker {
  public:
-  using Faults = std::vector<std::uint32_t>;  // Their numbers from 0, ascending.
+  // A set of faults, given by their indexes in ascending order.
+  using Faults = std::vector<std::uint32_t>;
   struct Options {
     std::uint32_t faults = 0;
-    std::uint32_t repetitions = 5;        // At least 1.
-    std::uint32_t round_trials_max = 56;  // Besides the repetitions of best(). At least 2.
-    std::uint32_t rounds_max = 8;         // One more can follow, which only repeats best().
+    std::uint32_t repetitions = 5;  // How many times the best set is run. It must be at least 1.
+    // The maximum number of trials in a round, not counting the repetitions of best(). It must be
+    // at least 2.
+    std::uint32_t round_trials_max = 56;
+    // The maximum number of rounds that try subsets. One more round can follow, which only repeats
+    // best().
+    std::uint32_t rounds_max = 8;
   };
   struct Tally {
     std::uint32_t runs = 0;
@@ -34,7 +42,8 @@ class FaultShrinker {
 
   explicit FaultShrinker(Options options);
 
-  // The faults of a trial to start. No value: the round waits for results, or all is done.
+  // Returns the faults for the next trial to start. Returns nothing if the current round is waiting
+  // for results, or if the search is done.
   [[nodiscard]] std::optional<Faults> next();
   void note(const Faults& faults, bool failed);
   void note_unjudged(const Faults& faults);
@@ -42,7 +51,7 @@ class FaultShrinker {
   [[nodiscard]] bool done() const { return open_ == 0; }
   [[nodiscard]] bool minimal() const;
   [[nodiscard]] const Faults& best() const { return best_; }
-  [[nodiscard]] Tally tally() const;  // Of best().
+  [[nodiscard]] Tally tally() const;  // Returns how often best() has run and failed.
 
  private:
   void begin_round();
@@ -51,10 +60,10 @@ class FaultShrinker {
 
   Options options_;
   Faults best_;
-  Faults common_;  // To all sets that have failed.
+  Faults common_;  // The faults that all failing sets have in common.
   std::map<Faults, Tally> tallies_;
   std::deque<Faults> waiting_;
-  std::size_t open_ = 0;  // Trials of this round without a result.
+  std::size_t open_ = 0;  // The number of trials in this round that have no result yet.
   std::uint32_t rounds_ = 0;
 };
 

@@ -22,7 +22,7 @@ constexpr std::size_t kShownOutputLinesMax = 15;
 constexpr std::size_t kShownOutputLineBytesMax = 300;
 constexpr std::size_t kSeedReportWidth = 100;
 
-// Lines after the first are indented further.
+// Wraps the text at `column`, and indents the lines after the first by two more spaces.
 std::string hanging_lines(const std::string& text, std::size_t column) {
   return wrapped(without_controls(text), {.column = column + 2, .width = kSeedReportWidth})
       .erase(0, 2);
@@ -77,7 +77,8 @@ std::string fault_lines(const FailedSeed& seed) {
 
 std::string mistake_lines(std::uint64_t number, const FailedSeed& seed, const std::string& rule) {
   std::string text = finding_lines(number, *find_mistake(seed.findings, rule));
-  // The shrunk scenario need not show the other rules of its seed.
+  // The seed was shrunk for a different rule, so its shrunk scenario may not break this rule. Do
+  // not show its faults or the command to repeat it.
   if (rule != seed.rule() && !seed.shrunk_path.empty()) return text;
   if (seed.faults.size() == 0) text += hanging_lines("offers: " + seed.declined, 2);
   if (seed.gave_up || seed.faults.size() == 0) text += end_of_output(seed.output);

@@ -51,7 +51,7 @@ class SeedRunner {
 
  private:
   using WithoutFaults = SeedResults::WithoutFaults;
-  // The run without faults.
+  // The state of the extra run without faults.
   enum class Plain : std::uint8_t { Unneeded, Due, Running, Over };
 
   [[nodiscard]] bool awaits_plain() const {
@@ -64,7 +64,8 @@ class SeedRunner {
     return results_.totals.seeds > 0 ? WithoutFaults::Passed : WithoutFaults::None;
   }
 
-  // Returns an empty text if no faults were to be drawn.
+  // Returns the message that explains why no fault occurred, or an empty string if no random faults
+  // were requested.
   [[nodiscard]] std::string why_unstruck() const {
     if (plan_.allowed.external.empty() && plan_.allowed.cluster.empty()) return "";
     return "no fault struck in " + counted(results_.totals.seeds, "seed") +
@@ -78,7 +79,8 @@ class SeedRunner {
     ++started_;
     FrameworkTrial trial{.seed = options_.first_seed, .scenario = plan_.scenario(), .extra = true};
     trial.scenario.seed = trial.seed;
-    // The goals of a scenario can count on its own faults.
+    // The scenario's goals may assume that its own faults occur, so the goals are dropped together
+    // with the faults.
     if (has_faults(trial.scenario)) trial.scenario.goals.clear();
     trial.scenario.faults.clear();
     trial.scenario.external.faults.clear();
@@ -109,7 +111,8 @@ class SeedRunner {
     const auto running = running_.extract(number);
     if (!running) return end_plain(std::move(outcome));
     if (enough_) return true;
-    // Only the run without faults shows whether the faults are why it has launched nothing.
+    // The framework launched nothing. Start the run without faults after all, because only that run
+    // shows whether the faults are the cause.
     if (plain_ == Plain::Unneeded && plan_.has_faults() && outcome.idle && outcome.error.empty())
       plain_ = Plain::Due;
     TrialFaults struck = struck_in(running.mapped().faults, outcome);
@@ -130,7 +133,7 @@ class SeedRunner {
     return false;
   }
 
-  // False if no more seeds are wanted.
+  // Adds the outcome of one seed to the results. Returns false if no more seeds should run.
   bool note(std::uint64_t seed, TrialFaults struck, TrialOutcome outcome) {
     if (!outcome.error.empty()) return note_unjudged(seed, std::move(outcome));
     ++results_.totals.seeds;
@@ -164,11 +167,12 @@ class SeedRunner {
   [[nodiscard]] TrialFaults struck_in(const std::vector<ExternalFault>& all,
                                       const TrialOutcome& outcome) const {
     TrialFaults faults{.timed = plan_.scenario().faults};
-    // A trial does not wait longer for its faults.
+    // A trial waits at most twice the scenario's duration for its faults, so later faults did not
+    // occur.
     const Duration duration = *plan_.scenario().duration;
     const Duration last = std::min(outcome.simulated, duration + duration);
     std::erase_if(faults.timed, [&](const FaultSpec& fault) { return fault.at > last; });
-    // In the order of the scenario, which decides between faults of the same moment.
+    // Keep the scenario's order, because it decides which of two simultaneous faults comes first.
     for (const std::uint32_t index : std::set(outcome.struck.begin(), outcome.struck.end())) {
       faults.external.push_back(all.at(index));
     }
@@ -176,7 +180,8 @@ class SeedRunner {
   }
 
   bool note_unjudged(std::uint64_t seed, TrialOutcome outcome) {
-    // Seeds differ by their faults, so the others would end in the same way.
+    // Seeds differ only in their faults. If this seed got no verdict before any fault or launch,
+    // and no seed has a verdict yet, the other seeds would end in the same way.
     const bool hopeless =
         outcome.struck.empty() && outcome.tasks == 0 && results_.totals.seeds == 0;
     results_.unjudged[seed] = std::move(outcome);
@@ -221,10 +226,10 @@ class SeedRunner {
   const planning::Campaign::Options& options_;
   std::uint64_t next_seed_;
   Plain plain_;
-  bool enough_ = false;  // No more results of seeds are wanted.
+  bool enough_ = false;  // True if the results of further seeds are not needed.
   planning::Stopwatch since_;
   std::uint64_t started_ = 0;
-  std::map<std::uint64_t, Running> running_;  // The seeds, by the number of their trial.
+  std::map<std::uint64_t, Running> running_;  // The seeds that are running, by trial number.
   SeedResults results_;
 };
 

@@ -1,4 +1,4 @@
-// SeedResults is what the trials of all seeds have shown about an external framework.
+// SeedResults collects the results of checking an external framework with all seeds.
 #pragma once
 
 #include <cstdint>
@@ -16,27 +16,30 @@
 
 namespace meseta::harness {
 
-// The items of a scenario's `faults` and of its `external.faults`.
+// The faults of one trial: `timed` holds the scenario's `faults`, and `external` holds its
+// `external.faults`.
 struct TrialFaults {
   std::vector<FaultSpec> timed;
   std::vector<ExternalFault> external;
 
   [[nodiscard]] std::size_t size() const { return timed.size() + external.size(); }
-  // All of them in one form, the timed ones first.
+  // Returns all faults as ExternalFault values, with the timed faults first.
   [[nodiscard]] std::vector<ExternalFault> all() const;
 };
 
-// After shrinking, the first finding, the faults and the output are those of the shrunk scenario.
+// The result of a seed that failed. After shrinking, the first finding, the faults and the output
+// come from the shrunk scenario.
 struct FailedSeed {
-  std::vector<Finding> findings;  // At least one, and no warning.
-  TrialFaults faults;             // Those that struck.
+  // The rules that the seed broke. There is at least one finding, and none is a warning.
+  std::vector<Finding> findings;
+  TrialFaults faults;  // The faults that actually occurred in the trial.
   std::string output;
   Duration took;
-  std::string again;  // The command that repeats it.
+  std::string again;  // The command line that runs this seed again.
   bool gave_up = false;
   std::string declined;
 
-  std::string shrunk_path;  // Empty: it was not shrunk.
+  std::string shrunk_path;  // The path of the shrunk scenario, or empty if the seed was not shrunk.
   FaultShrinker::Tally repetitions;
   bool minimal = false;
 
@@ -44,45 +47,60 @@ struct FailedSeed {
 };
 
 struct SeedResults {
-  // The result of the run without faults. Unless it is Passed or None, no other run counts.
+  // The result of the extra run without faults, or None if there was no such run. If that run fails
+  // or has no verdict, the results of the runs with faults are discarded.
   enum class WithoutFaults : std::uint8_t { None, Passed, Failed, Unjudged };
   struct Warning {
     Finding example;
     std::uint64_t example_seed = 0;
     std::uint64_t count = 0;
-    std::set<std::uint64_t> seeds;  // The first ones.
+    // The seeds that had this warning. Only the first 1,000 are kept.
+    std::set<std::uint64_t> seeds;
   };
 
-  planning::Verdict totals;  // Without failures. It counts the seeds that have a verdict.
+  // The totals over the seeds that have a verdict. Its list of failures is unused; see `failed`.
+  planning::Verdict totals;
   std::uint64_t tasks = 0;
   std::uint64_t seeds_without_tasks = 0;
-  // The worst figures of any seed. They are absent if no seed has measured its outages.
+  // The lowest availability and the longest outage of any seed. The availability is absent if no
+  // seed measured outages.
   Measure lowest_availability = Measure::absent(Measure::Unit::Fraction);
   Duration longest_outage;
-  std::map<std::string, std::uint64_t> struck;  // By kind.
-  std::map<std::uint64_t, Duration> passed;     // The first ones.
+  // The number of faults that occurred, by the name of their kind.
+  std::map<std::string, std::uint64_t> struck;
+  // The running time of each seed that passed. Only the first kJUnitPassesMax seeds are kept.
+  std::map<std::uint64_t, Duration> passed;
   std::map<std::uint64_t, FailedSeed> failed;
   std::map<std::uint64_t, TrialOutcome> unjudged;
-  std::map<std::string, Warning> warnings;  // By rule.
-  std::string incomplete;  // Why not all was tested that was asked for. Else empty.
-  // Faults were to be drawn, but none has struck in any seed. This says why, and what to change.
+  std::map<std::string, Warning> warnings;  // The warnings, by the name of their rule.
+  // The reason why not all requested seeds were tested, or empty if the check is complete.
+  std::string incomplete;
+  // If random faults were requested but none occurred in any seed, a message that explains why and
+  // what to change. Otherwise empty.
   std::string unstruck;
   bool interrupted = false;
-  std::uint64_t gave_up = 0;              // Of the seeds that have passed.
-  std::set<std::uint64_t> gave_up_seeds;  // The first ones.
+  // The number of seeds that passed although the framework gave up, for example by exiting with an
+  // error.
+  std::uint64_t gave_up = 0;
+  // The seeds that `gave_up` counts. Only the first 1,000 are kept.
+  std::set<std::uint64_t> gave_up_seeds;
   WithoutFaults without_faults = WithoutFaults::None;
-  bool faults_withheld = false;  // That run stands for the first seed, and is the only result.
+  // True if the run without faults did not pass. That run is then the only result, and is listed
+  // under the first seed.
+  bool faults_withheld = false;
 
-  // The rules that were broken, with their seeds. That of the most seeds comes first. So does the
-  // seed that shows a rule best: it is shrunk, has no more telling finding, and has few faults.
+  // Returns each broken rule with the seeds that broke it, starting with the rule that has the most
+  // seeds. Within a rule, the best example comes first: we prefer a seed whose first finding is
+  // this rule, then a seed that was shrunk, and then a seed with few faults.
   [[nodiscard]] std::vector<std::pair<std::string, std::vector<std::uint64_t>>> by_rule() const;
 };
 
-// A run without faults goes first, and the seeds start beside it.
+// Runs a trial for each seed of the plan and returns the results. If the plan has faults, an extra
+// trial without faults starts first, and the seeds run in parallel with it.
 [[nodiscard]] SeedResults run_seeds(const ExternalPlan& plan, planning::Progress& progress,
                                     const planning::Warn& warn);
 
-// Null if the rule was not broken, or has only given a warning.
+// Returns the finding for `rule`, or null if the rule was not broken or caused only a warning.
 [[nodiscard]] const Finding* find_mistake(const std::vector<Finding>& findings,
                                           const std::string& rule);
 

@@ -23,10 +23,13 @@ namespace meseta::harness {
 namespace {
 
 constexpr std::size_t kShrunkRulesMax = 3;
-constexpr std::size_t kSeedsOfRuleMax = 2;  // The next one is taken if a seed never fails again.
+// The maximum number of seeds to try for one rule. The next seed is tried only if the previous seed
+// never fails again.
+constexpr std::size_t kSeedsOfRuleMax = 2;
 constexpr int kFileNumberMax = 10'000;
 
-// Creates STEM.yaml, or else STEM-2.yaml and so on. The user may have changed a file that exists.
+// Creates the empty file STEM.yaml, or if that exists STEM-2.yaml and so on, and returns its path.
+// An existing file is never overwritten, because the user may have edited it.
 Result<std::string> claim_yaml_file(const std::string& stem) {
   for (int number = 1;; ++number) {
     std::string path = stem + (number == 1 ? "" : "-" + std::to_string(number)) + ".yaml";
@@ -52,7 +55,8 @@ TrialFaults chosen_faults(const TrialFaults& all, const FaultShrinker::Faults& n
   return chosen;
 }
 
-// An empty list stays, as a file of services has a fault by default.
+// Replaces the list `faults` in the YAML map. An existing list is kept even if it becomes empty,
+// because a services file without this key gets a fault by default.
 template <class Fault>
 void replace_faults(YamlNode& map, const std::vector<Fault>& faults) {
   if (faults.empty() && map.find("faults") == nullptr) return;
@@ -91,9 +95,10 @@ class SeedShrinking {
 
  private:
   struct Search {
-    std::deque<std::uint64_t> seeds;  // The first is being shrunk.
+    // The candidate seeds for one rule. The first seed is being shrunk.
+    std::deque<std::uint64_t> seeds;
     FaultShrinker shrinker;
-    TrialOutcome shown;  // Of a trial that has failed with the best faults.
+    TrialOutcome shown;  // The outcome of a trial that failed with the best set of faults so far.
   };
 
   [[nodiscard]] FaultShrinker shrinker_for(std::uint64_t seed) const {
@@ -117,7 +122,8 @@ class SeedShrinking {
     return yaml_text(root);
   }
 
-  // Each trial reads the text that would be written, so the repetitions are those of the file.
+  // Returns the next trial. Its scenario is parsed from the YAML text that would be written, so
+  // that the reported repetitions apply to exactly that file.
   std::optional<FrameworkTrial> next() {
     for (Search& search : searches_) {
       auto faults = readable_ ? search.shrinker.next() : std::nullopt;
@@ -167,7 +173,9 @@ class SeedShrinking {
     }
     shrunk.faults = chosen_faults(shrunk.faults, shrinker.best());
     const std::string again = plan_.again(seed, *path);
-    // The file lacks the faults that never struck, and a trial that waits for them takes longer.
+    // Suggest the shrunk file only if it has failed. It lacks the original faults that never
+    // occurred, and a trial that waits for such faults runs longer, so the two can behave
+    // differently.
     if (shrinker.tally().failures > 0) shrunk.again = again;
     shrunk.shrunk_path = *path;
     shrunk.repetitions = shrinker.tally();

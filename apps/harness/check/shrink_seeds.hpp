@@ -1,12 +1,14 @@
-// shrink_seeds is the step from failed seeds to scenario files with the fewest faults.
+// shrink_seeds() turns failed seeds into scenario files that reproduce the failure with as few
+// faults as possible.
 #pragma once
 
 #include "harness/check/seed_results.hpp"
 
 namespace meseta::harness {
 
-// Shrinks one seed for each of the first few rules, side by side, and writes new files into the
-// plan's folder. If a signal or an error ends it early, `results` has what is known.
+// Shrinks one failed seed for each of up to three broken rules, in parallel, and writes the shrunk
+// scenarios as new files into the plan's output folder. If a signal or an error stops the search
+// early, `results` has the best scenarios found until then.
 [[nodiscard]] Result<void> shrink_seeds(const ExternalPlan& plan, SeedResults& results,
                                         planning::Progress& progress);
 
