@@ -26,7 +26,7 @@ class EpisodeDrawer {
   std::vector<ExternalFault> draw() {
     const std::vector<Episode> deck = allowed_episodes();
     if (deck.empty()) return {};
-    // Seeds take turns with their first episode, so that a short range of seeds has each of them.
+    // The first episode rotates with the seed, so that a short range of seeds covers every episode.
     const Episode first = deck[seed_ % deck.size()];
     std::vector<ExternalFault> faults = (this->*first)();
     if (seed_ / deck.size() % kRoundsPerSingle == 0) return faults;
@@ -47,11 +47,13 @@ class EpisodeDrawer {
   using Episode = Drawn (EpisodeDrawer::*)();
 
   static constexpr Site kSite{"external.faults"};
-  // A later fault can hide what an episode shows. So the first round through the deck, and every
-  // third after it, has one episode for each seed.
+  // A later fault can hide the bug that an episode reveals. So in the first pass of the seeds
+  // through the list of episodes, and in every third pass after it, each seed gets only one
+  // episode.
   static constexpr std::uint64_t kRoundsPerSingle = 3;
 
-  // Those that show most mistakes are there several times.
+  // Returns the episodes that use only allowed kinds of faults. The episodes that reveal the most
+  // bugs are listed several times, so that they are drawn more often.
   std::vector<Episode> allowed_episodes() {
     using D = EpisodeDrawer;
     std::vector<Episode> deck;
@@ -112,7 +114,8 @@ class EpisodeDrawer {
   T one_of(std::initializer_list<T> all) {
     return all.begin()[below(all.size())];
   }
-  // People read these in a shrunk scenario.
+  // Rounds a duration down to whole seconds, or to whole milliseconds below 2 s, because users read
+  // these values in shrunk scenarios.
   static Duration rounded(Duration span) {
     return std::max(span - span % (span < seconds(2) ? milliseconds(1) : seconds(1)),
                     milliseconds(1));
@@ -120,7 +123,7 @@ class EpisodeDrawer {
   Duration up_to(Duration most) {
     return rounded(choices_.between(most / 4, most, kSite, episode_, ordinal_++));
   }
-  // Shorter than any sensible failover timeout.
+  // Returns the maximum length of a short fault, which is below any sensible failover timeout.
   [[nodiscard]] Duration while_max() const { return std::min(duration_ / 8, seconds(30)); }
   Duration a_while() { return up_to(while_max()); }
   Duration beyond_pings() {
@@ -129,11 +132,13 @@ class EpisodeDrawer {
     return rounded(std::min(noticed + a_while(), duration_ / 4 * 3));
   }
 
-  // A small framework makes a call only a few times, and the first episode should hit it too.
+  // Returns a trigger on the Nth occurrence of one of `triggers`. N is small in the first episode,
+  // because a small framework makes each call only a few times and must still be hit.
   FaultTrigger at(std::initializer_list<On> triggers) {
     const On on = one_of(triggers);
     const auto most = episode_ == 0 ? one_of({1U, 3U}) : one_of({1U, 2U, 4U, 4U, 8U, 32U});
-    // The first subscription belongs to the start of a program, which may give up.
+    // Skip the first subscription. It is part of the program's startup, and a program may
+    // legitimately exit if it fails.
     const std::uint64_t first = on == On::Subscribe ? 2 : 1;
     return {.on = on, .number = static_cast<std::uint32_t>(first + below(most)), .delay = {}};
   }
@@ -174,7 +179,8 @@ class EpisodeDrawer {
   Drawn rescind() { return {{What::RescindOffer, at({On::Accept})}}; }
   Drawn refused_launch() { return {{What::RefuseLaunch, at({On::Accept})}}; }
   Drawn kill() { return {{What::KillFramework, at_any_moment(), at_times_a_while()}}; }
-  // Before the master has the launch, while it is on its way, or while the task starts.
+  // The leader changes before the master receives the launch, while the launch travels to the
+  // agent, or while the task starts.
   Drawn failover() {
     const FaultTrigger trigger = at({On::Accept, On::Accept, On::Update});
     const Duration delay =
@@ -182,7 +188,8 @@ class EpisodeDrawer {
     return {{What::NewLeader, later(trigger, delay)}};
   }
 
-  // It outlasts several attempts to subscribe. No failover timeout runs while no master does.
+  // All masters are down for long enough that several attempts to subscribe fail. This cannot
+  // remove the framework, because failover timeouts do not run while there is no leader.
   Drawn no_leader() {
     return {{.trigger = at_any_moment(),
              .heal = rounded(duration_ / 2),
@@ -190,7 +197,8 @@ class EpisodeDrawer {
   }
   Drawn redirect() { return {{What::Redirect, at_any_moment()}}; }
   Drawn failure() { return {of_agent(Of::KillTasks, while_it_runs())}; }
-  // The task fails late, when the framework has probably suppressed its offers.
+  // A task fails late in the run, when the framework has probably suppressed its offers, and the
+  // next REVIVE call is lost.
   Drawn lost_revive() {
     const FaultTrigger trigger = later(at({On::Update}), rounded(duration_ / 4 * 3));
     return {of_agent(Of::KillTasks, trigger), {What::LoseCall, {.on = On::Revive}}};
@@ -200,7 +208,8 @@ class EpisodeDrawer {
     const FaultTrigger trigger = while_it_runs();
     return {of_agent(kind, trigger, rounded(while_max()))};
   }
-  // A task fails meanwhile, so that the framework is offered the agent with its unavailability.
+  // Maintenance is scheduled for an agent, and then a task on it fails, so that the framework gets
+  // an offer that includes the agent's unavailability.
   Drawn announced_maintenance() {
     const FaultTrigger trigger = while_it_runs();
     return {of_agent(Of::Maintain, trigger, rounded(duration_ / 2)),
@@ -221,20 +230,24 @@ class EpisodeDrawer {
     const ExternalFault cut = long_partition().front();
     return {cut, {What::NewLeader, later(cut.trigger, up_to(cut.heal.value_or(duration_)))}};
   }
-  // Most frameworks call KILL only for a task that returns after they have replaced it.
+  // A KILL call is lost. A long partition comes first, because most frameworks call KILL only for a
+  // task that returns after they have replaced it.
   Drawn lost_kill() { return {long_partition().front(), {What::LoseCall, {.on = On::Kill}}}; }
-  // The new leader knows nothing of the launch, and answers no question about it while it waits
-  // for the agent.
+  // A launch is lost, its agent is cut off, and then the leader changes. The new leader knows
+  // nothing about the launch, and does not answer RECONCILE for the task while it waits for the
+  // agent.
   Drawn launch_before_failover() {
     const FaultTrigger launch = at({On::Accept});
     return {{What::LoseCall, launch},
             of_agent(Of::CutOff, launch, rounded(duration_ / 4 * 3)),
             {What::NewLeader, later(launch, a_while())}};
   }
-  // The master says only once that a lost task runs again.
+  // An unreachable agent reregisters during a fault of the given kind on the stream. The framework
+  // misses the update, because the master reports only once that a lost task is running again.
   Drawn return_during(What kind, std::optional<Duration> heal) {
     const Duration away = beyond_pings();
-    // It begins late, as an update that is not yet acknowledged would tell the framework too.
+    // The partition begins late. Otherwise the agent would resend an update that is still
+    // unacknowledged, and the framework would learn the task's state from that update.
     const Duration delay = rounded(std::min(duration_ / 3, duration_ - away - while_max()));
     const FaultTrigger cut = later(at({On::Update}), delay);
     return {of_agent(Of::CutOff, cut, away), {kind, later(cut, away), heal}};
@@ -257,7 +270,9 @@ class EpisodeDrawer {
     const FaultKind& kind = fault_kind(spec.kind);
     ExternalFault fault = of_agent(spec.kind, at_any_moment());
     if (std::exchange(spec.heal, std::nullopt)) fault.heal = a_while();
-    // One of a few tasks is hit only if the odds are high. A delay must not outlast the trial.
+    // A framework has only a few tasks, so a fault keeps the maximum size that of_agent() gave it,
+    // which makes a hit likely. But a size that is a delay must be short enough to end within the
+    // trial.
     if (kind.unit == FaultKind::Unit::Time) {
       fault.cluster.size = std::clamp(a_while().ns, kind.size_min, kind.size_max);
     }

@@ -1,8 +1,8 @@
-// draw_external_faults is the random choice of the faults of one trial of an external framework.
+// draw_external_faults() randomly chooses the faults for one trial of an external framework.
 //
-// A seed has a few episodes, each of a few faults that belong together, such as a task that
-// fails while the stream is broken. Few faults hide each other less than many do: each new
-// subscription makes up for what a framework has missed before.
+// Each seed gets a few episodes. An episode is a small group of related faults, such as a task that
+// fails while the stream is broken. The number of faults is kept low, because faults can hide each
+// other: each new subscription lets a framework catch up on what it missed before.
 #pragma once
 
 #include <cstdint>
@@ -13,15 +13,18 @@
 namespace meseta::harness {
 
 struct AllowedFaults {
-  std::vector<ExternalFault::Kind> external;  // Without OfCluster.
+  // The allowed kinds of faults that hit the framework or its connection. OfCluster is never in
+  // this list.
+  std::vector<ExternalFault::Kind> external;
   std::vector<FaultSpec::Kind> cluster;
 };
 
-// Those that every correct framework survives. KillFramework is not among them.
+// Returns the kinds of faults that every correct framework must survive. KillFramework is not
+// included.
 [[nodiscard]] AllowedFaults default_external_faults();
 
-// To be added to ExternalSpec::faults. The scenario must have a duration. Empty if it has nothing
-// that these kinds can hit.
+// Returns random faults to add to ExternalSpec::faults. The scenario must have a duration. The
+// result is empty if the allowed kinds cannot hit anything in the scenario.
 [[nodiscard]] std::vector<ExternalFault> draw_external_faults(const Scenario& scenario,
                                                               const AllowedFaults& allowed,
                                                               std::uint64_t seed);

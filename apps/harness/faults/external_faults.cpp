@@ -34,7 +34,8 @@ class ExternalFaults::Parts {
 
   static constexpr Duration kLeaderPoll = seconds(1);
 
-  // A fault that strikes before the first launch tests little, unless it is aimed at the start.
+  // Starts the scenario's clock at the first ACCEPT, because a fault before the first launch tests
+  // little. A SUBSCRIBE starts the clock only if it triggers a fault.
   void begin_at(FaultTrigger::On call) {
     using On = FaultTrigger::On;
     if (call == On::Accept || (call == On::Subscribe && book_.awaits_next(call))) begin();
@@ -74,7 +75,8 @@ class ExternalFaults::Parts {
         return redirect(entry);
       case What::KillFramework:
         return kill(entry);
-      case What::LoseCall:  // These wait for their message.
+      // These kinds occur when a matching message passes through FaultyConnections.
+      case What::LoseCall:
       case What::LoseAnswer:
       case What::RepeatUpdate:
       case What::RescindOffer:
@@ -83,7 +85,7 @@ class ExternalFaults::Parts {
     }
   }
 
-  // If there is none, the armed faults are tried again later.
+  // Returns true if there is a leader. Otherwise schedules a later attempt for the armed faults.
   bool has_leader() {
     if (world_.leader().master) return true;
     if (std::exchange(awaits_leader_, true)) return false;
@@ -123,7 +125,9 @@ class ExternalFaults::Parts {
     book_.strike(entry, false);
   }
 
-  // The v0 protocol has no redirects, and masters with their own ports need no further port.
+  // Moves the leader to another port, so that the old port answers with a redirect. The leader is
+  // only replaced if a v0 driver is in use, because v0 has no redirects, or if each master already
+  // has its own port.
   void redirect(Entry& entry) {
     if (!hooks_.move_leader || connections_.has_v0_driver()) return replace_leader(entry);
     if (!has_leader()) return;
@@ -152,7 +156,7 @@ class ExternalFaults::Parts {
     if (entry.fault.kind == What::BreakStream)
       framework_observer_.happened("it can subscribe again", {});
     if (entry.fault.kind == What::KillFramework) world_.after({}, [this] { hooks_.restart(); });
-    // The way back cannot fail, because both ports are open by now.
+    // Moving the leader back cannot fail, because the first move has opened both ports.
     if (moves_to_undo_.erase(entry.number) > 0) CHECK(move_leader().has_value());
   }
 
@@ -162,8 +166,10 @@ class ExternalFaults::Parts {
   Hooks hooks_;
   FaultBook book_;
   FaultyConnections connections_;
-  Result<void> injected_;                  // What the world has said to the latest fault.
-  std::set<std::uint64_t> moves_to_undo_;  // The numbers of the redirects that have a duration.
+  Result<void> injected_;  // The result of the latest attempt to inject a fault into the world.
+  // The numbers of the redirect faults that have a duration, and so move the leader back when they
+  // heal.
+  std::set<std::uint64_t> moves_to_undo_;
   bool awaits_leader_ = false;
 };
 

@@ -1,9 +1,10 @@
-// ExternalFaults is all faults that follow what external frameworks do, over all leaders.
+// ExternalFaults injects the faults that are triggered by the calls and events of external
+// frameworks. It lasts across leader changes. Each fault goes through these stages:
 //
 //     Waiting --trigger--> Due --delay--> Armed --a message or a stream--> Active --for--> Over
 //
-// Calls and events of all external frameworks are counted together. A fault that needs no message
-// and no stream is never Armed, and one that ends at once is never Active.
+// Triggers count the calls and events of all external frameworks together. A fault skips Armed if
+// it needs no message or stream to hit, and it skips Active if it ends immediately.
 #pragma once
 
 #include <cstddef>
@@ -26,16 +27,20 @@ class FrameworkObserver;
 
 class ExternalFaults {
  public:
-  // For add(). Those that are over make room.
+  // The maximum number of faults that add() keeps. Faults that have ended are discarded to make
+  // space.
   static constexpr std::size_t kFaultsMax = 1'000;
-  // In real time. A framework that watches the heartbeats has left a silent stream by then.
+  // The real time after which a framework that watches heartbeats is expected to have left a silent
+  // stream.
   static constexpr Duration kSilenceNoticed = seconds(7);
 
   struct Hooks {
-    // These two are called between two events. Without them, `kill_framework` never strikes.
+    // Kills the framework's process. `kill` and `restart` are called between two events. If they
+    // are not set, the fault `kill_framework` never occurs.
     std::function<void()> kill;
-    std::function<void()> restart;  // Once after each kill.
-    // Gives the next leader another port. It is empty if each master has a port of its own.
+    // Starts the framework's process again. It is called once after each kill.
+    std::function<void()> restart;
+    // Makes the next leader listen on a different port. Not set if each master has its own port.
     std::function<Result<void>()> move_leader;
   };
   enum class Stage : std::uint8_t { Waiting, Due, Armed, Active, Over, Dropped };
@@ -44,8 +49,9 @@ class ExternalFaults {
     Stage stage = Stage::Waiting;
   };
 
-  // With the faults of the world's scenario. The observer can be null. This must outlive the
-  // gates that have its tap, and the world must not turn after its end.
+  // Starts with the external faults of the world's scenario. The observer may be null. This object
+  // must outlive every SchedulerGate that uses tap(), and the world must not run after this object
+  // is destroyed.
   ExternalFaults(LiveWorld& world, FrameworkObserver* framework_observer);
   ~ExternalFaults();
   ExternalFaults(const ExternalFaults&) = delete;
@@ -54,23 +60,27 @@ class ExternalFaults {
   [[nodiscard]] Hooks& hooks();
   [[nodiscard]] SchedulerTap& tap();
 
-  // Starts the time of the scenario, also in the world. No fault strikes earlier. The first ACCEPT
-  // starts the time too, and so does a SUBSCRIBE that is the trigger of a fault.
+  // Starts the scenario's clock, both here and in the world. No fault occurs before that. The clock
+  // also starts by itself at the first ACCEPT, or at a SUBSCRIBE that triggers a fault.
   void begin();
-  // Its trigger and its time count from now.
+  // Adds a fault at run time. Its trigger counts only later calls and events, and its time is
+  // relative to now.
   [[nodiscard]] Result<void> add(const ExternalFault& fault);
-  // Heals all faults, also those of the world, and drops those that have not struck. A silent
-  // stream of v1 without a duration stays silent: the framework must notice that.
+  // Heals all faults, including the world's, and drops the faults that have not occurred yet. A v1
+  // stream that was silenced without a duration stays silent, because the framework must detect
+  // that itself.
   void heal();
-  // Ends all streams but the silent ones. For a driver of v0 that takes a new leader.
+  // Ends all streams, except silenced v1 streams. For a v0 driver, this is done by electing a new
+  // leader.
   void end_streams();
 
-  // Places in ExternalSpec::faults, growing.
+  // Returns the faults that have occurred, as ascending indexes into ExternalSpec::faults.
   [[nodiscard]] std::vector<std::uint32_t> struck() const;
-  // The faults that wait for the framework: Waiting or Armed.
+  // Returns the number of faults that are waiting for the framework to do something, which are in
+  // the stages Waiting and Armed.
   [[nodiscard]] std::uint32_t waiting() const;
-  // Those that only need time to strike or to heal. After heal(), only a silent stream counts, for
-  // kSilenceNoticed at most.
+  // Returns the number of faults that will occur or heal when enough time has passed. After heal(),
+  // only silent streams count, each for at most kSilenceNoticed.
   [[nodiscard]] std::uint32_t pending() const;
   [[nodiscard]] std::vector<Listed> list() const;
 

@@ -79,7 +79,8 @@ void FaultBook::heal_all() {
     if (entry.stage < Stage::Active) entry.stage = Stage::Dropped;
   }
   for (const auto& [number, entry] : entries_) {
-    // FaultPlan::heal_all() leaves these to their time.
+    // FaultPlan::heal_all() does not heal these two kinds early, so they stay active here until
+    // their duration ends.
     const FaultSpec::Kind kind = entry.fault.cluster.kind;
     const bool stays = entry.fault.kind == ExternalFault::Kind::OfCluster &&
                        (kind == FaultSpec::Kind::Clog || kind == FaultSpec::Kind::HungDisk);

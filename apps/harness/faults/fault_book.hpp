@@ -1,5 +1,5 @@
-// FaultBook is the stages of the faults of ExternalFaults: which is to strike now, and which to
-// heal? It knows nothing of their effects.
+// FaultBook tracks the stage of each fault for ExternalFaults, and decides when a fault must occur
+// or heal. It does not know what the faults do.
 #pragma once
 
 #include <cstdint>
@@ -20,28 +20,35 @@ class FaultBook {
     ExternalFault fault;
     Stage stage = Stage::Waiting;
     std::uint32_t counted = 0;
-    std::string agent;  // Of the latest task when the trigger came.
+    // The hostname of the agent that had most recently launched or updated a task when the trigger
+    // fired.
+    std::string agent;
   };
   struct Hooks {
-    std::function<void()> armed;  // After a delay.
+    // Called when the delay of a fault has passed, so that the fault is Armed.
+    std::function<void()> armed;
     std::function<void(const Entry&)> healed;
   };
 
   FaultBook(LiveWorld& world, Hooks hooks) : world_(world), hooks_(std::move(hooks)) {}
 
   void add(const ExternalFault& fault);
-  // Forgets the oldest that has ended, if the book is full. False: it stays full.
+  // If the book is full, removes the oldest fault that has ended. Returns false if the book is
+  // still full.
   [[nodiscard]] bool make_room();
-  // Lets triggers set off their faults from now on. Until then they are only counted.
+  // Allows triggers to fire from now on. Before this call, calls and events are only counted.
   void open() { open_ = true; }
   [[nodiscard]] bool is_open() const { return open_; }
-  // Returns true if the next trigger of this kind would set off a fault.
+  // Returns true if the next call or event of this kind would fire the trigger of a waiting fault.
   [[nodiscard]] bool awaits_next(FaultTrigger::On on) const;
-  // Time: starts the delay of those that wait for nothing else.
+  // Counts one call or event of the kind `on`, and advances the faults whose trigger fires. With
+  // On::Time, starts the delay of the faults that wait for no call or event.
   void count(FaultTrigger::On on, const std::string& agent);
-  // Without a duration it is over at once, unless it is `lasting`.
+  // Records that the fault has occurred, and schedules its healing if it has a duration. A fault
+  // without a duration ends immediately, unless `lasting` is true.
   void strike(Entry& entry, bool lasting);
-  // Whether a fault of this kind hits the message that was just counted. That one has struck then.
+  // Returns true if a fault of this kind applies to the message that was just counted, and records
+  // that this fault has occurred.
   [[nodiscard]] bool hits(ExternalFault::Kind kind, FaultTrigger::On on);
   void heal(std::uint64_t number);
   void heal_all();
@@ -50,7 +57,7 @@ class FaultBook {
   [[nodiscard]] std::map<std::uint64_t, Entry>& entries() { return entries_; }
 
  private:
-  // Null if it is in another stage by now.
+  // Returns the fault with this number, or null if it is not in the given stage.
   [[nodiscard]] Entry* find(std::uint64_t number, Stage stage);
 
   LiveWorld& world_;

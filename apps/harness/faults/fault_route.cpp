@@ -23,7 +23,8 @@ std::string listed_fault_json(const ExternalFaults::Listed& one) {
 
 HttpResponse add_fault(const HttpRequest& request, ExternalFaults& faults,
                        const Scenario& scenario) {
-  // A page of another site cannot send this type without asking first.
+  // Requiring JSON prevents cross-site requests, because a browser sends this content type to
+  // another site only after a CORS preflight.
   if (const auto encoding = encoding_of(request); !encoding || *encoding != api::Encoding::Json) {
     return refused(415, "Expected a fault with the Content-Type application/json");
   }

@@ -1,4 +1,5 @@
-// answer_fault_request is the HTTP route of `meseta fault`. It needs no leader.
+// answer_fault_request() serves the HTTP endpoint that `meseta fault` calls. It works without a
+// leader.
 //
 //     GET lists the faults, POST adds the one in its body, DELETE heals all.
 #pragma once

@@ -13,7 +13,7 @@ namespace meseta::harness {
 
 namespace {
 
-// Drivers of v0 decline an offer by launching no task on it.
+// Returns true if the ACCEPT launches no task, which is how v0 drivers decline an offer.
 bool only_declines(const Accept& call) {
   return std::all_of(call.operations.begin(), call.operations.end(), [](const Operation& one) {
     const auto* const launch = std::get_if<Operation::Launch>(&one.content);
@@ -79,7 +79,8 @@ void FaultyConnections::refused(unsigned status, std::string_view why) {
   with_.framework_observer.refused(status, why);
 }
 
-// A driver never learns that its call has reached nobody.
+// Reports a call that reached no session to the observer. For a v0 driver, the call counts as lost,
+// because the driver never learns that it failed.
 void FaultyConnections::missed(api::SchedulerCall call, bool v0) {
   if (!v0 && !std::holds_alternative<Accept>(call.content)) return;
   std::visit(
@@ -135,7 +136,8 @@ CallFate FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
     event = Answer::Subscription;
   } else if (on == On::Reconcile) {
     event = Answer::Reconciliation;
-  } else if (line.shown.v0) {  // A driver reads no answers of HTTP.
+  } else if (line.shown.v0) {
+    // A v0 driver ignores HTTP responses, so the next status update is lost instead.
     if (on != On::Accept && on != On::Kill) return CallFate::Arrives;
     event = Answer::NextUpdate;
   }
@@ -147,7 +149,8 @@ CallFate FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
   return CallFate::Arrives;
 }
 
-// The master takes the offers back before it sees the call, and refuses that by its own rules.
+// Applies a RescindOffer fault, if one is due. The offers are returned to the master before it sees
+// the ACCEPT, so the master rejects the call in the normal way.
 void FaultyConnections::rescind(Session& session, const Accept& call) {
   if (!holds_offers(session, call)) return;
   if (!with_.book.hits(ExternalFault::Kind::RescindOffer, FaultTrigger::On::Accept)) return;
@@ -157,8 +160,8 @@ void FaultyConnections::rescind(Session& session, const Accept& call) {
   session.send(with_.world.loop().dispatcher().bodies().make(Rescind{call.offers}));
 }
 
-// The master never sees the call, and only gets its offers back. So a call that has other
-// operations than LAUNCH is left alone.
+// The master never sees a refused ACCEPT, and only gets the offers back. So the fault is not
+// applied to a call that has operations other than LAUNCH.
 bool FaultyConnections::refuse_launch(Session& session, const Accept& call) {
   const auto is_launch = [](const Operation& one) {
     return std::holds_alternative<Operation::Launch>(one.content);
@@ -208,7 +211,8 @@ std::uint32_t FaultyConnections::tells(Session& session, const Body& event) {
   Line& line = lines_.at(session.session());
   line.shown.framework = session.framework();
   const auto on = trigger_of(event);
-  // A driver ignores offers and updates until it knows that it is registered.
+  // A driver ignores offers and updates until it knows that it is registered, so they count as
+  // lost.
   if (loses(line, event) || (on && line.flow == Flow::Opening)) {
     with_.framework_observer.told(line.shown, event, FrameworkObserver::Fate::Lost);
     return 0;
@@ -216,7 +220,8 @@ std::uint32_t FaultyConnections::tells(Session& session, const Body& event) {
   with_.framework_observer.told(line.shown, event, FrameworkObserver::Fate::Arrives);
   if (event.is<Subscribed>()) {
     line.flow = Flow::Open;
-    with_.world.after({}, with_.counted);  // The first heartbeat belongs to this event.
+    // Defer the armed faults, so that the first heartbeat is still sent together with SUBSCRIBED.
+    with_.world.after({}, with_.counted);
   }
   if (!on) return 1;
   const bool retried = event.is<UpdateForward>() && event.as<UpdateForward>().status.uuid.valid();
@@ -273,7 +278,8 @@ bool FaultyConnections::silence_streams(const FaultBook::Entry& fault) {
 void FaultyConnections::end_silence(const FaultBook::Entry& fault) {
   for (auto& [session, line] : lines_) {
     if (line.flow != Flow::Silent || line.silenced_by != fault.number) continue;
-    if (line.shown.v0) {  // It has no heartbeats, so it cannot notice a silence.
+    // A v0 driver gets no heartbeats and cannot detect silence, so its messages simply resume.
+    if (line.shown.v0) {
       line.flow = Flow::Open;
       with_.framework_observer.happened("messages reach it again", {});
     } else if (fault.fault.heal) {

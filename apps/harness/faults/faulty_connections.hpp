@@ -1,11 +1,12 @@
-// FaultyConnections is the connections of external frameworks, and what faults do to them.
+// FaultyConnections tracks the connections of external frameworks and applies faults to them.
 //
-// Only what a real cluster can do is done, and only what a framework can make up for:
+// It causes only failures that can happen in a real cluster, and from which a framework can
+// recover:
 //
-//   1. SUBSCRIBE and TEARDOWN are never lost.
-//   2. A stream of v1 that has lost an event brings no later one. Answers to RECONCILE are the
-//      exception, as that looks like a lost call.
-//   3. A broken link ends a driver of v0 for good. So it gets a new leader instead.
+//   1. SUBSCRIBE and TEARDOWN calls are never lost.
+//   2. Once a v1 stream has lost an event, it delivers no later events. Answers to RECONCILE are
+//      the exception, because losing them looks like a lost call.
+//   3. A v0 driver cannot recover from a broken connection, so it gets a new leader instead.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +30,8 @@ class FaultyConnections final : public SchedulerTap {
     FaultBook& book;
     // Called before a call is counted as a trigger.
     std::function<void(FaultTrigger::On on)> calling;
-    std::function<void()> counted;  // After each message that can be a trigger.
+    // Called after each message that can be a trigger has been counted.
+    std::function<void()> counted;
   };
 
   explicit FaultyConnections(Options options) : with_(std::move(options)) {}
@@ -43,18 +45,20 @@ class FaultyConnections final : public SchedulerTap {
   void refused(unsigned status, std::string_view why) override;
   void missed(api::SchedulerCall call, bool v0) override;
 
-  // False: there is no stream that these could hit.
+  // break_streams() and silence_streams() return false if there is no stream to which they apply.
   [[nodiscard]] bool break_streams();
   [[nodiscard]] bool silence_streams(const FaultBook::Entry& fault);
   void end_silence(const FaultBook::Entry& fault);
   void end_streams();
   void lose_no_more_answers();
 
-  // Returns true if a driver of v0 has ever connected. It may be looking for a leader now.
+  // Returns true if a v0 driver has ever connected, even if it is currently looking for a leader.
   [[nodiscard]] bool has_v0_driver() const { return has_v0_driver_; }
-  // The silent streams that a framework may be about to leave.
+  // Returns the number of v1 streams that were silenced so recently that the framework may not have
+  // noticed yet.
   [[nodiscard]] std::uint32_t unnoticed() const;
-  // Of the task that was last launched or has last sent an update. Empty: there was none.
+  // Returns the hostname of the agent whose task was most recently launched or updated, or an empty
+  // string if there has been no task.
   [[nodiscard]] const std::string& latest_agent() const { return latest_agent_; }
 
  private:
@@ -63,7 +67,7 @@ class FaultyConnections final : public SchedulerTap {
   struct Line {
     Session* session = nullptr;
     FrameworkObserver::Connection shown;
-    std::uint64_t term = 0;  // Of its leader.
+    std::uint64_t term = 0;  // The term of the leader to which the connection was opened.
     Flow flow = Flow::Opening;
     Answer to_lose = Answer::None;
     std::uint64_t silenced_by = 0;
@@ -73,7 +77,8 @@ class FaultyConnections final : public SchedulerTap {
   [[nodiscard]] CallFate fate_of(Line& line, FaultTrigger::On on);
   [[nodiscard]] bool loses(Line& line, const Body& event);
   void rescind(Session& session, const Accept& call);
-  // Returns true if a fault has answered the call with TASK_ERROR.
+  // Applies a RefuseLaunch fault, if one is due. Returns true if the call was answered with
+  // TASK_ERROR.
   [[nodiscard]] bool refuse_launch(Session& session, const Accept& call);
   void note_agent(const Session& session, AgentId agent);
   void end(Line& line, bool abruptly);
@@ -81,7 +86,8 @@ class FaultyConnections final : public SchedulerTap {
   Options with_;
   std::map<SessionId, Line> lines_;
   std::uint64_t opened_ = 0;
-  std::uint64_t ended_term_ = 0;  // The latest leadership that was ended for a driver.
+  // The latest leader term that was ended in order to disconnect a v0 driver.
+  std::uint64_t ended_term_ = 0;
   std::string latest_agent_;
   bool has_v0_driver_ = false;
 };
