@@ -1,5 +1,5 @@
-// AgentFront is what simulated agents answer at their addresses: their state, their metrics, and
-// the executor API if executors really run. An agent that is down closes the connection.
+// AgentFront answers the HTTP requests to simulated agents: their state, their metrics, and the
+// executor API if executors run as real processes. If an agent is down, the connection is closed.
 #pragma once
 
 #include <cstdint>
@@ -18,18 +18,19 @@ namespace meseta::harness {
 class AgentFront final : private Observer {
  public:
   struct Options {
-    LiveWorld& world;  // Not yet assembled.
+    LiveWorld& world;  // The world, on which assemble() must not have been called yet.
     AgentPort& port;
     std::uint16_t port_number;
-    RealExecutors* executors;  // Null: they are played.
+    // The executors that run as real processes, or null if executors are simulated.
+    RealExecutors* executors;
   };
 
   explicit AgentFront(const Options& options);
   ~AgentFront() override;
 
-  // HOST:PORT of the master that agents name.
+  // Sets the master's HOST:PORT that the agents report in their state.
   void set_master(std::string address) { master_ = std::move(address); }
-  // Answers what has arrived. Call it between two turns of the world.
+  // Answers the requests that have arrived. Call this between two calls of LiveWorld::turn().
   void serve();
 
  private:
@@ -42,7 +43,7 @@ class AgentFront final : private Observer {
   std::string master_;
   AgentMetrics metrics_{*this};
   Authorizer everybody_;
-  Lookup<NodeId, Time> started_;  // Of the processes of agents.
+  Lookup<NodeId, Time> started_;  // The time at which each agent process started.
   TaskChanges changes_;
 };
 

@@ -7,7 +7,8 @@
 
 namespace meseta::harness {
 
-// The masters can have half of the files of the process.
+// The server may use a quarter of the process's file descriptors for connections, because the
+// masters may use half of them.
 AgentPort::AgentPort(std::function<void()> wake)
     : wake_(std::move(wake)),
       reactor_({.loop = no_events_, .clock = clock_, .turn = [] { return hours(1); }}),

@@ -1,8 +1,9 @@
-// AgentPort is the HTTP server of all simulated agents. The address that a client has connected to
-// says which one it means.
+// AgentPort is the single HTTP server for all simulated agents. The IP address to which a client
+// connects selects the agent.
 //
-// It has a thread of its own, as its connections must outlast the reactors of the leaders. That
-// thread only reads and writes: requests are answered by the owner, in the thread of the world.
+// The server has its own thread, because its connections must outlive the reactor of each leader.
+// The server's thread only reads and writes. The owner of this object answers the requests in the
+// simulation's thread.
 #pragma once
 
 #include <cstdint>
@@ -22,13 +23,15 @@ namespace meseta::harness {
 
 class AgentPort {
  public:
-  using Exchange = std::uint64_t;  // From 1.
+  // Identifies a request and its response or stream. The numbers start at 1.
+  using Exchange = std::uint64_t;
   struct News {
     Exchange exchange = 0;
-    std::optional<HttpRequest> request;  // None: its stream was closed.
+    // The new request, or nothing if the exchange's stream was closed.
+    std::optional<HttpRequest> request;
   };
 
-  // `wake` is called in the other thread whenever there is news.
+  // `wake` is called in the server's thread whenever take_news() has something new to return.
   explicit AgentPort(std::function<void()> wake);
   ~AgentPort();
   AgentPort(const AgentPort&) = delete;
@@ -38,10 +41,12 @@ class AgentPort {
   void start(KnownSites sites);
 
   [[nodiscard]] std::vector<News> take_news();
-  // Each request gets one of these three. A response must not come in parts.
+  // For each request, call exactly one of answer(), begin_stream() and close(). A response that is
+  // passed to answer() must be complete, not written in parts.
   void answer(Exchange exchange, HttpResponse response);
   void begin_stream(Exchange exchange, HttpResponse head);
-  void close(Exchange exchange);  // Also ends a stream.
+  // Closes the connection of an unanswered request, or ends a stream.
+  void close(Exchange exchange);
 
   void write(Exchange stream, std::string text);
 
@@ -55,7 +60,7 @@ class AgentPort {
   Loop no_events_{clock_};
   Reactor reactor_;
   HttpServer http_;
-  // Of the other thread.
+  // Only the server's thread uses the next three members.
   Exchange exchanges_ = 0;
   std::map<Exchange, std::shared_ptr<HttpExchange>> waiting_;
   std::map<Exchange, std::shared_ptr<HttpStream>> streams_;

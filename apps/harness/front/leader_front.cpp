@@ -19,11 +19,13 @@ namespace meseta::harness {
 
 namespace {
 
-// mesos-go looks for the leader every 30 seconds, and may look while there is none.
+// The time that a v0 driver may need to find a new leader. mesos-go looks for the leader only every
+// 30 seconds, and one attempt may come while there is no leader.
 constexpr Duration kLeaderDetectionTime = seconds(90);
 constexpr std::size_t kHeldRequestsMax = 256;
 
-// A client that takes the leader's pid for a URL, as in http://master@HOST:PORT, means no login.
+// Returns true if the credential comes from a client that uses the leader's pid as a URL, as in
+// http://master@HOST:PORT. Such a client does not intend to authenticate.
 bool is_from_pid(const Credential& given) {
   return given.secret.empty() &&
          (given.principal == "master" || given.principal.starts_with("master("));
@@ -71,8 +73,8 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
             if (const auto message = MessageHead::of(request)) {
               if (message->receiver.starts_with("master(") &&
                   message->receiver != pages_.info().process) {
-                shared_.faults.tap().note_dropped(message->name,
-                                                  request.body);  // For a former leader.
+                // The message is addressed to a former leader.
+                shared_.faults.tap().note_dropped(message->name, request.body);
               }
               return messenger_.handle(*message, request, exchange);
             }
@@ -99,8 +101,8 @@ LeaderFront::~LeaderFront() { retire(); }
 
 bool LeaderFront::has_own_ports() const { return shared_.world.scenario().external.real_addresses; }
 
-// At a shared port the pid changes with each leader, as a driver that polls /state sees no other
-// sign of one.
+// Returns the description of the master at this port. If the masters share a port, each leader gets
+// a different pid, because a driver that polls /state has no other way to detect a new leader.
 DaemonInfo LeaderFront::info_of(std::size_t port) const {
   const DaemonOptions& options = shared_.options;
   const bool is_numbered = leader_.term > 1 && !has_own_ports();
@@ -131,7 +133,8 @@ Observer& LeaderFront::show_master() {
 void LeaderFront::add_standby(std::size_t port) {
   const auto answered = [this, port](const HttpRequest& request,
                                      const std::shared_ptr<HttpExchange>& exchange) {
-    if (!shared_.ports.is_open(port)) return true;  // Without an answer the connection is closed.
+    // The master is down. Leaving the request unanswered closes the connection.
+    if (!shared_.ports.is_open(port)) return true;
     const auto message = MessageHead::of(request);
     if (!message) return answer(request, *exchange, false);
     shared_.faults.tap().note_dropped(message->name, request.body);
@@ -167,7 +170,8 @@ void LeaderFront::retire() {
     shared_.world.forget(*this);
     shared_.world.router().end_sessions_with(leader_.node);
   }
-  // The second step is for what the present handler has yet to write.
+  // Post twice, so that the reactor stops only after it has sent what the current handler still
+  // writes.
   reactor_.post([this] { reactor_.post([this] { reactor_.stop(); }); });
 }
 
@@ -191,13 +195,15 @@ void LeaderFront::handled(const Handled& what, std::span<const Want> wants) {
     endpoints_.settings().send_whitelist();
 }
 
-// A paused master reads no requests. Those about faults are not for it, and can end the pause.
+// Admits a request, or holds it back while the master is paused. Requests to the faults endpoint
+// are never held back, because they do not go to the master and can end the pause.
 void LeaderFront::receive(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
   if (!shared_.world.leader().paused || accounts::route_of(head.path) == kFaultsPath) {
     return decided(admit(head));
   }
-  if (held_.size() == kHeldRequestsMax) held_.pop_front();  // That closes its connection.
+  // Dropping the oldest request closes its connection.
+  if (held_.size() == kHeldRequestsMax) held_.pop_front();
   held_.emplace_back([this, &head, decided] { receive(head, decided); });
 }
 
@@ -244,7 +250,8 @@ bool LeaderFront::answer(const HttpRequest& request, HttpExchange& exchange, boo
   return true;
 }
 
-// Masters that share a port are one to clients.
+// Returns the page /masters, with one entry for each open port. Masters that share a port appear to
+// clients as a single master.
 HttpResponse LeaderFront::page_of_masters() const {
   std::vector<CandidateReport> all;
   for (std::size_t port = 0; port < shared_.ports.size(); ++port) {

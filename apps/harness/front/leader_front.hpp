@@ -1,8 +1,10 @@
-// LeaderFront is all that a real master has around its engine, for one leadership of a simulated
-// master: a reactor, an HTTP server, the endpoints and the pages. The time without a leader has one
-// too. If there are several ports, it also has the fronts of the standbys.
+// LeaderFront gives a simulated leader the parts that surround the engine in a real master: a
+// reactor, an HTTP server, the endpoints and the pages. There is one LeaderFront for each leader
+// term, and one for each period without a leader. If there are several ports, it also owns a
+// StandbyFront for each standby.
 //
-// Endpoints leave callbacks in their reactor, so they can only end together with it.
+// The endpoints leave callbacks in the reactor, so they must be destroyed together with the
+// reactor.
 #pragma once
 
 #include <deque>
@@ -26,7 +28,7 @@ namespace meseta::harness {
 
 class LeaderFront final : private Observer {
  public:
-  // What outlives all leaders.
+  // The objects and settings that outlive each leader.
   struct Shared {
     LiveWorld& world;
     ExternalFaults& faults;
@@ -34,26 +36,31 @@ class LeaderFront final : private Observer {
     EventLog& log;
     RegistryEntries& settings;
     MasterPorts& ports;
-    std::size_t shared_port;  // The index of the leader's port, unless masters have their own.
-    bool announced;           // Clients can find the leader in ZooKeeper.
-    std::function<Duration()> turn;  // See Reactor::Guest.
+    // The index in `ports` of the leader's port. Unused if each master has its own port.
+    std::size_t shared_port;
+    bool announced;  // True if clients can find the leader in ZooKeeper.
+    // Runs the work that is due and returns how long the reactor may sleep. See Reactor::Guest.
+    std::function<Duration()> turn;
   };
 
-  // It takes all ports.
+  // Takes over all master ports from the previous front.
   LeaderFront(Shared shared, const LiveWorld::Leader& leader);
   ~LeaderFront() override;
 
-  // Leaves the world. Its reactor stops when it has sent what was written so far.
+  // Detaches this front from the world. Its reactor stops after it has sent all pending output.
   void retire();
-  // Serves the requests that have waited, if its master is no longer paused.
+  // Serves the requests that were held back while the master was paused, if the pause has ended.
   void follow_pause();
-  // Closes the ports of masters that are down, and opens the others.
+  // Closes the ports of the masters that are down, and opens the ports of the masters that are up.
   void follow_masters();
 
   [[nodiscard]] bool serves(const LiveWorld::Leader& leader) const;
-  [[nodiscard]] std::string pid() const;  // Empty without a leader.
+  // Returns the leader's libprocess pid, such as master@IP:PORT, or an empty string if there is no
+  // leader.
+  [[nodiscard]] std::string pid() const;
   [[nodiscard]] Reactor& reactor() { return reactor_; }
-  // Of the masters that are up, the leader first. Empty without a leader.
+  // Returns the addresses of the masters that are up, with the leader first. The list is empty if
+  // there is no leader.
   [[nodiscard]] std::vector<api::MasterAddress> masters() const;
 
  private:
@@ -67,15 +74,17 @@ class LeaderFront final : private Observer {
   void receive(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
   [[nodiscard]] HttpServer::Admission admit(HttpRequest& head);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
-  // What each master answers in the same way. False: the request is for its endpoints or pages.
+  // Answers the requests that need no leader's state, such as /masters, and redirects to the leader
+  // if `as_leader` is false. Returns false if the endpoints or pages must handle the request.
   [[nodiscard]] bool answer(const HttpRequest& request, HttpExchange& exchange, bool as_leader);
   [[nodiscard]] HttpResponse page_of_masters() const;
 
   Shared shared_;
   LiveWorld::Leader leader_;
-  std::shared_ptr<Master> master_;  // Without a leader: one that is no part of the world.
+  // The leader. If there is none, this is a dummy master that is not part of the world.
+  std::shared_ptr<Master> master_;
   bool retired_ = false;
-  std::size_t port_;  // The index of the leader's.
+  std::size_t port_;  // The index of the leader's port.
   std::string id_;
   KnownSites sites_;
   Reactor reactor_;
@@ -88,8 +97,11 @@ class LeaderFront final : private Observer {
   MasterEndpoints endpoints_;
   V0Schedulers v0_;
   HttpServer http_;
-  std::map<std::size_t, std::unique_ptr<StandbyFront>> standbys_;  // By the index of the port.
-  std::deque<std::function<void()>> held_;  // Each has a request and its connection.
+  // The fronts of the standbys, by the index of their port.
+  std::map<std::size_t, std::unique_ptr<StandbyFront>> standbys_;
+  // The requests that wait while the master is paused. Each callback owns a request and its
+  // connection.
+  std::deque<std::function<void()>> held_;
 };
 
 }  // namespace meseta::harness

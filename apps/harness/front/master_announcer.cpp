@@ -54,7 +54,8 @@ std::string MasterAnnouncer::trouble() {
 }
 
 void MasterAnnouncer::run() {
-  constexpr std::chrono::seconds kLookInterval(2);  // For nodes that ZooKeeper has dropped.
+  // How often to check whether ZooKeeper has dropped the nodes.
+  constexpr std::chrono::seconds kLookInterval(2);
   std::unique_lock lock(mutex_);
   for (Infos masters = wanted_;;) {
     const Infos tried = std::exchange(masters, wanted_);
@@ -70,7 +71,8 @@ void MasterAnnouncer::run() {
   }
 }
 
-// The leader's goes last, so that no standby is ever the first.
+// Removes all nodes. The leader's node is removed last, so that a standby never appears as the
+// first node.
 void MasterAnnouncer::remove_all() {
   while (!nodes_.empty()) nodes_.pop_back();
 }

@@ -1,8 +1,9 @@
-// MasterAnnouncer keeps the nodes of the simulated masters in a real ZooKeeper, as real masters do.
+// MasterAnnouncer maintains a node for each simulated master in a real ZooKeeper, as real masters
+// do.
 //
-// The simulator elects the leader, and clients take the first node for it. So each election
-// replaces all nodes. Without a leader there are no nodes. A thread does that, as calls to
-// ZooKeeper block.
+// The simulator elects the leader, but clients assume that the first node is the leader. So all
+// nodes are recreated after each election, and there are no nodes while there is no leader. A
+// separate thread does this work, because calls to ZooKeeper block.
 #pragma once
 
 #include <condition_variable>
@@ -19,24 +20,28 @@ namespace meseta::harness {
 
 class MasterAnnouncer {
  public:
-  using Infos = std::vector<std::string>;  // See api/master_info.hpp. The leader is the first.
+  // The encoded MasterInfo of each master, with the leader first. See api/master_info.hpp.
+  using Infos = std::vector<std::string>;
 
-  // Returns when the nodes exist. Refuses a path that has masters already.
+  // Creates the nodes and returns once they exist. Returns an error if another cluster already uses
+  // the ZooKeeper path.
   [[nodiscard]] static Result<std::unique_ptr<MasterAnnouncer>> start(const StoreUrl& url,
                                                                       const Infos& masters);
-  // Removes the nodes.
+  // Removes the nodes from ZooKeeper.
   ~MasterAnnouncer();
   MasterAnnouncer(const MasterAnnouncer&) = delete;
   MasterAnnouncer& operator=(const MasterAnnouncer&) = delete;
 
   void announce(Infos masters);
-  // Why the nodes have been wrong at some time. Empty: they have not.
+  // Returns the latest error that prevented an update of the nodes, or an empty string if there has
+  // been none.
   [[nodiscard]] std::string trouble();
 
  private:
   struct Node {
     std::string info;
-    std::shared_ptr<Coordinator> owner;  // The node ends with it.
+    // The ZooKeeper client that created the node. Destroying it removes the node.
+    std::shared_ptr<Coordinator> owner;
   };
 
   explicit MasterAnnouncer(StoreAccess access) : access_(std::move(access)) {}
@@ -45,7 +50,8 @@ class MasterAnnouncer {
   void remove_all();
 
   StoreAccess access_;
-  std::vector<Node> nodes_;  // Of the thread.
+  // The nodes that exist. While the thread runs, only the thread uses them.
+  std::vector<Node> nodes_;
   std::mutex mutex_;
   std::condition_variable changed_;
   Infos wanted_;

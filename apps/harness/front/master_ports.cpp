@@ -21,7 +21,8 @@ Result<std::uint16_t> hold_port(const Descriptor& holder, const std::string& ip,
     const int on = 1;
     return setsockopt(holder.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0;
   };
-  // For a socket that shares already, the kernel may choose a port that another one holds.
+  // For port 0, set SO_REUSEADDR only after bind(). Otherwise the kernel may choose a port that
+  // another holder has reserved.
   if ((port == 0 || share()) && bind(holder.get(), any, size) == 0 &&
       getsockname(holder.get(), any, &size) == 0 && share()) {
     return ntohs(address.sin_port);
@@ -47,7 +48,7 @@ void MasterPorts::give(std::size_t index, HttpServer* server) {
   if (before == server) return;
   if (server == nullptr) return before->close_port();
   if (before != nullptr) return server->take_port(*before);
-  // Another program has taken it by its number. The next call tries again.
+  // Listening fails if another program has bound this port number. The next call tries again.
   if (!server->listen(ip_, port.number)) give(index, nullptr);
 }
 

@@ -1,4 +1,5 @@
-// MasterPorts are the ports of the simulated masters. They outlast the servers that listen there.
+// MasterPorts owns the TCP ports of the simulated masters. The ports outlive the HTTP servers that
+// listen on them.
 #pragma once
 
 #include <cstdint>
@@ -12,8 +13,9 @@
 
 namespace meseta::harness {
 
-// Binds the socket, and returns its port. A server can listen there, as this socket does not. The
-// kernel does not choose this port for another socket.
+// Reserves a port by binding the socket `holder`, and returns the port number. `holder` does not
+// listen, so a server can still listen on the port, but the kernel does not assign the port to any
+// other socket.
 [[nodiscard]] Result<std::uint16_t> hold_port(const Descriptor& holder, const std::string& ip,
                                               std::uint16_t port);
 
@@ -22,14 +24,15 @@ class MasterPorts {
   MasterPorts(Reactor::Guest guest, std::string ip)
       : never_run_(std::move(guest)), ip_(std::move(ip)) {}
 
-  // 0: chosen by the kernel. `closes`: it may be without a server.
+  // Adds a port and starts listening. If `number` is 0, the kernel chooses the port. If `closes` is
+  // true, the port stays reserved even while no server listens on it.
   [[nodiscard]] Result<void> add(std::uint16_t number, bool closes);
   [[nodiscard]] std::size_t size() const { return ports_.size(); }
   [[nodiscard]] std::uint16_t number(std::size_t index) const { return ports_[index].number; }
   [[nodiscard]] bool is_open(std::size_t index) const { return ports_[index].server != nullptr; }
 
-  // The server listens there from now on, and must live until another one does. Null: clients are
-  // refused.
+  // Makes `server` listen on the port from now on. The server must live until another server takes
+  // over. If `server` is null, connections to the port are refused.
   void give(std::size_t index, HttpServer* server);
 
  private:
@@ -41,7 +44,9 @@ class MasterPorts {
 
   Reactor never_run_;
   std::string ip_;
-  std::deque<HttpServer> first_servers_;  // A front must know the number of its port.
+  // Placeholder servers that open the ports, because a LeaderFront needs its port number before it
+  // is constructed.
+  std::deque<HttpServer> first_servers_;
   std::vector<Port> ports_;
 };
 

@@ -32,14 +32,16 @@ Result<ProgramStarter::Command> executor_command(RunTask run, const std::string&
   if (!api::container_of(*run.task).image.empty() || !command || !command->secrets.empty())
     return refuse("a simulated agent runs no executor that has an image or secrets");
   TaskInfo process = *run.task;
-  process.kill_grace = AgentOptions().executor_shutdown_grace;  // In real time.
+  // Use the default grace period, because the executor runs in real time.
+  process.kill_grace = AgentOptions().executor_shutdown_grace;
   run.task = make_ref(std::move(process));
 
   ProgramStarter::Command made{
       .program = command->program.empty() ? command->argv.front() : command->program,
       .arguments = command->argv,
       .variables = task_variables(sandbox_place("", run), *run.task, std::nullopt)};
-  // The framework is seldom installed on the computer of its author, so it keeps that one's PATH.
+  // Keep the PATH of this process, because a developer's framework is rarely installed in the
+  // standard folders.
   std::erase_if(made.variables, [](const std::string& one) { return one.starts_with("PATH="); });
   made.variables.insert(made.variables.end(),
                         {"MESOS_AGENT_ENDPOINT=" + endpoint, "MESOS_SLAVE_PID=slave(1)@" + endpoint,
@@ -95,7 +97,7 @@ class RealExecutors::Relay final : public Component {
     deliver(std::move(call));
   }
 
-  // False: it is not subscribed.
+  // Forwards the executor's call to the agent. Returns false if the executor is not subscribed.
   bool forward(api::ExecutorCall call) {
     if (!session_.valid()) return false;
     if (auto* const update = std::get_if<ExecutorUpdate>(&call.content)) {
@@ -192,9 +194,11 @@ class RealExecutors::Relay final : public Component {
   RunTask run_;
   std::uint32_t agent_;
   NodeId node_;
-  NodeId agent_node_;  // Invalid until the agent is ready for it.
+  // The agent's node. It is invalid until the agent is ready for this executor.
+  NodeId agent_node_;
   std::optional<StartedProgram> program_;
-  SessionId session_;  // Valid while it has a stream.
+  // The session with the agent. It is valid only while the executor has an open stream.
+  SessionId session_;
   AgentPort::Exchange stream_ = 0;
   api::Encoding encoding_ = api::Encoding::Json;
   bool was_started_ = false;

@@ -1,10 +1,11 @@
-// RealExecutors are the programs of custom executors, which run on this computer against simulated
-// agents. A component of the world stands for each.
+// RealExecutors runs custom executors as real processes on this machine, connected to simulated
+// agents. In the simulation, a relay component represents each executor.
 //
 //     agent <--session--> component <--the executor API, on the AgentPort--> program
 //
-// The program lives as long as the simulated process of the executor: the faults that end the one
-// end the other. What it says about its tasks is taken as the truth.
+// The real process lives exactly as long as the simulated executor, so a fault that ends the
+// simulated executor also kills the process. The task states that the process reports are accepted
+// as true.
 #pragma once
 
 #include <cstdint>
@@ -40,10 +41,12 @@ class RealExecutors final : public Executors {
   [[nodiscard]] bool has(NodeId node) const override { return nodes_.contains(node); }
   void lose_agent(NodeId node) override;
 
-  // Call these between two turns of the world.
+  // Handles a request to the executor API. Call this function and the next three only between two
+  // calls of LiveWorld::turn().
   void serve(std::uint32_t agent, AgentPort::Exchange exchange, const HttpRequest& request);
   void stream_has_closed(AgentPort::Exchange stream);
-  // Ends the executor that registers with this message of the v0 protocol.
+  // If the message is the registration of a v0 executor, ends that executor with an error, because
+  // simulated agents do not support the v0 protocol.
   void refuse_v0(std::uint32_t agent, std::string_view name, std::string_view body);
   void look_for_exits();
 

@@ -27,7 +27,8 @@ constexpr Duration kSignalLookInterval = milliseconds(100);
 constexpr Duration kExitLookInterval = milliseconds(50);
 constexpr Duration kTurnPauseMax = minutes(1);
 
-// A reactor would lose a signal that arrives just before its end.
+// Returns the flag that the signal handler sets. We do not use a reactor's signal handling, because
+// a reactor would lose a signal that arrives just before it is replaced.
 std::atomic<bool>& stop_signaled() {
   static std::atomic<bool> signaled = false;
   return signaled;
@@ -47,7 +48,8 @@ DaemonOptions served_options(const Scenario& scenario, const ServedCluster::Opti
   return daemon;
 }
 
-// Also with an amount of 0, which parse_resources() leaves out.
+// Returns true if the text of the resources mentions `name`. The text is searched directly, because
+// parse_resources() drops a resource whose amount is 0.
 bool names_resource(const std::string& resources, const std::string& name) {
   if (resources.starts_with('[')) return resources.find('"' + name + '"') != std::string::npos;
   std::string entries = ";" + resources;
@@ -56,7 +58,8 @@ bool names_resource(const std::string& resources, const std::string& name) {
          entries.find(";" + name + "(") != std::string::npos;
 }
 
-// A real agent adds ports and disk if its flags name none, and frameworks count on that.
+// Adds default `disk` and `ports` resources to the agents that have none. A real agent does the
+// same, and frameworks depend on that.
 Scenario with_agent_defaults(Scenario scenario) {
   struct Default {
     const char* name;
@@ -80,7 +83,8 @@ Scenario with_agent_defaults(Scenario scenario) {
   return scenario;
 }
 
-// No other name resolves on each computer. Agents that the scenario names keep their names.
+// With external.real_addresses, uses each agent's IP address as its hostname, because no other name
+// resolves on every machine. Agents that have explicit names in the scenario keep them.
 Scenario with_addresses_as_names(Scenario scenario) {
   if (!scenario.external.real_addresses) return scenario;
   std::uint32_t first = 0;
@@ -150,7 +154,8 @@ class FrontedWorld final : public ServedCluster {
   DaemonOptions daemon_;
   EventLog log_;
   RealClock real_{[](Time) {}};
-  std::mutex running_mutex_;  // For changes, and for the thread of the agents' port.
+  // Protects changes of running_, and reads of it in the thread of agent_port_.
+  std::mutex running_mutex_;
   Reactor* running_ = nullptr;
   AgentPort agent_port_;
   Result<std::uint16_t> agent_port_number_;
@@ -160,12 +165,15 @@ class FrontedWorld final : public ServedCluster {
   std::unique_ptr<PlayedTasks> tasks_;
   ExternalFaults faults_;
   MasterPorts ports_;
-  std::size_t shared_port_ = 0;  // See LeaderFront::Shared.
+  std::size_t shared_port_ = 0;  // The index of the leader's port, if the masters share a port.
   std::unique_ptr<MasterAnnouncer> announcer_;
-  std::vector<bool> announced_;  // Which ports were open. Empty: the leader has changed.
+  // For each port, whether it was open at the last announcement in ZooKeeper. It is cleared when
+  // the leader changes, which forces a new announcement.
+  std::vector<bool> announced_;
   RegistryEntries settings_;
   std::multimap<Time, std::function<void()>> timers_;
-  // The last one has the ports. The others have retired, and are destroyed outside of their run.
+  // The last front owns the ports. The earlier fronts are retired, and are destroyed once their
+  // reactor has stopped running.
   std::deque<std::unique_ptr<LeaderFront>> fronts_;
   bool stopped_ = false;
 };
@@ -275,7 +283,7 @@ void FrontedWorld::run() {
   while (!std::exchange(stopped_, false)) {
     while (fronts_.size() > 1) fronts_.pop_front();
     set_running(&fronts_.back()->reactor());
-    wake();  // The reactor before may have dropped a call from the other thread.
+    wake();  // The previous reactor may have dropped a wake-up from the thread of agent_port_.
     running_->run();
     set_running(nullptr);
   }

@@ -1,5 +1,5 @@
-// StandbyFront is the HTTP server and the pages of a simulated master that does not lead, if it has
-// a port of its own.
+// StandbyFront is the HTTP server and the pages of a simulated standby master that has its own
+// port.
 #pragma once
 
 #include <functional>
@@ -13,7 +13,8 @@ namespace meseta::harness {
 
 class StandbyFront final : private Observer {
  public:
-  // `answered`: whether it has dealt with a request. The others are for the pages of this master.
+  // A callback that sees each request first, and returns true if it has handled the request. All
+  // other requests go to this master's pages.
   using Answered = std::function<bool(const HttpRequest&, const std::shared_ptr<HttpExchange>&)>;
 
   StandbyFront(Reactor& reactor, EventLog& log, DaemonInfo info, Answered answered,
@@ -35,7 +36,8 @@ class StandbyFront final : private Observer {
  private:
   void handled(const Handled& /*what*/, std::span<const Want> /*wants*/) override {}
 
-  Master master_{MasterOptions{}};  // No part of the world, as a standby knows nothing.
+  // An empty master that is not part of the world, because a standby has no cluster state.
+  Master master_{MasterOptions{}};
   DaemonPages pages_;
   HttpServer http_;
 };

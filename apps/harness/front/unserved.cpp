@@ -19,7 +19,7 @@ bool is_for_an_agent(std::string_view path, const HttpRequest& request) {
 }  // namespace
 
 std::optional<HttpResponse> unserved(std::string_view path, const HttpRequest& request) {
-  // Clients would try again after a status from 500 on.
+  // Use a 4xx status, because clients would retry after a 5xx status.
   const auto lacks = [](const std::string& what, unsigned status = 404) {
     return refused(status, "The cluster is simulated: " + what);
   };

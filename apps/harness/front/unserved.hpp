@@ -1,4 +1,4 @@
-// unserved() is the answer to a request for something that only a real cluster has.
+// unserved() answers requests for features that only a real cluster has.
 #pragma once
 
 #include <optional>
@@ -8,7 +8,8 @@
 
 namespace meseta::harness {
 
-// `path`: the route of the request. None if a simulated cluster can serve it.
+// Returns the response to a request for a feature that a simulated cluster lacks, or nothing if the
+// cluster can serve the request. `path` is the request's route.
 [[nodiscard]] std::optional<HttpResponse> unserved(std::string_view path,
                                                    const HttpRequest& request);
 
