@@ -12,7 +12,8 @@ namespace meseta::harness::finding_text {
 
 namespace {
 
-// The loop of the docs names tasks after 5 s, and again after 15 s.
+// The reconciliation loop in the documentation asks for tasks by id after 5 s, and again after 15
+// s. With a shorter --settle, a finding suggests raising it.
 constexpr Duration kSettleOfTheDocs = seconds(15);
 constexpr const char* kSubscribeAgain =
     "When the stream ends, or a call fails with 307, 403, 503 or without an answer, wait a second "
@@ -82,7 +83,8 @@ std::string how_to_survive(const Observations& observations, bool repeated) {
          "TEARDOWN first.";
 }
 
-// The task of a repeated update, if no fault has come between that and the crash.
+// Returns the task whose terminal update was delivered twice just before the command exited, as the
+// likely cause. Returns an empty example if a fault or another event came in between.
 Example behind_crash(const Observations& observations) {
   const auto framework = observations.frameworks.find(observations.repeated.framework);
   if (framework == observations.frameworks.end()) return {};
@@ -97,14 +99,15 @@ Example behind_crash(const Observations& observations) {
   return {&framework->second, task->first, &task->second};
 }
 
-// Returns true if the goal is about the tasks that run or have finished.
+// Returns true if the goal is about the number of running or finished tasks.
 bool counts_work(const GoalResult& result) {
   const auto goal = parse_goal(result.expr, {});
   return goal && (goal->path.starts_with("external.tasks.running") ||
                   goal->path == "external.tasks.finished");
 }
 
-// A task that may explain a wrong number: one that has returned, or else the last that has ended.
+// Returns a task that may explain a missed goal. We prefer a task that still runs although it was
+// reported lost or the framework tried to kill it. Otherwise we take the task that ended last.
 Example behind_goal(const Observations& observations) {
   Example found;
   std::pair<bool, Time> best;
@@ -156,7 +159,7 @@ Finding absent(const Observations& observations, const Example& example) {
     finding.repair = std::string(kSubscribeAgain) + " When the work is done, call TEARDOWN.";
     return finding;
   }
-  // What has happened to the stream says more than the updates of the task.
+  // Show what happened to the stream, because that explains more than the task's updates do.
   const Time cut = framework.connection == 0 ? framework.disconnected : kTimeMax;
   std::vector<std::string> story = story_until(observations, cut);
   if (example.task != nullptr) story.push_back(story_end(example.id, *example.task));

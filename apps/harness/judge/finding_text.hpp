@@ -1,5 +1,5 @@
-// finding_text is the wording of findings, with a function for each rule. A finding says what is
-// wrong, how it came about, and how to repair it.
+// The functions in finding_text write the findings, with one function for each rule. A finding says
+// what is wrong, how it happened, and how to fix it.
 #pragma once
 
 #include <cstdint>
@@ -9,11 +9,12 @@
 
 namespace meseta::harness::finding_text {
 
-// A task or an operation that shows a mistake.
+// The task or operation that serves as the example of a broken rule.
 struct Example {
   const FrameworkRecord* framework = nullptr;
   Text id = {};
-  const TaskRecord* task = nullptr;  // Null: the mistake is not about a task.
+  // The task's record, or null if the finding is not about a task.
+  const TaskRecord* task = nullptr;
 };
 
 Finding crashed(const Observations& observations);
@@ -37,8 +38,9 @@ Finding reused(const Observations& observations, const Example& example, Time no
 inline constexpr const char* kRevivesOnce = "revives-once";
 [[nodiscard]] Finding revives_once(const Observations& observations, const GoalResult& goal);
 
-// If the master rejects the framework's calls as invalid, that is the cause of the finding. Then
-// this replaces its advice, which assumes that the calls were never made.
+// Replaces the finding's advice if the master has been rejecting the framework's calls as invalid.
+// In that case the invalid calls are the real cause, but the normal advice assumes that the calls
+// were never made.
 void blame_refusals(const Observations& observations, Finding& finding);
 
 }  // namespace meseta::harness::finding_text

@@ -46,7 +46,7 @@ std::string why_idle(const Observations& observations) {
               : "; it ended with status " + std::to_string(observations.exit_status);
   }
   if (observations.figures.launched == 0) {
-    // A framework that looks up the hostname of an offer fails before it can answer.
+    // A framework that resolves the hostname in an offer fails before it can answer the offer.
     if (observations.offered > 0 && observations.declined == 0 && !observations.real_addresses)
       end += "; if it needs hostnames that resolve, set external.real_addresses";
     return "the framework has launched no task, so nothing was tested; " +
@@ -65,14 +65,16 @@ std::string why_idle(const Observations& observations) {
          "; the master says: " + *observations.invalid;
 }
 
-// A fault can end a framework before its first launch, or keep that launch inside its driver.
+// Returns true if the framework launched nothing, and either gave up or was removed by the master.
+// A fault can end a framework before its first launch, or keep that launch from leaving its driver.
 bool was_stopped_early(const Observations& observations) {
   const auto is_expired = [](const auto& entry) { return entry.second.expired(); };
   return observations.figures.launched == 0 &&
          (observations.quit || std::ranges::any_of(observations.frameworks, is_expired));
 }
 
-// Each framework is judged by what it has done since its present subscription.
+// Prepares a round in which the streams stay open. Each connected framework is then judged by what
+// it has done since its current subscription.
 void keep_streams(Observations& observations) {
   for (auto& [id, framework] : observations.frameworks) {
     if (framework.connection == 0) continue;
@@ -109,7 +111,8 @@ Judge::Judge(Options options)
 
 Judge::~Judge() = default;
 
-// No two moments are equal, so that times also tell the order.
+// Returns the current time. Each call returns a later time than the previous call, so that
+// timestamps also give the order of events.
 Time Judge::now() { return now_ = std::max(options_.clock(), now_ + nanoseconds(1)); }
 
 void Judge::command_started() {
@@ -180,7 +183,8 @@ std::optional<Verdict> Judge::verdict() {
     return Verdict{.untested = "the command has had more than " + observations.overflow +
                                ", which is too many to judge"};
   }
-  // Nothing has happened that could be judged, and the scenario may not even have begun.
+  // There was no fault and no launch, so there is nothing to judge. The scenario's clock may not
+  // even have started.
   if (!observations.faulted && observations.figures.launched == 0) {
     const std::string idle = why_idle(observations);
     return Verdict{.untested = idle, .idle = idle, .declined = declined_offers(observations)};
@@ -199,7 +203,8 @@ std::optional<Verdict> Judge::verdict() {
                   .declined = declined_offers(observations),
                   .gave_up = observations.failed() || observations.quit};
   if (verdict.idle.empty()) return verdict;
-  // Without a fault, the scenario probably does not fit the framework.
+  // No task has run although there was no fault. The scenario probably does not suit the framework,
+  // so the findings are dropped.
   if (!observations.faulted) verdict.findings.clear();
   if (std::ranges::all_of(verdict.findings, &Finding::warning) &&
       !(observations.faulted && was_stopped_early(observations)))
@@ -230,7 +235,8 @@ GoalResult Judge::result_of(const Goal& goal) const {
   return evaluate(goal, figures);
 }
 
-// A number that goes up and down meets its goal if it does so at any moment after the deadline.
+// Evaluates the external goals that are not met yet. A figure can go up and down, so a goal counts
+// as met if it holds at any moment after the deadline.
 void Judge::look_at_goals() {
   if (observations_->goals.empty()) return;
   auto result = observations_->goals.begin();

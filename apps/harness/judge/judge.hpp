@@ -1,15 +1,19 @@
-// Judge is the FrameworkObserver that finds the mistakes of the external frameworks of one
-// command. It keeps Observations, and check_rules() compares them with the rules.
+// Judge is the FrameworkObserver that finds the mistakes of the external frameworks that one
+// command runs. It records Observations, and check_rules() tests them against the rules. The caller
+// uses it in two rounds:
 //
-//     command_started --> faults --> begin_review --> verdict, verdict, ... --> a value
-//          if it has no mistake: stream_ended --settle--> verdict, verdict, ... --> a value
+//     1. command_started(), faults, begin_review(), then verdict() until it returns a value
+//     2. if no mistake was found: stream_ended(), wait for `settle`, then verdict() again
 //
-// A new subscription makes a framework reconcile and clears its filters, which hides many mistakes.
-// So the review first judges what the framework does while its stream is left alone.
+// The first round is called the review. It judges the framework without ending its stream, because
+// a new subscription makes a framework reconcile and clears its filters, which hides many mistakes.
+//
+// The judge follows three principles:
 //
 // 1. A framework is blamed only for what it could have known or done.
-// 2. A suspicion counts when it is old. One that begins after the deadline does not count.
-// 3. What follows from a mistake is not reported as another one.
+// 2. A suspected mistake counts only after the framework has had time to correct it. It does not
+//    count if it began after the deadline, which is the first call of verdict() in a round.
+// 3. The consequences of a mistake are not reported as further mistakes.
 #pragma once
 
 #include <cstdint>
@@ -31,72 +35,94 @@ namespace meseta::harness {
 
 struct Observations;
 
-// The goals of the scenario that was read from `path`. Refuses those that a Judge cannot know.
+// Returns the goals of the scenario, which was read from `path`. Returns an error for a goal that a
+// Judge cannot evaluate, such as one that depends on the machine's speed.
 [[nodiscard]] Result<std::vector<Goal>> judged_goals(const std::string& path,
                                                      const Scenario& scenario);
 
 struct Verdict {
-  std::vector<Finding> findings;  // The root cause first, warnings last.
-  std::string untested;           // Why this is no pass, although it has no mistake. Else empty.
-  std::string idle;               // Why no task has run, even if a fault explains that. Else empty.
-  std::string declined;           // What it has done with the offers that it has not used.
-  bool gave_up = false;           // It has ended with a failure, or called TEARDOWN after a fault.
+  std::vector<Finding> findings;  // The findings, with the root cause first and warnings last.
+  // If the trial tested nothing, and so does not pass even without a mistake, the reason. Otherwise
+  // empty.
+  std::string untested;
+  // If no task has run, a message that says so, even if a fault is the cause. Otherwise empty.
+  std::string idle;
+  std::string declined;  // A description of the offers that the framework received and declined.
+  // True if the command exited with an error, or called TEARDOWN after a fault with work
+  // unfinished.
+  bool gave_up = false;
 };
 
 class Judge final : public FrameworkObserver {
  public:
   struct Options {
-    std::function<Time()> clock;  // Real time, without what a busy machine has taken.
+    // Returns the real time, minus the delays that a busy machine has caused.
+    std::function<Time()> clock;
     Duration settle = seconds(20);
-    std::vector<Goal> goals = {};  // From judged_goals().
-    // The results of the goals that are not is_external(). Called at each deadline, if there are
-    // any.
+    std::vector<Goal> goals = {};  // The goals, as returned by judged_goals().
+    // Returns the results of the goals for which is_external() is false. If there are such goals,
+    // it is called at the deadline of each round.
     std::function<std::vector<GoalResult>()> cluster_goals = {};
-    std::size_t tasks_max = 1'000'000;  // That it follows at one time.
-    bool shares_cluster = false;        // The scenario has frameworks of its own.
+    // The maximum number of tasks that the judge tracks at one time.
+    std::size_t tasks_max = 1'000'000;
+    bool shares_cluster = false;  // True if the scenario also has simulated frameworks.
     bool has_faults = true;
-    // The framework's pauses pass by this, however busy the machine is.
+    // Returns the elapsed real time, including delays from a busy machine. The framework's own
+    // pauses follow this clock, so it is used to measure the rate of calls.
     std::function<Duration()> elapsed = [watch = planning::Stopwatch()] { return watch.elapsed(); };
-    bool real_addresses = false;  // As in the scenario.
+    // The values of external.real_addresses and external.real_executors in the scenario.
+    bool real_addresses = false;
     bool real_executors = false;
-    // Outages are measured if `wants` is above 0. They last from the start of the scenario until
-    // `duration`, and `simulated` returns the time since that start.
+    // The number of tasks that should be running. If it is above 0, outages are measured from the
+    // start of the scenario until `duration`. `simulated` returns the simulated time since that
+    // start.
     std::uint32_t wants = 0;
     Duration duration = {};
     std::function<Duration()> simulated = {};
   };
   struct Exit {
     int status = 0;
-    int signal = 0;  // Not 0: it was ended by this one.
+    int signal = 0;  // The signal that killed the command, or 0 if the command exited normally.
   };
 
   explicit Judge(Options options);
   ~Judge() override;
 
   void command_started();
-  void command_killed();           // By a fault.
-  void command_exited(Exit exit);  // By itself. That cancels a review.
-  // All faults have healed. No suspicion of the review counts until `settle` has passed.
+  void command_killed();  // Records that a fault has killed the command.
+  // Records that the command has ended without being killed by a fault. This cancels a running
+  // review.
+  void command_exited(Exit exit);
+  // Begins the review, in which the framework is judged without ending its stream. Call this when
+  // all faults have healed. No suspected mistake counts until `settle` has passed.
   void begin_review();
-  // Ends the review, if there was one. The streams are about to be ended.
+  // Begins the second round of judging, and ends the review if there was one. Call this just before
+  // the frameworks' streams are ended.
   void stream_ended();
-  // Takes the place of stream_ended() if that would end a framework. Else it returns false.
+  // If ending the streams would make the master remove a framework, begins the last round with the
+  // streams left open, in place of stream_ended(), and returns true. Otherwise does nothing and
+  // returns false.
   [[nodiscard]] bool spare_streams();
 
-  // The first call is the deadline: when the goals hold or have had their time in a review,
-  // `settle` after stream_ended(), or after command_exited().
-  // No value: a suspicion is too young. Let the cluster run, and ask again in about 250 ms. There
-  // is a value at the latest after two more `settle` and 2 s.
+  // Returns the verdict, or nothing if a suspected mistake is too recent to count. In that case,
+  // let the cluster run and call again in about 250 ms. A verdict is returned at most 2 * `settle`
+  // + 2 s after the first call.
+  //
+  // The first call of a round sets the deadline. In a review, make that call when the goals hold or
+  // the time for them has run out. Otherwise make it `settle` after stream_ended(), or after
+  // command_exited().
   [[nodiscard]] std::optional<Verdict> verdict();
 
   [[nodiscard]] std::uint64_t tasks_launched() const;
   [[nodiscard]] std::uint64_t tasks_finished() const;
-  // Returns the outage of the scenario's duration. It has no instances until that has passed.
+  // Returns the outages that were measured during the scenario's duration. Until that duration has
+  // passed, the result is empty.
   [[nodiscard]] Outage outage() const;
-  // Whether all goals are known to hold now. Those of the cluster are known only at the deadline.
+  // Returns true if all goals are known to hold now. Goals that are not external are evaluated only
+  // at the deadline, so the result is false if there are any.
   [[nodiscard]] bool meets_goals() const;
-  // Returns true if a review cannot hold the framework to its goals. That is so after a message was
-  // lost without a sign, because the framework need not make up for it until it subscribes again.
+  // Returns true if the goals must not be judged in this review. This is the case after a message
+  // was silently lost, because the framework need not recover from that until it subscribes again.
   [[nodiscard]] bool excuses_goals() const;
 
   void called(const Connection& from, const Body& call, Fate fate) override;
@@ -108,15 +134,17 @@ class Judge final : public FrameworkObserver {
 
  private:
   Time now();
-  // Judges an external goal by the present figures.
+  // Evaluates an external goal with the current figures.
   [[nodiscard]] GoalResult result_of(const Goal& goal) const;
   void look_at_goals();
-  // Forgets the deadline, and whether each framework is back.
+  // Starts a new round of judging: clears the deadline, the goal results and each framework's
+  // `back` time.
   void start_round();
 
   Options options_;
   Time now_;
-  Headcount headcount_;                   // Its times count from the start of the scenario.
+  // The number of running tasks over time. Its times are relative to the start of the scenario.
+  Headcount headcount_;
   mutable std::optional<Outage> outage_;  // Caches the result of outage() once it is final.
   std::unique_ptr<Observations> observations_;
 };

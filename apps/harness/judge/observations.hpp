@@ -1,6 +1,6 @@
-// Observations are all that a Judge remembers of a command and its frameworks.
+// Observations holds everything that a Judge has recorded about a command and its frameworks.
 //
-// All times are real ones, and no two are equal. Time{} stands for never.
+// All times are real time, not simulated time, and no two are equal. Time{} means "never".
 #pragma once
 
 #include <algorithm>
@@ -22,10 +22,10 @@ struct StoryLine {
   std::string text;
 };
 
-// Equal calls that follow each other closely.
+// A series of identical calls in quick succession.
 struct CallBurst {
   Digest of;
-  Duration since;  // By Observations::elapsed.
+  Duration since;  // The time of the first call, as returned by Observations::elapsed.
   std::uint64_t calls = 0;
 };
 
@@ -38,38 +38,48 @@ struct FrameworkRecord {
 
   std::string id;
   Duration failover_timeout;
-  std::uint64_t connection = 0;  // 0: it has none.
+  // The number of the framework's current connection, or 0 if it is not connected.
+  std::uint64_t connection = 0;
   Time created;
-  Time subscribed;  // The latest time that it was told so.
-  // The subscription after which it must have reconciled: the first one after the streams were
-  // ended, or the present one while its stream is left alone.
+  Time subscribed;  // The time at which the framework last received SUBSCRIBED.
+  // The time of the subscription after which the framework must reconcile. This is its first
+  // subscription after the streams were ended, or its current subscription if its stream is left
+  // open.
   Time back;
   Time disconnected;
   Time launched;
   Time asked_for_all;
   Time asked_by_name;
   Time acknowledged;
-  Time acknowledged_up_to;  // The delivery of the newest update that it has acknowledged.
-  bool torn_down = false;   // It has asked for that, even if the call was lost.
-  bool removed = false;     // It was told so.
-  bool cut = false;         // It has not ended its latest connection itself.
-  bool spared = false;      // Its stream was not ended, so `back` is an earlier subscription.
+  // The delivery time of the newest update that the framework has acknowledged.
+  Time acknowledged_up_to;
+  bool torn_down = false;  // True if the framework has called TEARDOWN, even if the call was lost.
+  bool removed = false;    // True if the master has told the framework that it was removed.
+  // True if the cluster or a fault ended the latest connection, rather than the framework itself.
+  bool cut = false;
+  // True if the check left the framework's stream open, so `back` is the time of an earlier
+  // subscription.
+  bool spared = false;
   bool suppressed = false;
-  // An offer, or a call other than REVIVE, was lost without a sign since its latest subscription.
+  // True if an offer, or a call other than REVIVE, was silently lost since the latest subscription.
   bool lost_message = false;
-  bool lost_revive = false;  // Its latest REVIVE of this subscription was lost without a sign.
+  // True if the latest REVIVE call of the current subscription was silently lost.
+  bool lost_revive = false;
   bool v0 = false;
   bool checkpoint = false;
   std::map<Text, TaskRecord> tasks;
-  // Some tasks whose ACCEPT got an error, and that it has neither launched again nor asked for.
+  // Up to 16 tasks whose ACCEPT call got an error, and which the framework has neither launched
+  // again nor named in RECONCILE.
   std::map<Text, TaskRecord> refused;
   std::map<Text, Receipt> operations;
   std::map<OfferId, HeldOffer> offers;
 
-  // It cannot pause before it subscribes again. The streams of v0 end with a new leader, which
-  // waits for any framework.
+  // Returns true if the failover timeout is so short that losing the stream removes the framework.
+  // This never applies to v0, where a stream ends only with a new leader, which waits for every
+  // framework.
   [[nodiscard]] bool ends_with_stream() const { return !v0 && failover_timeout <= seconds(1); }
-  // It has lost its stream for longer than its failover timeout.
+  // Returns true if the master has removed the framework, or is about to, because it was
+  // disconnected for longer than its failover timeout.
   [[nodiscard]] bool expired() const {
     return !torn_down && (removed || (connection == 0 && cut && ends_with_stream()));
   }
@@ -87,40 +97,56 @@ struct Observations {
   bool has_faults = false;
   bool real_addresses = false;
   bool real_executors = false;
-  std::function<Duration()>
-      elapsed;  // Unlike the times, it includes what a busy machine has taken.
+  // Returns the elapsed real time. Unlike the Time fields, it includes the delays that a busy
+  // machine has caused.
+  std::function<Duration()> elapsed;
   Time began;
-  Time started;  // The latest process of the command.
+  Time started;  // The time at which the command was last started.
   Time exited;
   int exit_status = 0;
   int exit_signal = 0;
-  Time healed;  // The start of the review, during which the streams are left alone.
+  // The time at which the review began. The review is the round of judging in which the streams
+  // stay open.
+  Time healed;
   Time stream_ended;
   Time deadline;
-  bool faulted = false;    // A fault has struck.
-  bool set_back = false;   // That, or its stream was ended, or a task has not finished.
-  bool succeeded = false;  // The latest end that was told is TASK_FINISHED.
-  bool quit = false;       // It has called TEARDOWN after a fault, and not after finished work.
-  // Its goals held and no call was lost when the stream was ended, so it had nothing to correct.
+  bool faulted = false;  // True if a fault has occurred.
+  // True if a fault has occurred, the check has ended the stream, or a task has ended
+  // unsuccessfully.
+  bool set_back = false;
+  // True if the latest terminal update that a framework received was TASK_FINISHED.
+  bool succeeded = false;
+  // True if the framework called TEARDOWN after a fault, without having finished its work.
+  bool quit = false;
+  // True if the goals were met and no call had been lost when the check ended the stream, so the
+  // framework had nothing to correct.
   bool was_in_order = false;
-  Time changed;     // A task, or what a framework knows of it.
-  Time attempted;   // To subscribe.
-  TaskId repeated;  // The latest task whose end was told twice.
+  // The last time at which a task's state, or a framework's knowledge of that state, changed.
+  Time changed;
+  Time attempted;   // The time of the latest SUBSCRIBE call.
+  TaskId repeated;  // The latest task whose terminal update was delivered twice.
   StoryLine refusal;
   unsigned refusal_status = 0;
-  Time call_taken;       // The latest call, other than SUBSCRIBE, that was not refused.
-  StoryLine last_event;  // The kind of the latest event that a framework got, except for updates.
+  Time call_taken;  // The time of the latest call, other than SUBSCRIBE, that was not refused.
+  // The kind of the latest event that a framework received, not counting status updates.
+  StoryLine last_event;
   StoryLine error;
-  std::optional<std::string> invalid;  // The message of the first TASK_ERROR.
+  // The message of the first TASK_ERROR update, if there was one.
+  std::optional<std::string> invalid;
 
   std::map<FrameworkId, FrameworkRecord> frameworks;
-  std::map<std::uint64_t, Attempt> attempts;  // By connection.
-  std::size_t records = 0;                    // Of tasks and operations.
-  std::size_t records_kept = 0;               // When settled ones were last forgotten.
-  std::string overflow;                       // What it had too many of.
+  // The latest SUBSCRIBE call on each connection, by connection number.
+  std::map<std::uint64_t, Attempt> attempts;
+  std::size_t records = 0;  // The number of task and operation records of all frameworks.
+  // The number of records that remained after the last removal of completed records.
+  std::size_t records_kept = 0;
+  // The limit that the command has exceeded, such as "10,000 frameworks", or empty if it has
+  // exceeded none.
+  std::string overflow;
 
-  Recent<StoryLine> course;  // Of the command and its connections.
-  Recent<StoryLine> faults;  // Those that hit no single agent.
+  // The latest events of the command and its connections, such as starts and subscriptions.
+  Recent<StoryLine> course;
+  Recent<StoryLine> faults;  // The latest faults that are not specific to one agent.
   std::map<Text, Recent<StoryLine>> faults_by_host;
 
   std::uint64_t offered = 0;
@@ -128,20 +154,27 @@ struct Observations {
   Resources largest_declined;
 
   ExternalFigures figures;
-  std::vector<GoalResult> goals;  // From the deadline on. One that was met stays so.
+  // The results of the goals since the deadline. Once a goal is met, it stays met.
+  std::vector<GoalResult> goals;
   std::map<std::string_view, CallBurst> bursts;
-  Time prompted;                     // The latest news of a task.
-  std::uint64_t calls_prompted = 0;  // How many calls such news explain.
-  std::size_t offers_to_answer = 0;  // Each explains one refused call.
+  Time prompted;  // The time at which a framework last received a new task state.
+  // The number of repeated calls that are still excused. Each new task state excuses one call.
+  std::uint64_t calls_prompted = 0;
+  // The number of refused calls that are still excused. Each outstanding offer excuses one.
+  std::size_t offers_to_answer = 0;
   std::optional<Finding> haste;
   std::optional<Finding> reuse;
-  std::optional<Finding> stall;  // A lost REVIVE has kept it from its goal during the review.
-  std::optional<Finding> churn;  // It has killed a healthy task after its stream was ended.
+  // The warning that a lost REVIVE kept the framework from meeting a goal during the review, if
+  // any.
+  std::optional<Finding> stall;
+  // The warning that the framework killed a healthy task after its stream was ended, if any.
+  std::optional<Finding> churn;
 
   [[nodiscard]] bool in_review() const { return healed != Time{} && stream_ended == Time{}; }
   [[nodiscard]] bool ended() const { return exited > started; }
   [[nodiscard]] bool failed() const { return ended() && (exit_status != 0 || exit_signal != 0); }
-  // How long a framework has for what it should do at once.
+  // Returns how long a framework may take for something that it should do immediately, such as
+  // acknowledging an update.
   [[nodiscard]] Duration patience() const { return std::max(settle / 2, seconds(1)); }
 };
 

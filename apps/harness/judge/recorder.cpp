@@ -42,7 +42,8 @@ TaskRecord& Recorder::record_of(FrameworkRecord& framework, const Text& id) {
   return framework.tasks[id];
 }
 
-// It looks at all records, but only once for each fifth of their limit.
+// Removes the records of tasks and operations that need no more judging. This scans all records, so
+// it runs only after their number has grown by a fifth of records_max.
 void Recorder::forget_settled() {
   if (observations_.records < observations_.records_kept + observations_.records_max / 5) return;
   for (auto& [id, framework] : observations_.frameworks) {
@@ -86,7 +87,8 @@ void Recorder::note_repetition(std::string_view calls, Digest of) {
   const Duration elapsed = observations_.elapsed();
   if (burst.calls == 0 || burst.of != of || elapsed > burst.since + kBurstSpan)
     burst = {.of = of, .since = elapsed};
-  // A framework may answer each update with a call, however many come at once.
+  // A framework may respond to each status update with one call, even if many updates arrive at
+  // once. Such calls do not count toward a burst.
   if (observations_.calls_prompted > 0 &&
       now_ < observations_.prompted + observations_.patience()) {
     --observations_.calls_prompted;
@@ -177,7 +179,8 @@ void Recorder::note_teardown(FrameworkRecord& framework) {
   const auto is_awaited = [](const auto& entry) { return entry.second.awaited(); };
   observations_.quit = observations_.faulted && (!observations_.succeeded ||
                                                  std::ranges::any_of(framework.tasks, is_awaited));
-  // Drivers also call it after the error that says so.
+  // Drivers also call TEARDOWN after the error that the framework was removed. Such a call does not
+  // count as a deliberate teardown.
   framework.torn_down = framework.torn_down || !framework.expired();
   note_course("the framework calls TEARDOWN");
 }
@@ -255,10 +258,11 @@ void Recorder::note_event(const Connection& to, const Body& event, bool lost) {
     return note_error(to, event.as<FrameworkError>().message.view());
   FrameworkRecord* const framework = find(to.framework);
   if (framework == nullptr) return;
-  // The master keeps a lost offer open until the next subscription.
+  // The master considers a lost offer outstanding until the framework subscribes again.
   if (lost && event.is<Offers>() && to.number == framework->connection)
     framework->lost_message = true;
-  // A framework does not read a stream that it has replaced, or whose SUBSCRIBED it has not got.
+  // An event also counts as lost if the framework has replaced this stream, or never received its
+  // SUBSCRIBED event, because the framework does not read such a stream.
   lost = lost || to.number != framework->connection;
   if (!lost && !event.is<UpdateForward>())
     observations_.last_event = {
@@ -301,7 +305,7 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
     framework.checkpoint = info->checkpoint;
   }
   framework.offers.clear();
-  // UPDATE_FRAMEWORK gets the same answer, but is no new subscription.
+  // The master also answers UPDATE_FRAMEWORK with SUBSCRIBED, but that is not a new subscription.
   if (lost || (framework.connection == to.number && !to.v0)) return;
   const bool first = framework.subscribed == Time{};
   if (first) ++observations_.figures.frameworks;
@@ -321,7 +325,8 @@ void Recorder::note_error(const Connection& to, std::string_view message) {
   FrameworkRecord* const framework =
       find(to.framework.valid() || attempt == nullptr ? to.framework : attempt->framework);
   const ErrorKind kind = api::classify_error(message);
-  // The master dismisses the old stream of a framework that subscribes again.
+  // When a framework subscribes again, the master sends an error on the old stream. That error is
+  // expected, so ignore it.
   if (attempt != nullptr && to.number < observations_.attempts.rbegin()->first &&
       kind == ErrorKind::Replaced)
     return;

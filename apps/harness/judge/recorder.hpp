@@ -1,5 +1,5 @@
-// Recorder is the code that turns calls, events and faults into Observations. A Recorder is made
-// for one moment, which is the time of all that it notes.
+// Recorder adds calls, events and faults to the Observations. Each Recorder is created for a single
+// moment, and gives that time to everything that it records.
 #pragma once
 
 #include <string>

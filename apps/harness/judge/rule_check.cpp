@@ -1,34 +1,38 @@
-// The rules are checked against what has remained wrong after all faults have healed.
+// The rules are checked against what is still wrong after all faults have healed.
 //
 //     stream ended     back               deadline
 //     -----|------------|--------------------|-------------------------|---> real time
 //          |<------------ settle ----------->|<-- 2 * settle + 2 s --->|
 //
 // A framework is `back` when it has subscribed again. The judge calls check_rules() at the
-// deadline, and then again until it returns a value. Each call starts afresh:
+// deadline, and then repeatedly until it returns a value. Each call starts from scratch:
 //
-// 1. It looks for suspicions, such as an update without an acknowledgement, or a task whose state
-//    the framework does not know. One that began after the deadline is ignored.
-// 2. Each suspicion has a time at which it counts. Until then a correct framework can still clear
-//    it. It has `settle` to subscribe, `settle` from then on to reconcile, and patience() for what
-//    it should do at once.
-// 3. While a suspicion does not count yet, there is no result. At the end of the picture such
-//    suspicions are dropped, so a check always ends.
-// 4. Each rule gives one finding, with the oldest breach as its example. A crash hides these
-//    findings, and each of them hides missed goals, which probably follow from it. The end
-//    of the failover timeout hides them all, as the framework has asked for that.
+// 1. It looks for suspicions, which are possible mistakes, such as an unacknowledged update or a
+//    task whose state the framework does not know. A suspicion that began after the deadline is
+//    ignored.
+// 2. Each suspicion has a time at which it counts as a mistake. Until then, a correct framework
+//    can still clear it. The framework has `settle` to subscribe, another `settle` after that to
+//    reconcile, and patience() for what it should do immediately.
+// 3. While any suspicion does not count yet, there is no result. At the right end of the timeline
+//    above, such suspicions are dropped, so a check always ends.
+// 4. Each rule produces one finding, with the oldest violation as its example. A crash suppresses
+//    these findings, and each of them suppresses missed goals, which are probably consequences.
+//    An expired failover timeout suppresses all of them, because the framework chose that timeout.
 //
-// In the review before that, a framework is `back` since its present subscription. The deadline
-// comes as soon as the goals hold, but no suspicion counts until `settle` after the faults healed.
+// The review comes before the stream is ended. In the review, a framework counts as `back` since
+// its current subscription. The deadline comes as soon as the goals hold, but no suspicion counts
+// until `settle` after the faults have healed.
 //
-// For example, `settle` is 20 s, so patience() is 10 s. The stream is ended at 0 s, and the
-// framework is back at 1 s. It was told that a task runs, which has in fact ended during a fault.
+// For example, suppose that `settle` is 20 s, so patience() is 10 s. The stream is ended at 0 s,
+// and the framework is back at 1 s. The framework believes that a task is running, but the task
+// ended during a fault.
 //
-// - If it never asks for the task, that counts at 21 s: it breaks `does-not-reconcile`.
-// - If it names the task at 6 s and gets no answer, its next question is due at 16 s. If that does
-//   not come, the suspicion counts at 26 s.
-// - If it names the task at 16 s too, the next question is due at 36 s, later than `settle` allows.
-//   It has done its part. There is no finding, and a missed goal is only a warning.
+// - If the framework never asks for the task, it breaks `does-not-reconcile` at 21 s.
+// - If it names the task in RECONCILE at 6 s and gets no answer, it must ask again at 16 s. If it
+//   does not, the suspicion counts at 26 s.
+// - If it also names the task at 16 s, the next request is due at 36 s, which is later than
+//   `settle` allows. The framework has done all it can, so there is no finding, and a missed goal
+//   is only a warning.
 
 #include "harness/judge/rule_check.hpp"
 
@@ -41,13 +45,14 @@ namespace meseta::harness {
 
 namespace {
 
-// After a stall of this process, the calls that clear a suspicion may wait unread. So no
-// suspicion counts until this long after the deadline.
+// No suspected mistake counts until this long after the deadline. If this process was stalled, the
+// calls that would clear the suspicion may not have been read yet.
 constexpr Duration kSecondLook = milliseconds(200);
-// The first wait in docs/reference/scheduler_api.md. Each later one is twice as long, so it is
-// as long as all earlier ones together, plus this.
+// The first wait of the reconciliation loop in docs/reference/scheduler_api.md. Each later wait is
+// twice as long as the previous wait, so it equals the sum of all earlier waits plus this value.
 constexpr Duration kFirstReconcileWait = seconds(5);
-// A failover timeout of this length shows that the tasks are meant to outlast the framework.
+// A failover timeout of at least this length shows that the tasks are meant to survive a restart of
+// the framework.
 constexpr Duration kLastingFailover = minutes(5);
 
 class RuleCheck {
@@ -100,14 +105,16 @@ class RuleCheck {
 
  private:
   using Example = finding_text::Example;
-  // The tasks, operations or frameworks that break one rule. The oldest breach is the example.
+  // The tasks, operations or frameworks that break one rule. The oldest violation is kept as the
+  // example.
   struct Breaches {
     Example example;
     Time since;
     std::uint64_t count = 0;
   };
 
-  // Whether the time has come. If not, the verdict waits for it.
+  // Returns true if the time `at`, at which a suspected mistake counts, has been reached. Otherwise
+  // postpones the verdict, unless the maximum waiting time has passed.
   bool ripe(Time at) {
     if (observations_.in_review()) at = std::max(at, observations_.healed + observations_.settle);
     if (now_ >= std::max(at, observations_.deadline + kSecondLook)) return true;
@@ -115,7 +122,8 @@ class RuleCheck {
     return false;
   }
 
-  // `since` is when the breach began.
+  // Adds a violation to `breaches` if it began before the deadline and the time `counts_at` has
+  // been reached. `since` is the time at which the violation began.
   void suspect(Breaches& breaches, const Example& example, Time since, Time counts_at) {
     if (since > std::max(observations_.deadline, observations_.exited) || !ripe(counts_at)) return;
     if (breaches.count++ > 0 && breaches.since <= since) return;
@@ -131,7 +139,8 @@ class RuleCheck {
     findings_.back().warning = warning;
   }
 
-  // A framework that does not reconcile at all also misses its lost tasks.
+  // Returns true if `lost-task-runs` is only a consequence of `does-not-reconcile`. A framework
+  // that does not reconcile also fails to notice that its lost tasks still run.
   [[nodiscard]] bool same_cause() const {
     const FrameworkRecord* const framework = unreconciled_.example.framework;
     return framework != nullptr && framework == given_up_.example.framework &&
@@ -161,9 +170,10 @@ class RuleCheck {
       examine_receipt({&framework, id}, receipt);
   }
 
-  // For a framework that will not return: its command has ended, or uses a new framework id.
+  // Checks for tasks that were left behind by a framework that will not subscribe again, because
+  // its command has ended or uses a new framework id.
   void examine_leftovers(const FrameworkRecord& framework, Breaches& breaches) {
-    // Then the master kills the tasks as soon as it reaches their agents.
+    // If the framework is removed, the master kills its tasks as soon as it can reach their agents.
     const bool doomed = framework.removed ||
                         (framework.failover_timeout == Duration{} && framework.connection == 0);
     for (const auto& [id, task] : framework.tasks) {
@@ -187,17 +197,19 @@ class RuleCheck {
         suspect(absent_, example, framework.disconnected,
                 framework.disconnected + observations_.settle);
     } else if (example.task != nullptr || !(any_back_ || any_torn_down_)) {
-      // One of several frameworks may just leave when its work is done.
+      // If the command runs several frameworks, a framework without tasks may leave when its work
+      // is done. So this is a mistake only if it has a task, or if no framework resubscribed or
+      // called TEARDOWN.
       suspect(absent_, example, {}, observations_.started + observations_.settle);
     }
   }
 
   void examine_receipt(const Example& example, const Receipt& receipt) {
     const FrameworkRecord& framework = *example.framework;
-    // What was written to an earlier stream may never have been read.
+    // The framework may never have read an update that was written to an earlier stream.
     if (!receipt.due() || framework.connection == 0 || receipt.due_since < framework.subscribed)
       return;
-    // A slow framework has not come to this update yet.
+    // The framework is still acknowledging earlier updates, so it is slow but not wrong.
     if (framework.acknowledged_up_to < receipt.due_since &&
         framework.acknowledged > observations_.deadline)
       return;
@@ -207,7 +219,7 @@ class RuleCheck {
     suspect(unacknowledged_, example, since, since + observations_.patience());
   }
 
-  // For a task of which the framework was not told the truth.
+  // Decides whether the framework is to blame for having a wrong or missing state for this task.
   void examine_view(const Example& example) {
     const FrameworkRecord& framework = *example.framework;
     const TaskRecord& task = *example.task;
@@ -217,13 +229,16 @@ class RuleCheck {
     Time counts_at = std::max(framework.back + observations_.settle,
                               task.wrong_since + observations_.patience());
     if (task.view() == TaskRecord::View::GivenUp) {
-      // Without a new subscription it has had no reason to ask.
+      // The framework is not to blame if it has asked for all tasks, or if it has not subscribed
+      // since the task was reported lost and so had no reason to ask.
       if (asked_for_all || (framework.spared && heard > framework.back)) return excuse(task);
       return suspect(given_up_, example, task.wrong_since, counts_at);
     }
-    // It knows what the master knows, and will be told of each change.
+    // The framework launched the task or got an update during this subscription, so it knows what
+    // the master knows and will be told of each change.
     if (heard > framework.back) return excuse(task);
-    // A new process need not remember the tasks of the old one.
+    // A restarted process need not remember the tasks of its predecessor, so asking for all tasks
+    // is enough.
     if (heard < observations_.started && asked_for_all && !named) return;
     if (named) {
       const Time next_question =
@@ -234,7 +249,8 @@ class RuleCheck {
     suspect(unreconciled_, example, task.wrong_since, counts_at);
   }
 
-  // The framework has done its part, but the master has not told it the truth.
+  // Records that the framework has done everything right, but the master has not yet told it the
+  // task's true state. Missed goals are then only warnings.
   void excuse(const TaskRecord& task) {
     misled_ = misled_ || task.wrong_since + observations_.patience() <= now_;
   }
@@ -255,7 +271,8 @@ class RuleCheck {
     return goal && is_external(*goal) && is_about_outages(*goal);
   }
 
-  // Faults that are drawn for this framework also hit the others.
+  // Returns true if the goal also depends on the scenario's simulated frameworks, which are hit by
+  // the same faults as the framework under test.
   [[nodiscard]] bool is_shared(const GoalResult& result) const {
     return observations_.shares_cluster && !is_own(result);
   }
@@ -275,10 +292,10 @@ class RuleCheck {
         return;
       }
       Finding finding = finding_text::missed(observations_, goal);
-      // The master may not have killed the tasks of a framework that has ended.
+      // If the framework has ended, the master may not have killed its tasks yet.
       const bool excused =
           !at_work_ && (!is_own(goal) || (observations_.figures.running > 0 && !lacks_tasks(goal)));
-      // An outage has happened, whatever the framework could know of it.
+      // An outage counts as a failure even if the framework could not have known about it.
       if (is_own_outage(goal)) {
         findings_.push_back(finding_text::missed_sla(observations_, goal));
         continue;
@@ -306,8 +323,9 @@ class RuleCheck {
     }
   }
 
-  // A framework whose tasks are meant to outlast its own restart rarely wants them to end with that
-  // of an agent.
+  // Warns about a framework that has a long failover timeout but does not checkpoint. If its tasks
+  // are meant to survive a restart of the framework, they should probably also survive a restart of
+  // their agent.
   void examine_checkpoints() {
     const auto is_exposed = [](const auto& entry) {
       const FrameworkRecord& framework = entry.second;
@@ -319,7 +337,7 @@ class RuleCheck {
       findings_.push_back(finding_text::no_checkpoint(observations_));
   }
 
-  // An offer counts if it was held for patience() at the deadline.
+  // Warns about offers that the framework had held for at least patience() at the deadline.
   void examine_offers() {
     if (observations_.ended()) return;
     std::uint64_t count = 0;
@@ -336,16 +354,20 @@ class RuleCheck {
   const Observations& observations_;
   Time now_;
   const FrameworkRecord* newest_ = nullptr;
-  const FrameworkRecord* latest_ = nullptr;  // To subscribe.
+  const FrameworkRecord* latest_ = nullptr;  // The framework that subscribed most recently.
   const FrameworkRecord* spared_ = nullptr;
   Time last_back_;
   bool any_back_ = false;
   bool lost_revive_ = false;
   bool any_torn_down_ = false;
-  bool at_work_ = false;  // Not all frameworks have ended.
-  bool misled_ = false;   // See excuse().
-  bool waits_ = false;    // A suspicion does not count yet.
-  // A framework may forget a task whose ACCEPT was refused. A lack of tasks shows that it has not.
+  bool at_work_ = false;  // True if at least one framework has not ended.
+  // True if the master has not told a framework the true state of a task. See excuse().
+  bool misled_ = false;
+  // True if a suspected mistake is too recent to count, so the verdict must wait.
+  bool waits_ = false;
+  // A task whose ACCEPT was refused and which the framework did not reconcile. That is allowed if
+  // the framework has dropped the task, but a missed goal with too few tasks shows that it still
+  // counts the task.
   Example refused_;
   Breaches new_id_;
   Breaches absent_;

@@ -1,5 +1,5 @@
-// check_rules() is the test of a framework's observations against all rules, at one moment after
-// the deadline.
+// check_rules() tests the observations about a framework against all rules, at one moment after the
+// deadline.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,8 @@
 
 namespace meseta::harness {
 
-// The root cause first, warnings last. No value: a suspicion does not count yet; ask again later.
+// Returns the findings, with the root cause first and warnings last. Returns nothing if a suspected
+// mistake is too recent to count, in which case the caller must call again later.
 [[nodiscard]] std::optional<std::vector<Finding>> check_rules(const Observations& observations,
                                                               Time now);
 

@@ -38,7 +38,8 @@ std::string sentence_of(const TaskNote& note) {
   return "the task ends on its agent as " + state;
 }
 
-// Adds those of the lines between `from` and `to` that are nearest to `moment`.
+// Appends up to `count` of the `lines` to `story`. It takes the lines between `from` and `to` whose
+// times are closest to `moment`.
 void add_nearest(std::vector<StoryLine> lines, Time from, Time to, Time moment, std::size_t count,
                  std::vector<StoryLine>& story) {
   std::erase_if(lines, [&](const StoryLine& line) { return line.at < from || line.at > to; });
@@ -88,7 +89,8 @@ std::vector<std::string> story_of(const Observations& observations, const Text& 
   for (const TaskNote& note : task.notes) lines.push_back({note.at, sentence_of(note)});
   if ((task.view() != TaskRecord::View::True || task.was_given_up) && !task.receipt.due() &&
       (!task.launch_lost || task.launch_unconnected)) {
-    // A fault that the launch has set off is noted just before it.
+    // Start one second early, because a fault that the launch has triggered is recorded just before
+    // the launch.
     const Time from = task.launched - seconds(1);
     add_nearest(observations.faults.list(), from, kTimeMax, task.wrong_since, 2, lines);
     if (const auto own = observations.faults_by_host.find(task.host);

@@ -1,4 +1,5 @@
-// A story is the few lines of a finding that say what has happened, in the order of time.
+// A story is the part of a finding that lists the relevant events in chronological order, one per
+// line.
 #pragma once
 
 #include <string>
@@ -9,17 +10,19 @@
 
 namespace meseta::harness {
 
-// Text of a framework as a part of one line: short, and without control characters.
+// Makes text from a framework safe to print within a line: truncates it to 255 bytes and replaces
+// control characters with `?`.
 [[nodiscard]] std::string story_word(std::string_view text);
 [[nodiscard]] std::string story_line(const Observations& observations, const StoryLine& line);
-// Such as `still runs on a-1`.
+// Returns a phrase for the task's real state, such as `still runs on a-1`.
 [[nodiscard]] std::string truth_of(const TaskRecord& task);
 
 [[nodiscard]] std::vector<std::string> story_of(const Observations& observations, const Text& id,
                                                 const TaskRecord& task);
-// Its last line: what is true, and what the framework was told.
+// Returns the last line of a task's story, which gives the task's real state and what the framework
+// was told.
 [[nodiscard]] std::string story_end(const Text& id, const TaskRecord& task);
-// That of the command, with the last faults before `moment`.
+// Returns the story of the command as a whole, including the last faults before `moment`.
 [[nodiscard]] std::vector<std::string> story_until(const Observations& observations, Time moment);
 
 }  // namespace meseta::harness

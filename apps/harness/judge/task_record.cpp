@@ -21,7 +21,8 @@ void Receipt::deliver(Uuid id, AgentId from, std::string_view state_name, Time s
                       Time now) {
   if (id != uuid) *this = {.uuid = id, .agent = from, .state = state_name};
   ++deliveries;
-  // Within one subscription a repetition may have crossed the acknowledgement.
+  // A repeated delivery within one subscription needs no new acknowledgement, because it may have
+  // been sent while the acknowledgement was in transit.
   if (due_since < subscribed) due_since = now;
 }
 
@@ -31,7 +32,8 @@ bool Receipt::acknowledge(Uuid id, AgentId to, Time now) {
   return !misaddressed;
 }
 
-// Which end a task had is the cluster's word: a kill can cross the task's own end.
+// Compares what the framework was told with the task's real state. It does not matter which
+// terminal state was reported, because a kill can race with the task's own exit.
 TaskRecord::View TaskRecord::view() const {
   if (launched == Time{}) return View::True;
   if (!told) return View::Untold;
@@ -44,7 +46,7 @@ bool TaskRecord::awaited() const { return launched != Time{} && (!told || says_a
 void TaskRecord::tell(TaskState state, Time now) {
   note({now, TaskNote::What::Told, state});
   told_at = now;
-  // An old update does not revive a task whose end the framework knows.
+  // If the framework already knows that the task has ended, a stale update does not change that.
   if (told && is_terminal(*told) && !lives() && says_alive(state)) return;
   told = state;
 }
