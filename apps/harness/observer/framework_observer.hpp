@@ -1,5 +1,5 @@
-// FrameworkObserver is the interface that is told what external frameworks do, which events they
-// get, and what really happens to their tasks.
+// FrameworkObserver is an interface that is notified of the calls of external frameworks, the
+// events that they receive, and what really happens to their tasks.
 //
 // Its functions can be called in the middle of an event, so they must not change the cluster.
 #pragma once
@@ -16,12 +16,18 @@ class FrameworkObserver {
  public:
   // One stream of the v1 API, or one registration of a v0 driver.
   struct Connection {
-    std::uint64_t number = 0;  // From 1, over all leaders. 0: the call has reached none.
-    FrameworkId framework;     // Invalid until the master has answered.
+    // The connection's number, counted from 1 across all leaders. It is 0 if a call reached no
+    // connection.
+    std::uint64_t number = 0;
+    // The framework's id. It is invalid until the master has answered the subscription.
+    FrameworkId framework;
     bool v0 = false;
-    bool cut = false;  // At its end: the cluster or a fault has ended it, and not the framework.
+    // Set when the connection ends. True if the cluster or a fault ended it, rather than the
+    // framework.
+    bool cut = false;
   };
-  // Refused: an ACCEPT of v1 got an error status, so the framework knows that it had no effect.
+  // What happened to a call or an event. Refused means that a v1 ACCEPT call got an error status,
+  // so the framework knows that the call had no effect.
   enum class Fate : std::uint8_t { Arrives, Lost, Refused };
   struct Task {
     FrameworkId framework;
@@ -34,18 +40,21 @@ class FrameworkObserver {
   FrameworkObserver& operator=(const FrameworkObserver&) = delete;
   virtual ~FrameworkObserver() = default;
 
-  // The framework has made a call, also a Subscribe. Of the refused ones, only an Accept.
+  // Called for each call that the framework makes, including SUBSCRIBE. Refused calls are reported
+  // here only if they are ACCEPT calls.
   virtual void called(const Connection& /*from*/, const Body& /*call*/, Fate /*fate*/) {}
-  // A request to the scheduler API got another status than 200 or 202.
+  // Called when a request to the scheduler API gets a status other than 200 or 202.
   virtual void refused(unsigned /*status*/, std::string_view /*why*/) {}
   virtual void told(const Connection& /*to*/, const Body& /*event*/, Fate /*fate*/) {}
   virtual void disconnected(const Connection& /*connection*/) {}
 
-  // What happens on the agent's machine, whatever anybody knows of it. Staging: it is launched.
-  // Lost: it has ended with its machine or its agent, and nothing reports that.
+  // Called when the real state of a task changes on its machine, whether or not the agent or master
+  // knows. Staging means that the task was launched. Lost means that it ended together with its
+  // machine or agent, and that no update reports this.
   virtual void task_is(const Task& /*task*/, TaskState /*state*/) {}
 
-  // A fault begins or heals. `what` is a short sentence. `hostname`: the agent, if it hits one.
+  // Called when a fault begins or heals. `what` is a short sentence. `hostname` is the agent that
+  // the fault hits, or empty if it hits no single agent.
   virtual void happened(std::string_view /*what*/, std::string_view /*hostname*/) {}
 };
 
