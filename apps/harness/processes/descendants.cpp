@@ -18,7 +18,8 @@ namespace meseta::harness {
 
 namespace {
 
-constexpr std::size_t kDescendantsMax = 10'000;  // That are listed. All are ended.
+// The limit for the list that descendants() returns. end_descendants() has no such limit.
+constexpr std::size_t kDescendantsMax = 10'000;
 constexpr Duration kDyingMax = seconds(20);
 constexpr int kDyingPauseMs = 5;
 constexpr const char* kOwnChildren = "/proc/thread-self/children";
@@ -28,7 +29,8 @@ void add_children(int parent, std::vector<int>& to) {
     std::istringstream listed(read_file(path).value_or(""));
     for (int pid = 0; listed >> pid;) to.push_back(pid);
   };
-  if (access(kOwnChildren, R_OK) != 0) {  // Not each kernel has these lists.
+  // Some kernels lack the `children` files in /proc, so we scan all processes instead.
+  if (access(kOwnChildren, R_OK) != 0) {
     for (const auto& [pid, process] : read_processes()) {
       if (process.parent == parent) to.push_back(pid);
     }
@@ -40,12 +42,14 @@ void add_children(int parent, std::vector<int>& to) {
   }
 }
 
-// A whole group at once, so that its members cannot react to the end of each other.
+// Sends the signal to each child. A child with its own process group gets the signal together with
+// that group, so that the members cannot react to each other's exit.
 void signal_children(int signal) {
   std::vector<int> children;
   add_children(getpid(), children);
   for (const int child : children) {
-    // The /proc of another namespace lists ids that mean other processes here.
+    // Check that this really is our child. If /proc belongs to another pid namespace, its pids
+    // refer to different processes here.
     siginfo_t info{};
     if (waitid(P_PID, static_cast<id_t>(child), &info, WEXITED | WNOHANG | WNOWAIT) != 0) continue;
     const int group = getpgid(child);

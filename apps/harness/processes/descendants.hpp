@@ -1,9 +1,8 @@
-// Descendants are all processes that this one has started, directly or not. How are they found and
-// ended without privileges?
+// These functions find and kill the descendants of this process, without needing privileges.
 //
-// A subreaper becomes the parent of each orphan below it, so neither a double fork nor setsid()
-// leads out. Only children and their groups are signaled: their ids are not reused before this
-// process has waited for them.
+// This process is made a subreaper, so it becomes the parent of every orphaned descendant, and
+// neither a double fork nor setsid() lets a process escape. Signals go only to direct children and
+// their process groups, because their pids cannot be reused until this process has waited for them.
 #pragma once
 
 #include <string>
@@ -13,20 +12,23 @@
 
 namespace meseta::harness {
 
-// Makes this process a subreaper that gets SIGTERM when `parent` ends. It must have blocked that
-// signal, and its session must hold no processes of others.
+// Makes this process a subreaper, and arranges for it to get SIGTERM when `parent` exits. The
+// caller must have blocked SIGTERM, and its session must contain no unrelated processes.
 void adopt_orphans(int parent);
-// Whether SIGTERM has come.
+// Returns true if SIGTERM is pending for this process.
 [[nodiscard]] bool is_asked_to_end();
 
-// They must have been started by the main thread. `other`, unless it is 0, is added with its own.
+// Returns the pids of this process's descendants. The direct children must have been started by the
+// main thread. If `other` is not 0, that process and its descendants are included too.
 [[nodiscard]] std::vector<int> descendants(int other = 0);
 
-// Sends SIGTERM, and SIGKILL after `grace`, and waits for all. False: one cannot be ended, as it
-// belongs to another user or hangs in the kernel.
+// Sends SIGTERM to all descendants, then SIGKILL after `grace`, and waits until they have exited.
+// Returns false if a process cannot be killed, because it belongs to another user or hangs in the
+// kernel.
 bool end_descendants(Duration grace);
 
-// `exited with status 3` or `was ended by signal 11 (Segmentation fault)`, for a status of wait(2).
+// Describes a status from wait(2), such as `exited with status 3` or `was ended by signal 11
+// (Segmentation fault)`.
 [[nodiscard]] std::string exit_in_words(int status);
 
 }  // namespace meseta::harness

@@ -25,15 +25,17 @@ namespace meseta::harness {
 namespace {
 
 constexpr int kSupervisorPauseMs = 20;
-constexpr int kNotStarted = 127;  // As in the shell.
+// The exit status for a program that cannot be started, as in the shell.
+constexpr int kNotStarted = 127;
 
-// A command is this head, and then its texts, each with a zero byte at its end.
+// The header of a command on the socket. It is followed by the program, the arguments and the
+// variables, each terminated by a zero byte.
 struct CommandHead {
   std::size_t arguments = 0;
   std::size_t bytes = 0;
 };
 
-// One byte that carries a descriptor.
+// A one-byte message that passes a file descriptor over a Unix socket.
 struct DescriptorMessage {
   char byte = 0;
   iovec part{.iov_base = &byte, .iov_len = 1};
@@ -54,7 +56,8 @@ bool send_descriptor(int socket, int file) {
   return sendmsg(socket, &message.header, MSG_NOSIGNAL) == 1;
 }
 
-// Invalid at the end of the socket.
+// Returns the next file descriptor from the socket, or an invalid descriptor if the socket was
+// closed.
 Descriptor receive_descriptor(int socket) {
   DescriptorMessage message;
   int file = -1;
@@ -82,14 +85,16 @@ std::optional<ProgramStarter::Command> receive_command(int socket) {
 }
 
 [[noreturn]] void become_program(ProgramStarter::Command& command, const std::string& folder) {
-  setpgid(0, 0);  // Executors kill their own group.
+  setpgid(0, 0);  // Start a new process group, because executors kill their own group.
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   for (int number = 1; number < NSIG; ++number) std::signal(number, SIG_DFL);
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  unsetenv("MESETA_MASTER");           // It would lead our own clients to a real cluster.
-  setenv("PYTHONUNBUFFERED", "1", 0);  // Else a kill loses what it has printed.
+  // With this variable, `meseta` commands in the program would connect to a real cluster.
+  unsetenv("MESETA_MASTER");
+  // Otherwise a Python program loses its buffered output when it is killed.
+  setenv("PYTHONUNBUFFERED", "1", 0);
   for (const char* const name : {"MESOS_SANDBOX", "MESOS_DIRECTORY", "PWD"})
     setenv(name, folder.c_str(), 1);
   for (std::string& variable : command.variables) putenv(variable.data());
@@ -119,7 +124,8 @@ std::optional<ProgramStarter::Command> receive_command(int socket) {
 
 [[noreturn]] void become_starter(int socket, const std::string& folder, int output) {
   prctl(PR_SET_NAME, "meseta-starter");
-  // It must clean up after Ctrl-C and after `pkill meseta`. The end of its socket ends it.
+  // The starter must survive Ctrl-C and `pkill meseta` in order to clean up, so it ignores these
+  // signals. It exits when its socket is closed.
   setsid();
   for (const int number : {SIGCHLD, SIGHUP, SIGINT, SIGTERM}) std::signal(number, SIG_IGN);
   constexpr int kSocket = STDERR_FILENO + 1;
@@ -135,7 +141,7 @@ std::optional<ProgramStarter::Command> receive_command(int socket) {
     if (its.get() < 0) break;
     if (fork() == 0) supervise_program(its.get(), folder + "/executor-" + std::to_string(number));
   }
-  wait(nullptr);  // As SIGCHLD is ignored, this returns when all children have ended.
+  wait(nullptr);  // Because SIGCHLD is ignored, wait() returns only when all children have exited.
   _exit(0);
 }
 
@@ -153,7 +159,8 @@ std::pair<Descriptor, Descriptor> connected_sockets() {
 }  // namespace
 
 std::optional<int> StartedProgram::take_exit() const {
-  int status = SIGKILL;  // If the supervisor was killed, so was the program.
+  // If no status arrives, the supervisor was killed, and the program got SIGKILL with it.
+  int status = SIGKILL;
   const bool runs =
       recv(socket_.get(), &status, sizeof status, MSG_DONTWAIT) < 0 && errno == EAGAIN;
   return runs ? std::nullopt : std::optional(status);

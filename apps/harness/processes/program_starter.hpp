@@ -1,11 +1,14 @@
-// ProgramStarter is a process that starts programs for this one, each in an empty folder. They are
-// no descendants of this process, which can therefore have threads and end its own children.
+// ProgramStarter is a helper process that starts programs on behalf of this process, each in an
+// empty folder. The caller of start() does not fork, so it may have threads. If the caller was
+// forked after make(), the programs are not its descendants, so it may also kill all its own
+// children.
 //
 //     this process --a socket for each program--> the starter --forks--> a supervisor --> program
 //
-// 1. The supervisor reads the command from the socket, and writes the program's status to it.
-// 2. When the program ends or the socket is closed, it kills all that the program has started, and
-//    removes the folder. So nothing outlives this process, however that ends.
+// 1. The supervisor reads the command from the socket, and later writes the exit status to it.
+// 2. When the program exits or the socket is closed, the supervisor kills every process that the
+//    program has started, and removes the folder. So nothing outlives this process, even if it
+//    crashes.
 #pragma once
 
 #include <memory>
@@ -19,12 +22,13 @@
 
 namespace meseta::harness {
 
-// The program is killed when this is destroyed.
+// A handle for a running program. Destroying the handle kills the program.
 class StartedProgram {
  public:
   explicit StartedProgram(Descriptor socket) : socket_(std::move(socket)) {}
 
-  // The status of wait(2), if it has ended. It does not block.
+  // Returns the program's status, as from wait(2), or nothing if the program is still running. It
+  // does not block.
   [[nodiscard]] std::optional<int> take_exit() const;
 
  private:
@@ -35,14 +39,15 @@ class ProgramStarter {
  public:
   struct Command {
     std::string program;
-    std::vector<std::string> arguments;  // With its name.
-    // `NAME=value`, in addition to those of this process. The last one of a name counts.
-    // MESOS_SANDBOX and MESOS_DIRECTORY are its folder.
+    std::vector<std::string> arguments;  // The program's arguments, including argv[0].
+    // Environment variables as `NAME=value`, in addition to the variables of this process. If a
+    // name is repeated, the last value wins. MESOS_SANDBOX and MESOS_DIRECTORY are set to the
+    // program's folder.
     std::vector<std::string> variables;
   };
 
-  // This process must have no other threads. The folders are made in `folder`, and the programs
-  // print to `output`.
+  // Forks the starter process, so the calling process must have no other threads. Each program gets
+  // a subfolder of `folder`, and writes its stdout and stderr to the descriptor `output`.
   [[nodiscard]] static Result<std::unique_ptr<ProgramStarter>> make(const std::string& folder,
                                                                     int output);
   // Waits until all programs have ended.
@@ -52,7 +57,8 @@ class ProgramStarter {
 
   [[nodiscard]] Result<StartedProgram> start(const Command& command) const;
   [[nodiscard]] int pid() const { return pid_; }
-  // After a fork, leaves it to the child. This process must then end it as one of its descendants.
+  // Call this in the parent after a fork, to leave the starter to the child process. The parent
+  // must later kill the starter as one of its descendants.
   void let_go();
 
  private:
