@@ -1,5 +1,5 @@
-// The addresses of simulated agents and containers. All are of the loopback network, so that a
-// framework that connects to them reaches no other computer.
+// This file defines the IP addresses of simulated agents and containers. They are all loopback
+// addresses, so a framework that connects to them never reaches another machine.
 //
 //     127.1.0.1 and up      agents, in the order of the scenario
 //     127.128.0.0 and up    containers with a network of their own

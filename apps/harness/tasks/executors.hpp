@@ -1,8 +1,10 @@
-// Executors are the components that act for custom executors in a simulated cluster. They either
-// play an executor (played_executor.hpp), or relay for its real program.
+// Executors is the interface to the components that represent custom executors in a simulated
+// cluster. Each component either simulates an executor (played_executor.hpp), or relays messages to
+// and from the executor's real process.
 //
-// The launcher posts SessionOpened to a component whenever an agent is ready for it, and TaskEnded
-// with the name of its process when that has ended. The component launches each task that it gets.
+// The launcher posts SessionOpened to a component whenever an agent is ready for the executor to
+// subscribe. It posts TaskEnded, with the name of the executor's process, when that process has
+// ended. The component must launch each task that it receives.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +19,8 @@ namespace meseta::harness {
 
 class Executors {
  public:
-  // For what real programs do by themselves. Both are called between two events.
+  // Receives the changes that real executor processes cause by themselves. Both functions are
+  // called between two events.
   class Machines {
    public:
     virtual void executor_has_ended(NodeId executor, const TaskId& process,
@@ -33,11 +36,12 @@ class Executors {
   Executors& operator=(const Executors&) = delete;
   virtual ~Executors() = default;
 
-  // `run`: its process. `agent`: the index in the scenario.
+  // Starts the component for an executor and returns its node. `run` describes the executor's
+  // process, and `agent` is the agent's index in the scenario.
   [[nodiscard]] virtual NodeId begin(const RunTask& run, std::uint32_t agent, Machines& host) = 0;
-  // Also true after its end.
+  // Returns true if the node is an executor's component, even if that executor has ended.
   [[nodiscard]] virtual bool has(NodeId node) const = 0;
-  // The process of its agent has ended.
+  // Called when the process of the executor's agent has ended.
   virtual void lose_agent(NodeId /*node*/) {}
 };
 

@@ -21,7 +21,8 @@ std::string_view take_shell_word(std::string_view& text) {
   return word;
 }
 
-// Takes the first command off the line, but not the separator after it.
+// Removes the first command from `line` and returns it, leaving the separator in `line`. Returns
+// nothing if the command uses shell syntax that we do not interpret.
 std::optional<std::string_view> take_shell_command(std::string_view& line) {
   char quote = 0;
   std::size_t end = 0;
@@ -61,7 +62,8 @@ std::optional<Duration> sleep_span(std::string_view word) {
   return thousandth * count->milli;
 }
 
-// False: the command is not plain.
+// Adds the running time and the exit code of one command to `to`. Returns false if they cannot be
+// predicted.
 bool add_shell_command(std::string_view program, std::string_view arguments, PlainCommand& to) {
   for (const std::string_view folder : {"/bin/", "/usr/bin/"}) {
     if (program.starts_with(folder)) program.remove_prefix(folder.size());
@@ -88,7 +90,8 @@ bool add_shell_command(std::string_view program, std::string_view arguments, Pla
 }  // namespace
 
 std::optional<PlainCommand> read_plain_command(std::string_view line) {
-  if (line.empty()) return std::nullopt;  // The program of an image runs.
+  // With an empty command, the image's default program runs, and we cannot predict that.
+  if (line.empty()) return std::nullopt;
   PlainCommand plain;
   bool skipped = false;
   while (!line.empty()) {

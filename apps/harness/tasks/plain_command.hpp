@@ -1,5 +1,6 @@
-// PlainCommand is a line for the shell whose outcome is known without a shell: `sleep`, `true`,
-// `false`, `exit` and `echo`, joined by `;`, `&&` or line breaks.
+// PlainCommand is the running time and exit code of a shell command that is simple enough to
+// predict without running it. Such a command consists of `sleep`, `true`, `false`, `exit` and
+// `echo`, joined by `;`, `&&` or line breaks.
 #pragma once
 
 #include <optional>
@@ -16,7 +17,9 @@ struct PlainCommand {
   int exit_code = 0;
 };
 
-// Returns nothing for any other line, and for one that runs longer than kRunsMax.
+// Predicts the running time and exit code of a shell command. Returns nothing if the command uses
+// anything other than `sleep`, `true`, `false`, `exit` and `echo`, or if it runs longer than
+// kRunsMax.
 [[nodiscard]] std::optional<PlainCommand> read_plain_command(std::string_view line);
 
 }  // namespace meseta::harness

@@ -73,7 +73,7 @@ void PlayedContainers::end(const PlacedTask& key, const TaskInfo& task) {
   ended_.push_back({key, ends_});
   if (ended_.size() <= kEndedMax) return;
   const Ended& oldest = ended_.front();
-  // A later task may have the same id.
+  // Keep the entry if a later task with the same id has replaced it.
   if (tasks_[oldest.key].end == oldest.number) tasks_.erase(oldest.key);
   ended_.pop_front();
 }

@@ -1,8 +1,8 @@
-// PlayedContainers are the containers that played tasks would have: their ids and addresses, which
-// a real agent adds to each status update.
+// PlayedContainers generates the container ids and IP addresses of simulated tasks. A real agent
+// adds this information to each status update.
 //
-// An agent repeats updates of tasks that have ended, so the latest of
-// these are remembered.
+// An agent may resend updates of tasks that have ended, so the containers of the last kEndedMax
+// ended tasks are remembered.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,8 @@
 
 namespace meseta::harness {
 
-// A task can run on several machines under one id.
+// Identifies a task on one machine. The id alone is not enough, because a task can run on several
+// machines under the same id.
 struct PlacedTask {
   Place place;
   TaskId id;
@@ -35,14 +36,18 @@ class PlayedContainers {
   static constexpr std::size_t kEndedMax = 50'000;
 
   struct Known {
-    Ref<StatusDetails> details;  // With nothing but the container.
-    Text health_failure;         // Of the latest health check that has failed.
-    std::uint64_t end = 0;       // Counts the ends of all tasks. 0: it has not ended.
+    // Status details that contain only the container's id and addresses.
+    Ref<StatusDetails> details;
+    Text health_failure;  // The message of the latest health check that failed.
+    // The task's position in the order in which all tasks ended, from 1. It is 0 if the task has
+    // not ended.
+    std::uint64_t end = 0;
   };
 
   explicit PlayedContainers(const Choices& choices) : choices_(choices) {}
 
-  // The process of a custom executor counts as a task, and comes before those that it runs.
+  // Creates the container of a task. The process of a custom executor also counts as a task, and
+  // must be passed to begin() before the tasks that it runs.
   void begin(const PlacedTask& key, const TaskInfo& task, const api::Container& wanted,
              std::uint32_t agent);
   void end(const PlacedTask& key, const TaskInfo& task);

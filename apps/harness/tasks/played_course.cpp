@@ -1,4 +1,5 @@
-// What a played process does in the course of time, and who hears of it.
+// This part of PlayedLauncher moves each simulated process through its phases, and reports the
+// changes to its owner and to the observer.
 #include <algorithm>
 #include <csignal>
 #include <utility>
@@ -63,8 +64,8 @@ void PlayedLauncher::schedule(Slot slot) {
   }
   process.mark = ++marks_;
   if (next == kTimeMax) return;
-  // The entry of a task that is killed stays in the agenda. So a distant end is approached in
-  // growing steps, and no entry is left for much longer than its task has lived.
+  // An agenda entry cannot be removed when its task is killed. So a distant end time is approached
+  // in growing steps, and a stale entry never stays much longer than its task has lived.
   const Duration step = std::max(seconds(30), now - process.launched);
   host_.agenda().add(doer_, std::clamp(next, now, now + step), slot, process.mark);
 }
@@ -118,7 +119,8 @@ void PlayedLauncher::end_tasks(const Process& executor, TaskState truth) {
   });
 }
 
-// From now on the process holds nothing.
+// Marks the process as ended, and releases its resources and its container. `truth` is the terminal
+// state for the observer.
 void PlayedLauncher::stop(Process& process, TaskState truth) {
   const Phase before = std::exchange(process.phase, Phase::Ended);
   if (before == Phase::Ended) return;
@@ -144,7 +146,7 @@ void PlayedLauncher::tell(Process& process) {
   }
 }
 
-// What has not ended by now ends without a report.
+// Removes the process. If it is still running, it ends as lost, without a report to its owner.
 void PlayedLauncher::release(Slot slot) {
   Process& process = processes_[slot];
   if (process.executor.valid() && process.phase != Phase::Ended)

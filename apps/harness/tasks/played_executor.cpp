@@ -64,7 +64,8 @@ void PlayedExecutor::dispatch(const Event& event, const Turn& turn) {
     case kind_of<Alarm>:
       return on_alarm(event.as<Alarm>(), turn);
     default:
-      // Only the framework knows what its messages mean, and a made-up answer could crash it.
+      // Framework messages are ignored. Only the framework knows what they mean, and an invented
+      // answer could crash it.
       return;
   }
 }

@@ -1,11 +1,11 @@
-// PlayedExecutor is a component that stands in for the program of a custom executor. It speaks the
-// executor protocol with a real Agent, and has the launcher run its tasks.
+// PlayedExecutor is a component that simulates a custom executor. It speaks the executor protocol
+// with the engine's Agent, and asks the launcher to run its tasks.
 //
 //     agent --LaunchTasks, KillTask, ShutdownExecutor--> PlayedExecutor --launch, kill--> launcher
 //           <--SubscribeExecutor, ExecutorUpdate--------                <--started, ended--
 //
-// Its updates have only what the rules of the scenario say, and the results of checks. It exits by
-// a kill of its process.
+// Its updates contain only the fields that the scenario's task rules specify, and the results of
+// checks. To exit, it asks the launcher to kill its own process.
 #pragma once
 
 #include <cstdint>
@@ -25,10 +25,12 @@ namespace meseta::harness {
 
 class PlayedExecutor final : public Component {
  public:
-  // It exits when it has had no task for so long in real time, which frees its resources.
+  // An executor exits after it has had no task for this long in real time, which frees its
+  // resources.
   static constexpr Duration kIdleMax = minutes(1);
 
-  // It adds its node to `unused` whenever its process has ended.
+  // Whenever the executor's process ends, the component adds its node to `unused` so that it can be
+  // reused.
   PlayedExecutor(Loop& loop, const ExternalFrameworks& externals, const TaskRules& rules,
                  std::vector<NodeId>& unused);
 
@@ -41,7 +43,7 @@ class PlayedExecutor final : public Component {
   enum AlarmKind : std::uint32_t { Idle, Deadline, Status, Health };
   struct Task {
     Ref<TaskInfo> info;
-    Ref<StatusDetails> details;  // Of its latest update.
+    Ref<StatusDetails> details;  // The details of the task's latest update.
     std::vector<ExecutorSends> sends;
     bool killed = false;
     bool unhealthy = false;
@@ -75,13 +77,16 @@ class PlayedExecutor final : public Component {
   Supervisor supervisor_{{.deadline = Deadline, .status = Status, .health = Health}};
   std::map<Number, Task> tasks_;
   std::map<Text, Number> numbers_;
-  std::map<Uuid, ExecutorUpdate> unacknowledged_;  // The supervisor limits those of each task.
+  // The updates that the agent has not acknowledged. `supervisor_` limits their number for each
+  // task.
+  std::map<Uuid, ExecutorUpdate> unacknowledged_;
   Number launches_ = 0;
   std::uint64_t updates_ = 0;
   bool exiting_ = false;
 };
 
-// A loop never forgets a node, so the component of an executor that has ended plays the next one.
+// The pool of simulated executors. A Loop never frees a node, so the component of an executor that
+// has ended is reused for the next executor.
 class PlayedExecutors final : public Executors {
  public:
   PlayedExecutors(Loop& loop, const ExternalFrameworks& externals, const TaskRules& rules)

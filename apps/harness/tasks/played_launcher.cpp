@@ -36,7 +36,8 @@ PlayedLauncher::PlayedLauncher(const PlayedTasks::Ground& ground, TaskRules rule
 
 PlayedLauncher::~PlayedLauncher() { host_.host(nullptr); }
 
-// An executor that has ended has no place, but may still handle the events that were on their way.
+// Returns the machine of the agent or executor `from`. Returns nothing for an executor that has
+// ended, which may still be handling events that were in transit.
 std::optional<Place> PlayedLauncher::place_of(NodeId from) const {
   if (!executors_.has(from)) return host_.place_of(from);
   const Place* const place = executor_places_.find(from);
@@ -102,7 +103,8 @@ Slot PlayedLauncher::admit(NodeId from, Place place, const RunTask& run, const T
   return slot;
 }
 
-// Makes the container, and refuses what each real agent refuses.
+// Creates the task's container. Returns an error for a task that any real agent would refuse to
+// start.
 Result<void> PlayedLauncher::prepare(const Process& process, const RunTask& run,
                                      api::TaskWords words) {
   const TaskInfo& task = *run.task;
@@ -123,7 +125,8 @@ Result<void> PlayedLauncher::prepare(const Process& process, const RunTask& run,
   return task.group ? its.order.enter(run, *terms) : Result<void>();
 }
 
-// A task whose end another one waits for is meant to end, whatever its command is.
+// Gives a short running time to each task in `member`'s group that another task waits for. Such a
+// task is meant to finish, so it must not run forever by default.
 void PlayedLauncher::end_steps(const Process& member) {
   const auto slot_of = [&](const Text& name) {
     return find({member.key.place, {member.key.id.framework, name}});

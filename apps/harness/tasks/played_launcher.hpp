@@ -1,16 +1,17 @@
-// PlayedLauncher is the launcher of the processes that external frameworks would run: commands,
-// custom executors, and the tasks of these. It follows the rules of engine/ports/launcher.hpp.
+// PlayedLauncher simulates the processes that external frameworks launch: commands, custom
+// executors, and the tasks of those executors. It follows the rules of engine/ports/launcher.hpp.
 //
 //     launch --> Waiting --its turn in its group--> Starting --> Running --> Ended --> released
 //
-// 1. For each task the FrameworkObserver is told Staging, Running if it starts, and exactly one
-//    end. It is told when they happen, even if the agent learns of them later or never.
-// 2. What a fault holds back goes on within kRetry of its healing, whenever that is.
-// 3. No process runs on for long that the agent of its machine does not know.
+// 1. For each task, the FrameworkObserver gets Staging, then Running if the task starts, and
+//    exactly one terminal state. It gets them at once, even if the agent learns of them later or
+//    never.
+// 2. A step that a fault has blocked continues at most kRetry after the fault has healed.
+// 3. A process that is unknown to the agent on its machine does not keep running for long.
 //
-//     played_launcher.cpp   requests of agents and executors
-//     played_course.cpp     what a process does in the course of time
-//     played_machines.cpp   ends and restarts of agents, and faults that kill tasks
+//     played_launcher.cpp   handles the requests of agents and executors
+//     played_course.cpp     moves each process through its phases
+//     played_machines.cpp   handles exits and restarts of agents, and faults that kill tasks
 #pragma once
 
 #include <cstdint>
@@ -57,42 +58,51 @@ class PlayedLauncher final : public GuestLauncher,
   [[nodiscard]] const Executors& executors() const { return executors_; }
 
  private:
-  // An agenda entry about a machine, not a process, names its place beside this bit.
+  // This bit marks an agenda entry that is about a machine rather than a process. The lower 32 bits
+  // then hold the machine's Place.
   static constexpr std::uint64_t kMachineBit = std::uint64_t{1} << 32U;
 
   enum class Phase : std::uint8_t { Waiting, Starting, Running, Ended };
   struct Process {
     PlacedTask key;
-    Ref<TaskInfo> info;  // Null in a free slot.
+    Ref<TaskInfo> info;  // The task's description, or null if this slot is free.
     TaskPlay play;
-    NodeId owner;     // The agent or executor that gets its reports. Invalid until it is recovered.
-    NodeId executor;  // The component that it is. Invalid for a task.
+    // The agent or executor that receives the reports about this process. After the agent exits, it
+    // is invalid until a new agent recovers the process.
+    NodeId owner;
+    // If the process is a custom executor, the node of its component. Invalid for a task.
+    NodeId executor;
     Time launched;
     Time starts = kTimeMax;
-    Time dies = kTimeMax;  // Of a kill.
-    Text refusal;          // Why it cannot start. Empty: it can.
+    // The time at which a kill takes effect, or kTimeMax if the process was not killed.
+    Time dies = kTimeMax;
+    Text refusal;  // The reason why the process cannot start, or empty if it can.
     TaskEnded end;
     std::uint32_t generation = 0;
-    std::uint32_t mark = 0;  // Of the valid agenda entry.
+    // Identifies the process's current agenda entry. Entries with another mark are stale.
+    std::uint32_t mark = 0;
     Phase phase = Phase::Waiting;
-    bool outlives = false;  // It is checkpointed, and stays until it is reaped.
+    // True if the process is checkpointed, so it survives its agent and is kept until it is reaped.
+    bool outlives = false;
     bool start_untold = false;
     bool end_untold = false;
-    bool unhealthy = false;  // Its latest health check has failed.
-    bool is_real = false;    // A real executor runs this task, and says what becomes of it.
+    bool unhealthy = false;  // True if the latest health check of the process failed.
+    bool is_real = false;    // True if a real executor runs this task and reports its state.
 
-    // When it ends by itself. It must have started.
+    // Returns the time at which the process exits by itself, or kTimeMax if it never does. The
+    // process must have started.
     [[nodiscard]] Time exits() const { return play.runs ? starts + *play.runs : kTimeMax; }
   };
   struct Machine {
     Ref<AgentInfo> info;
     Roster processes;
     TaskOrder order;
-    std::uint32_t mark = 0;  // Of the valid agenda entry.
+    // Identifies the machine's current agenda entry. Entries with another mark are stale.
+    std::uint32_t mark = 0;
     bool has_agent = true;
   };
 
-  // played_launcher.cpp
+  // These functions are defined in played_launcher.cpp.
   [[nodiscard]] std::optional<Place> place_of(NodeId from) const;
   [[nodiscard]] Slot find(const PlacedTask& key) const;
   [[nodiscard]] Slot find(NodeId from, FrameworkId framework, const Text& task) const;
@@ -101,7 +111,7 @@ class PlayedLauncher final : public GuestLauncher,
                                      api::TaskWords words);
   void end_steps(const Process& member);
 
-  // played_course.cpp
+  // These functions are defined in played_course.cpp.
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void let_start(Slot slot);
   void advance(Slot slot);
@@ -119,7 +129,7 @@ class PlayedLauncher final : public GuestLauncher,
   void task_has_reached(NodeId executor, const TaskId& task, TaskState state) override;
   void testify(const Process& process, TaskState truth);
 
-  // played_machines.cpp
+  // These functions are defined in played_machines.cpp.
   void end_orphans(Place place);
   void crash(Slot slot);
   void crash_neighbour(Slot killed);
@@ -147,11 +157,12 @@ class PlayedLauncher final : public GuestLauncher,
   PlayedContainers containers_;
   PlayedExecutors played_executors_;
   Executors& executors_;
-  std::uint32_t first_agent_;  // The masters have the places before.
+  // The Place number of the first agent. The masters have the lower numbers.
+  std::uint32_t first_agent_;
   std::vector<Machine> machines_;
   Slots<Process> processes_;
   Lookup<PlacedTask, Slot, PlacedTask::Hash> slots_;
-  Lookup<NodeId, Place> executor_places_;  // Of those that have not ended.
+  Lookup<NodeId, Place> executor_places_;  // The machine of each executor that has not ended.
   std::uint32_t launches_ = 0;
   std::uint32_t kills_ = 0;
   std::uint32_t marks_ = 0;

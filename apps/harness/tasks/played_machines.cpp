@@ -1,4 +1,5 @@
-// What the ends and restarts of agents do to played processes, and the faults that kill them.
+// This part of PlayedLauncher handles the exits and restarts of agents, and the faults that kill
+// simulated processes.
 #include <csignal>
 
 #include "backends/linux/containers/launcher/task_report.hpp"
@@ -11,7 +12,8 @@ namespace {
 constexpr Site kPlayedStrike{"played.strike"};
 constexpr Site kPlayedStray{"played.stray"};
 
-// An agent recovers its tasks in its first event.
+// How long to wait for a restarted agent to recover its tasks. It can be short, because an agent
+// recovers them in its first event.
 constexpr Duration kRecoveryTakes = milliseconds(1);
 
 }  // namespace
@@ -44,7 +46,8 @@ void PlayedLauncher::vanish(Place place) {
   machine(place).processes.for_each(lives(), [&](Slot slot) { release(slot); });
 }
 
-// No agent has come in time, or the one that has come has no record of these processes.
+// Ends the processes on this machine that have no owner. Either no agent has restarted within the
+// recovery timeout, or the restarted agent has no record of them.
 void PlayedLauncher::end_orphans(Place place) {
   const Machine& its = machine(place);
   its.processes.for_each(lives(), [&](Slot slot) {

@@ -1,11 +1,11 @@
-// PlayedTasks is the behaviour of the tasks and executors of external frameworks in a simulated
-// cluster. The rules of the scenario say what they do, unless executors really run.
+// PlayedTasks simulates the tasks and executors of external frameworks in a simulated cluster. The
+// scenario's task rules decide what they do, unless executors run as real processes.
 //
 //     agent --launch, kill--> PlayedLauncher --task_is--> FrameworkObserver
 //     agent --LaunchTasks, KillTask--> PlayedExecutor --launch, kill--> PlayedLauncher
 //     agent --Update--> PlayedTransport --Update with a container--> network
 //
-// The faults of the simulator hit them, and its usage counts them.
+// These tasks are subject to the simulator's faults, and count in its resource usage.
 #pragma once
 
 #include <cstdint>
@@ -34,14 +34,15 @@ class PlayedTasks {
     Loop& loop;
     SimLauncher& launcher;
     const ExternalFrameworks& externals;
-    // Lets the loop use this transport, and returns the one that it has used before.
+    // Makes the loop use the given transport, and returns the transport that it used before.
     std::function<Transport&(Transport&)> interpose;
-    Executors* real_executors = nullptr;  // Null: they are played.
+    // The executors that run as real processes, or null if executors are simulated.
+    Executors* real_executors = nullptr;
   };
 
-  // Call it before the first external task is launched. The world and the observer, which may be
-  // null, must outlive the result, and the world must not run on without it. Refuses a rule with an
-  // invalid regular expression.
+  // Call this before the first external task is launched. The world and the observer must outlive
+  // the result, and the world must not run after the result is destroyed. The observer may be null.
+  // Returns an error if a task rule has an invalid regular expression.
   [[nodiscard]] static Result<std::unique_ptr<PlayedTasks>> create(
       const Ground& ground, std::uint64_t seed, FrameworkObserver* framework_observer);
 

@@ -12,7 +12,8 @@ Ref<StatusDetails> with_played_container(const Ref<StatusDetails>& details,
                                          const PlayedContainers::Known& container) {
   if (!details) return container.details;
   StatusDetails all = *details;
-  // Two messages of protobuf in a row are read as one, in which the later values count.
+  // Concatenating two encoded protobuf messages merges them, and the values of the second message
+  // win.
   all.known = Text(container.details->known.str() + details->known.str());
   return make_ref(std::move(all));
 }

@@ -1,6 +1,6 @@
-// PlayedTransport is the part of the transport that lies within simulated machines. It carries the
-// sessions of played executors, which no fault of the network hits, and adds the containers of
-// played tasks to what agents tell their master.
+// PlayedTransport handles the messages within simulated machines. It carries the sessions between
+// executors and their agents, which network faults do not affect. It also adds the container
+// information of simulated tasks to the messages that agents send to the master.
 #pragma once
 
 #include "backends/sim/world.hpp"
@@ -12,7 +12,7 @@ namespace meseta::harness {
 
 class PlayedTransport final : public Transport {
  public:
-  // The world's loop uses it from now on.
+  // Installs this transport in the world's loop, in front of the previous transport.
   PlayedTransport(const PlayedTasks::Ground& ground, PlayedContainers& containers,
                   const Executors& executors)
       : world_(ground.world),

@@ -1,7 +1,8 @@
-// TaskRules are the compiled rules of a scenario, which decide what each external task does.
+// TaskRules holds the compiled `external.tasks` rules of a scenario, which decide how each external
+// task behaves.
 //
-// A choice is named by the rule and the number of tasks that it has matched. Task ids would not do,
-// as many frameworks make them at random.
+// Each random choice is keyed by the rule and by the number of tasks that the rule has matched so
+// far. Task ids would not give repeatable choices, because many frameworks generate them at random.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +17,11 @@
 namespace meseta::harness {
 
 struct TaskPlay {
-  // Of a task that must end, if nothing says when.
+  // The running time of a task that must end, if neither a rule nor its command gives a time.
   static constexpr Duration kBrief = seconds(1);
 
   Duration start;
-  std::optional<Duration> runs;  // Without: until it is killed.
+  std::optional<Duration> runs;  // How long the task runs. If unset, it runs until it is killed.
   std::optional<Duration> unhealthy_after;
   int exit_code = 0;
   bool by_rule = false;
@@ -33,13 +34,14 @@ class TaskRules {
 
   [[nodiscard]] TaskPlay play_of(const TaskInfo& task, const api::TaskWords& words);
   [[nodiscard]] std::vector<ExecutorSends> sends_of(const TaskInfo& task) const;
-  // It starts at once, and runs until it is killed.
+  // Returns the default behavior: the task starts within a few milliseconds and runs until it is
+  // killed.
   [[nodiscard]] TaskPlay default_play();
 
  private:
   struct Rule {
     TaskRule terms;
-    // Null: any.
+    // The patterns for the task's name, labels and command. A null pattern matches every task.
     std::unique_ptr<TextMatcher> name;
     std::unique_ptr<TextMatcher> label;
     std::unique_ptr<TextMatcher> command;
@@ -56,7 +58,8 @@ class TaskRules {
   std::uint64_t plays_ = 0;
 };
 
-// What a check of the task yields, as in CheckResult.
+// Returns the simulated result of a check of the task, encoded as in CheckResult. Returns nothing
+// if the check times out.
 [[nodiscard]] std::optional<std::int32_t> played_check(const TaskInfo& task, CheckPurpose purpose,
                                                        bool healthy);
 
