@@ -1,9 +1,10 @@
-// FairClock is the time that a framework has had: real time, without what a busy machine took.
+// FairClock measures the time that a framework has had to work: real time, minus the delays that a
+// busy machine has caused.
 //
-// 1. It moves by one kTick for each tick() at most, so the time by which a tick is late is left
-// out.
-// 2. What is excused is taken from the next ticks, but a tenth of each counts. So a framework that
-//    keeps the machine busy by itself gets a verdict, too.
+// 1. The clock advances by at most kTick for each call of tick(), so the time by which a tick is
+//    late does not count.
+// 2. Time that is passed to excuse() is subtracted from the following ticks, but a tenth of each
+//    tick always counts. So even a framework that overloads the machine itself gets a verdict.
 #pragma once
 
 #include <algorithm>
@@ -15,9 +16,10 @@ namespace meseta::harness {
 class FairClock {
  public:
   static constexpr Duration kTick = milliseconds(100);
-  static constexpr Duration kExcusedMax = seconds(5);  // That is saved up.
+  // The maximum amount of excused time that can accumulate.
+  static constexpr Duration kExcusedMax = seconds(5);
 
-  // `real` is the time since the start.
+  // Returns the time on this clock. `real` is the real time that has elapsed since the start.
   [[nodiscard]] Time now(Duration real) const { return base_ + std::min(real - ticked_, step_); }
 
   void tick(Duration real) {

@@ -23,7 +23,8 @@ namespace {
 constexpr Duration kPoolPause = milliseconds(50);
 constexpr Duration kSlowStart = seconds(10);
 
-// While it lives, the signals that would end the process are only noted.
+// Blocks SIGTERM, SIGINT and SIGHUP while this object exists, so that await() receives them and
+// they do not end the process.
 class HeldSignals {
  public:
   HeldSignals() : on_child_(std::signal(SIGCHLD, SIG_DFL)) {
@@ -32,7 +33,8 @@ class HeldSignals {
     sigaddset(&held_, SIGINT);
     struct sigaction on_hangup {};
     sigaction(SIGHUP, nullptr, &on_hangup);
-    if (on_hangup.sa_handler != SIG_IGN) sigaddset(&held_, SIGHUP);  // Not under nohup(1).
+    // Under nohup(1), SIGHUP is ignored and must stay ignored.
+    if (on_hangup.sa_handler != SIG_IGN) sigaddset(&held_, SIGHUP);
     sigprocmask(SIG_BLOCK, &held_, &before_);
   }
   HeldSignals(const HeldSignals&) = delete;
@@ -42,14 +44,16 @@ class HeldSignals {
     std::signal(SIGCHLD, on_child_);
   }
 
-  // Waits for a moment. True if one of them has come.
+  // Waits for up to kPoolPause. Returns true if one of the blocked signals has arrived.
   [[nodiscard]] bool await() const {
     const timespec pause{.tv_nsec = kPoolPause.ns};
     return sigtimedwait(&held_, nullptr, &pause) > 0;
   }
 
  private:
-  void (*on_child_)(int);  // If SIGCHLD is ignored, nobody can wait for a child.
+  // The previous SIGCHLD handler. It is reset meanwhile, because waitpid() does not work if SIGCHLD
+  // is ignored.
+  void (*on_child_)(int);
   sigset_t held_{};
   sigset_t before_{};
 };
@@ -90,7 +94,8 @@ class KeeperPool {
       command_works_ = command_works_ || loads.back().subscribed;
       trial_bytes_ = std::max(trial_bytes_, loads.back().memory_bytes);
     }
-    // The first trial shows whether the command works, and how much memory it takes.
+    // Run only one trial until its command has subscribed. That trial shows whether the command
+    // works, and how much memory it needs.
     if (loads.size() >= (command_works_ ? terms_.jobs : 1)) return false;
     return has_room(read_machine_room(), loads, trial_bytes_);
   }
@@ -117,7 +122,8 @@ class KeeperPool {
                 " for that; does it connect to {master} or MESOS_MASTER?");
   }
 
-  // False if no more are wanted.
+  // Passes the outcome of each finished trial to the queue. Returns false if the queue wants no
+  // more trials.
   bool hand_over_outcomes() {
     for (auto one = running_.begin(); one != running_.end();) {
       int status = 0;
@@ -144,7 +150,7 @@ class KeeperPool {
   planning::Stopwatch since_;
   std::vector<Running> running_;
   std::uint64_t started_ = 0;
-  std::int64_t trial_bytes_ = 0;  // The most that one has taken.
+  std::int64_t trial_bytes_ = 0;  // The largest amount of memory that any trial has used.
   bool command_works_ = false;
   bool warned_ = false;
 };

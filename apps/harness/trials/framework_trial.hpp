@@ -1,9 +1,9 @@
-// FrameworkTrial is one run of an external framework against a served cluster, with given faults.
+// FrameworkTrial is one run of an external framework against a ServedCluster, with a given list of
+// faults.
 //
-//     start --> it subscribes --> faults --> all have healed --> its stream ends --settle-->
-//     verdict
+//     start --> subscribe --> faults --> all healed --> stream is ended --settle--> verdict
 //
-// Each trial has a process, a port and a folder of its own.
+// Each trial has its own process, port and folder.
 #pragma once
 
 #include <cstdint>
@@ -19,21 +19,26 @@
 
 namespace meseta::harness {
 
-// Durations are in real time.
+// The settings that all trials of a check share. The durations are in real time.
 struct TrialTerms {
   std::vector<std::string> command;
   std::int64_t speed_milli = 1'000;
-  Duration start_timeout = seconds(60);  // From a start of the command until it subscribes.
+  // How long the command may take to subscribe after each start.
+  Duration start_timeout = seconds(60);
   Duration settle = seconds(20);
-  std::uint32_t jobs = 64;  // At most. Fewer run while the machine is short of time or memory.
-  bool restart = false;     // Start the command again when it fails, as a supervisor does.
-  std::optional<StoreUrl> zookeeper;  // Each trial gets a path below it.
+  // The maximum number of parallel trials. Fewer run while the machine is short of CPU or memory.
+  std::uint32_t jobs = 64;
+  bool restart = false;  // If true, the command is restarted when it fails, as under a supervisor.
+  // The ZooKeeper URL from --zk, if any. Each trial gets its own path below it.
+  std::optional<StoreUrl> zookeeper;
 };
 
 struct FrameworkTrial {
   std::uint64_t seed = 1;
-  Scenario scenario;  // With a duration, and all faults of the trial.
-  // It runs beside the trial of the same seed, so its command gets 0 as MESETA_SEED.
+  // The scenario, which must have a duration. It includes all faults of the trial.
+  Scenario scenario;
+  // True for the extra run without faults. It runs in parallel with the trial of the same seed, so
+  // its command gets MESETA_SEED=0.
   bool extra = false;
 };
 
@@ -42,37 +47,42 @@ struct FrameworkTrial {
 }
 
 struct TrialOutcome {
-  // Why there is no verdict, such as a command that cannot be started. Else empty.
+  // The reason why the trial has no verdict, such as a command that cannot be started. Empty if
+  // there is a verdict.
   std::string error;
-  std::vector<Finding> findings;      // The most telling one first.
-  std::vector<std::uint32_t> struck;  // Those of ExternalSpec::faults that happened.
-  std::string output;                 // The end of what the command has printed.
-  std::uint64_t tasks = 0;            // That it has launched.
+  std::vector<Finding> findings;  // The findings, with the root cause first and warnings last.
+  // The faults that occurred, as indexes into ExternalSpec::faults.
+  std::vector<std::uint32_t> struck;
+  std::string output;       // The last part of the command's output.
+  std::uint64_t tasks = 0;  // The number of tasks that the framework launched.
   std::uint64_t events = 0;
   Duration simulated;
   Duration took;
-  // See Verdict.
+  // True if no task has run. See Verdict for this field and the next two.
   bool idle = false;
   bool gave_up = false;
   std::string declined;
-  std::int64_t availability_millionths = -1;  // Negative if it was not measured.
+  // The availability of the framework's tasks, in millionths. Negative if it was not measured.
+  std::int64_t availability_millionths = -1;
   Duration longest_outage;
 };
 
 struct TrialQueue {
-  // Called whenever a trial can start. No value: there is none now. `done` may add some.
+  // Called whenever another trial can start. Returns the trial, or nothing if there is none at the
+  // moment. It is called again later, because `done` may add trials.
   std::function<std::optional<FrameworkTrial>()> next;
-  // `number` counts the trials of `next`, from 0. False: end all others.
+  // Called when a trial has ended. `number` is its position among the trials that `next` has
+  // returned, from 0. Return false to stop all other trials.
   std::function<bool(std::uint64_t number, TrialOutcome outcome)> done;
-  // Optional. Called several times a second.
+  // If set, this is called several times a second.
   std::function<void()> tick;
-  // Optional. Called once if the first command is slow to subscribe.
+  // If set, this is called once if the command of the first trial is slow to subscribe.
   std::function<void(const std::string& what)> warn;
 };
 
-// Runs trials side by side, until none runs and there is no next one. Nothing is left of them.
-// SIGINT, SIGTERM and SIGHUP end all trials, and the result is an error. The process must have no
-// other threads, as it forks.
+// Runs trials in parallel until none is running and the queue has no more. No process or folder of
+// a trial is left behind. SIGINT, SIGTERM and SIGHUP stop all trials, and the function then returns
+// an error. The calling process must have no other threads, because this function forks.
 [[nodiscard]] Result<void> run_trials(const TrialTerms& terms, const TrialQueue& queue);
 
 }  // namespace meseta::harness

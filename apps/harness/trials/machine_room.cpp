@@ -18,7 +18,8 @@ constexpr std::int64_t kStartsPerProcessor = 2;
 constexpr std::int64_t kUsedPercentMax = 70;
 constexpr std::int64_t kWaitedMilliMax = 500;
 
-// 0 if there is none, as for the limit `max`.
+// Returns the number that follows the text `after` in the file. Returns 0 if there is no number, as
+// with the cgroup limit `max`.
 std::int64_t number_in_file(const std::string& path, std::string_view after = "") {
   const std::string text = read_file(path).value_or("");
   const std::size_t at = text.find(after);
@@ -31,11 +32,11 @@ void apply_cgroup(const std::string& folder, MachineRoom& room) {
   const auto number = [&](const char* file, std::string_view after = "") {
     return number_in_file(folder + "/" + file, after);
   };
-  // A folder has the files of one version of cgroups.
+  // A folder has the files of either cgroup v1 or v2, so one term of each sum is 0.
   const std::int64_t quota = number("cpu.max") + number("cpu.cfs_quota_us");
   const std::int64_t period = number("cpu.max", " ") + number("cpu.cfs_period_us");
   if (quota > 0 && period > 0) room.cpus_milli = std::min(room.cpus_milli, quota * 1'000 / period);
-  // Cached files make room when it is needed, so they do not count.
+  // The page cache does not count as used, because the kernel frees it when memory is needed.
   for (const auto& [file, used] :
        {std::pair("memory.max", "anon "), std::pair("memory.limit_in_bytes", "total_rss ")}) {
     const std::int64_t limit = number(file);
@@ -75,7 +76,7 @@ bool has_room(const MachineRoom& room, std::span<const TrialLoad> running,
   std::int64_t ran_milli = 0;
   std::int64_t overdue_milli = 0;
   for (const TrialLoad& load : running) {
-    // Half as much again, as they are measured while they are young.
+    // Add 50% to the estimate, because trials are measured early, before they have grown.
     needed_bytes += trial_bytes * 3 / 2 - load.memory_bytes;
     if (load.subscribed) {
       ran_milli += load.ran_milli;

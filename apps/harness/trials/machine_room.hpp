@@ -1,7 +1,9 @@
-// MachineRoom is what the machine has left for trials. May one more start?
+// MachineRoom is the CPU and memory that this machine has available for trials. has_room() uses it
+// to decide whether another trial may start.
 //
-// Trials mostly wait, so many fit on a processor. What they really use decides, not the load of
-// other programs, which would stop them for good.
+// Trials mostly wait, so many fit on one CPU. The decision depends on the CPU time that the trials
+// themselves use. It ignores the load of other programs, which could otherwise block trials
+// forever.
 #pragma once
 
 #include <cstdint>
@@ -15,17 +17,20 @@ struct MachineRoom {
   std::int64_t free_bytes = INT64_MAX;
 };
 
-// Within the affinity and the cgroups of this process. `root` is the folder with `proc` and `sys`.
+// Returns the CPUs and free memory that this process may use, given its CPU affinity and cgroups.
+// `root` is the folder that contains `proc` and `sys`.
 [[nodiscard]] MachineRoom read_machine_room(const std::string& root = "");
 
 struct TrialLoad {
   bool subscribed = false;
-  std::int64_t ran_milli = 0;  // Thousandths of the time, see TrialUse.
+  // The CPU time that the trial has used, in thousandths of the elapsed time. See TrialUse.
+  std::int64_t ran_milli = 0;
   std::int64_t waited_milli = 0;
   std::int64_t memory_bytes = 0;
 };
 
-// Each trial is expected to grow to `trial_bytes`. There is always room for one.
+// Returns true if another trial may start. Each trial is expected to grow to `trial_bytes` of
+// memory. The result is always true if no trial is running.
 [[nodiscard]] bool has_room(const MachineRoom& room, std::span<const TrialLoad> running,
                             std::int64_t trial_bytes);
 

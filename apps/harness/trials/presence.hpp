@@ -1,5 +1,5 @@
-// Presence is the FrameworkObserver that knows whether the framework is subscribed. It forwards
-// each call to another observer.
+// Presence is a FrameworkObserver that tracks whether the framework is subscribed. It forwards each
+// notification to another observer.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,8 @@ class Presence final : public FrameworkObserver {
   [[nodiscard]] bool connected() const { return !open_.empty(); }
   [[nodiscard]] std::uint64_t subscriptions() const { return subscriptions_; }
   [[nodiscard]] bool uses_v0() const { return uses_v0_; }
-  [[nodiscard]] bool torn_down() const { return torn_down_; }  // Since its latest subscription.
+  // Returns true if the framework has called TEARDOWN since its latest subscription.
+  [[nodiscard]] bool torn_down() const { return torn_down_; }
   [[nodiscard]] const std::string& last_refusal() const { return refusal_; }
 
   void called(const Connection& from, const Body& call, Fate fate) override {

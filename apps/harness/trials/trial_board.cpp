@@ -14,7 +14,8 @@ namespace meseta::harness {
 
 namespace {
 
-// The bindings stop compiling when a struct gets another field.
+// Calls `visit` with all fields of the outcome. Structured bindings are used so that this stops
+// compiling when a field is added to TrialOutcome or Finding.
 template <class Visit>
 void visit_outcome(TrialOutcome& outcome, Visit visit) {
   auto& [error, findings, struck, output, tasks, events, simulated, took, idle, gave_up, declined,

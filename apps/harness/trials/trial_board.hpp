@@ -1,4 +1,5 @@
-// TrialBoard is the memory that the processes of one trial share with the one that has forked them.
+// TrialBoard is shared memory through which the processes of one trial report to the process that
+// forked them.
 #pragma once
 
 #include <array>
@@ -16,19 +17,23 @@ class TrialBoard {
   [[nodiscard]] static Result<std::shared_ptr<TrialBoard>> make();
 
   void report(const TrialOutcome& outcome);
-  // Only after the process that reports has ended.
+  // Returns the reported outcome, or nothing if there is none. Call this only after the reporting
+  // process has exited.
   [[nodiscard]] std::optional<TrialOutcome> reported() const;
 
-  std::atomic<std::uint64_t> ticks = 0;  // It grows unless the cluster hangs.
+  // A counter that keeps increasing unless the cluster's process hangs.
+  std::atomic<std::uint64_t> ticks = 0;
   std::atomic<bool> subscribed = false;
-  // The latest use, see TrialUse. Until it is measured, the trial needs a whole processor.
+  // The trial's latest measured load; see TrialUse. Until the first measurement, the trial is
+  // assumed to need a whole CPU.
   std::atomic<std::int64_t> ran_milli = 1'000;
   std::atomic<std::int64_t> waited_milli = 0;
   std::atomic<std::int64_t> memory_bytes = 0;
 
  private:
   std::atomic<std::size_t> size_ = 0;
-  std::array<char, 4 << 20> bytes_;  // Only the pages that are written take memory.
+  // The encoded outcome. Only the pages that are written use memory.
+  std::array<char, 4 << 20> bytes_;
 };
 
 }  // namespace meseta::harness

@@ -22,7 +22,8 @@ namespace meseta::harness {
 
 namespace {
 
-// `${port}` is a variable of the shell.
+// Returns the position of the next placeholder `mark` in the word. A match after `$`, as in
+// `${port}`, is skipped, because that is a shell variable.
 std::size_t find_mark(const std::string& word, std::string_view mark, std::size_t from) {
   std::size_t at = word.find(mark, from);
   while (at != std::string::npos && at > 0 && word[at - 1] == '$') at = word.find(mark, at + 1);
@@ -50,23 +51,29 @@ std::vector<std::string> variables_of_command(const TrialSetting& setting,
     if (equals != std::string_view::npos)
       values.emplace(text.substr(0, equals), text.substr(equals + 1));
   }
-  values.erase("MESETA_MASTER");            // It would lead our own clients to a real cluster.
-  values.emplace("PYTHONUNBUFFERED", "1");  // Else a kill loses what it has printed.
+  // With this variable, `meseta` commands in the framework would connect to a real cluster.
+  values.erase("MESETA_MASTER");
+  // Otherwise a Python program loses its buffered output when it is killed.
+  values.emplace("PYTHONUNBUFFERED", "1");
   std::vector<std::string> variables;
   variables.reserve(values.size());
   for (const auto& [name, value] : values) variables.emplace_back(name).append("=").append(value);
   return variables;
 }
 
-// Between fork() and exec in a process that can have threads, so it must not allocate.
+// Sets up the child process between fork() and exec. The parent may have threads, so this function
+// must not allocate memory.
 bool prepare_child(const TrialSetting& setting) {
-  setpgid(0, 0);                     // `kill 0` in a script must not hit the cluster.
-  prctl(PR_SET_PDEATHSIG, SIGKILL);  // In case all processes of Meseta are killed at once.
+  // Start a new process group, so that `kill 0` in a script does not kill the cluster.
+  setpgid(0, 0);
+  // This ends the command even if all Meseta processes are killed at once and cannot clean up.
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
   for (int number = 1; number < NSIG; ++number) std::signal(number, SIG_DFL);
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  // A connection that it inherits would not break when the cluster closes it.
+  // Close all other descriptors on exec. If the command inherited a connection, that connection
+  // would stay open when the cluster closes it.
   if (close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC) != 0) {
     constexpr int kInheritedMax = 4'096;
     for (int file = STDERR_FILENO + 1; file < kInheritedMax; ++file)
@@ -109,7 +116,8 @@ TrialCommand::TrialCommand(const TrialSetting& setting)
   }
 }
 
-// Not by posix_spawn(), which cannot tie the life of the child to that of this process.
+// This uses fork() rather than posix_spawn(), which cannot make the child die together with this
+// process.
 Result<void> TrialCommand::start() {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return refuse(why_not_started(arguments_.front(), errno));

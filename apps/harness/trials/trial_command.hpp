@@ -1,5 +1,5 @@
-// TrialCommand is the user's command in one trial, over all its starts. This process must have no
-// other children.
+// TrialCommand starts, restarts and kills the user's command in one trial. The calling process must
+// have no other children.
 #pragma once
 
 #include <optional>
@@ -11,7 +11,7 @@
 
 namespace meseta::harness {
 
-// Whether a word of the command has this mark, such as `{port}`.
+// Returns true if an argument of the command contains the placeholder `mark`, such as `{port}`.
 [[nodiscard]] bool has_mark(const TrialTerms& terms, std::string_view mark);
 
 class TrialCommand {
@@ -20,11 +20,14 @@ class TrialCommand {
 
   [[nodiscard]] Result<void> start();
   [[nodiscard]] bool runs() const { return pid_ != 0; }
-  [[nodiscard]] bool has_detached() const { return detached_; }  // Since its latest start.
-  // SIGKILL for all that it has started.
+  // Returns true if the command has exited with status 0 since its latest start, and was treated as
+  // a daemon. See take_exit().
+  [[nodiscard]] bool has_detached() const { return detached_; }
+  // Sends SIGKILL to the command and to all processes that it has started.
   void kill();
-  // The status of wait(2), once, if it has ended. What it has left is killed. If it `may_detach`
-  // and exits with 0, it is a daemon that ends with its last process.
+  // If the command has ended, kills its remaining processes and returns its status, as from
+  // wait(2). The status is returned only once. If `may_detach` is true and the command exits with
+  // 0, it is treated as a daemon, which ends only when its last process exits.
   [[nodiscard]] std::optional<int> take_exit(bool may_detach);
 
  private:

@@ -17,7 +17,9 @@ namespace meseta::harness {
 namespace {
 
 constexpr std::size_t kLinksMax = 10'000;
-constexpr std::size_t kLinksAboveMax = 200;  // A crowded folder must not slow each trial.
+// The limit on links for each parent of the current folder. It is low, so that a parent with many
+// entries does not slow down every trial.
+constexpr std::size_t kLinksAboveMax = 200;
 
 Result<void> make_private_folder(const std::string& path) {
   if (mkdir(path.c_str(), S_IRWXU) == 0) return {};
@@ -49,7 +51,8 @@ Result<TrialFolder> TrialFolder::make(const std::vector<std::string>& command) {
   if (error) return refuse("cannot find the current folder: " + error.message());
   auto root = TemporaryFolder::make();
   TRY(root);
-  const std::filesystem::path top = current / (*root)->path();  // TMPDIR can be relative.
+  // Make the path absolute, because TMPDIR can be relative.
+  const std::filesystem::path top = current / (*root)->path();
   TrialFolder made{std::move(*root), top / "state", top / "tmp", top / "work"};
   for (const std::string& path : {made.state, made.temporary, made.work}) {
     TRY(make_private_folder(path));

@@ -1,11 +1,12 @@
-// TrialFolder is the files of the command of one trial. The destructor removes them.
+// TrialFolder is the temporary folder for the command of one trial. The destructor removes it.
 //
 //     state/              {folder}, empty at first
 //     tmp/                TMPDIR
 //     work/a/b/           the working folder, if the current one is /a/b
 //
-// Each folder of `work` has a link to each entry of its original. So relative paths find what
-// exists, also through `..`, and new files belong to this trial alone.
+// Each folder below `work` contains a symbolic link to each entry of the corresponding real folder.
+// So relative paths find the existing files, even through `..`, but new files are private to this
+// trial.
 #pragma once
 
 #include <memory>
@@ -18,7 +19,8 @@
 namespace meseta::harness {
 
 struct TrialFolder {
-  // Of a folder with very many entries, only those are linked that the command mentions.
+  // Creates the folders and links. If a real folder has very many entries, only the entries that
+  // `command` mentions are linked.
   [[nodiscard]] static Result<TrialFolder> make(const std::vector<std::string>& command);
 
   std::unique_ptr<TemporaryFolder> root;

@@ -33,17 +33,20 @@ namespace {
 constexpr std::size_t kOutputBytesMax = 16 << 10;
 constexpr int kKeeperPauseMs = 200;
 constexpr int kStillSecondsMax = 300;
-// Below the ports of tasks, and those that Linux gives to connections.
+// The ports for `{port}` are 20000 to 29999, which is below both the ports of tasks and Linux's
+// ephemeral ports.
 constexpr int kOwnPortFirst = 20'000;
 constexpr int kOwnPorts = 10'000;
-constexpr Duration kKeeperGrace = seconds(2);  // Longer than what the cluster gives the command.
+// The time between SIGTERM and SIGKILL for the trial's processes. It is longer than the grace
+// period that the cluster process gives the command.
+constexpr Duration kKeeperGrace = seconds(2);
 
 auto refuse_trial(const char* what) {
   const int error = errno;
   return refuse(std::string("cannot get ") + what + " for a trial: " + std::strerror(error));
 }
 
-// A pipe, and the end of what has come through it.
+// A pipe, and the last kOutputBytesMax bytes that were read from it.
 struct OutputTail {
   Descriptor reader;
   Descriptor writer;
@@ -57,7 +60,7 @@ struct OutputTail {
     return fcntl(reader.get(), F_SETFL, O_NONBLOCK) == 0;
   }
 
-  // As much as a pipe holds.
+  // Reads up to 64 KiB, which is the capacity of a pipe.
   void read() {
     std::array<char, 64 << 10> part;
     const ssize_t size = ::read(reader.get(), part.data(), part.size());
@@ -66,8 +69,9 @@ struct OutputTail {
   }
 };
 
-// A port that is held would be closed to the command, so `claim` only gets a name. That keeps all
-// other trials from the port, also those of other checks.
+// Returns a free TCP port for `{port}`. Binding the port would keep the command from using it. So
+// `claim` is bound to an abstract Unix socket name that contains the port number, which keeps all
+// other trials from choosing that port, even trials of other checks.
 Result<std::uint16_t> claim_port(Descriptor& claim) {
   for (int step = 0; step < kOwnPorts; ++step) {
     const auto port = static_cast<std::uint16_t>(kOwnPortFirst + (getpid() + step) % kOwnPorts);
@@ -83,7 +87,8 @@ Result<std::uint16_t> claim_port(Descriptor& claim) {
   return refuse_trial("a value for {port}");
 }
 
-// Another check can run the same seed at the same time.
+// Returns the ZooKeeper URL for the trial. Its path has a random suffix, because another check may
+// run the same seed at the same time.
 std::optional<StoreUrl> zookeeper_of(const TrialTerms& terms, const FrameworkTrial& trial) {
   constexpr std::size_t kRandomDigits = 8;
   std::optional<StoreUrl> url = terms.zookeeper;
@@ -103,15 +108,18 @@ std::optional<StoreUrl> zookeeper_of(const TrialTerms& terms, const FrameworkTri
   _exit(0);
 }
 
-// Returns what went wrong with the process, or nothing.
+// Collects the trial's output until the cluster process ends or hangs. Returns a description of
+// what went wrong with that process, or an empty string if it exited normally.
 std::string watch_cluster(int cluster, const TrialBoard& board, OutputTail& output,
                           OutputTail& log) {
   std::uint64_t ticks = 0;
   planning::Stopwatch looked;
-  // Seconds are counted one by one, so that a machine that was frozen has lost only one.
+  // Count the seconds without progress one by one, so that a period in which the whole machine was
+  // frozen counts as only one second.
   for (int still_seconds = 0; still_seconds < kStillSecondsMax;) {
     std::array<pollfd, 2> pipes{{{output.reader.get(), POLLIN, 0}, {log.reader.get(), POLLIN, 0}}};
-    // The pause keeps a command that prints without end from taking a processor.
+    // Pause for 2 ms, so that the keeper does not use a whole CPU if the command prints
+    // continuously.
     if (poll(pipes.data(), pipes.size(), kKeeperPauseMs) > 0) poll(nullptr, 0, 2);
     output.read();
     log.read();
@@ -158,7 +166,7 @@ Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& t
 
   const std::string trouble = watch_cluster(cluster, board, output, log);
   const bool all_ended = end_descendants(kKeeperGrace);
-  // If ZooKeeper is away, the trial has said so.
+  // Ignore an error here, because the trial has already reported if ZooKeeper is unreachable.
   if (setting.zookeeper) static_cast<void>(remove_zookeeper_path(*setting.zookeeper));
   output.read();
   log.read();
@@ -178,7 +186,8 @@ Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& t
   return *outcome;
 }
 
-// Also fills the places of a closed stdout or stderr, which a pipe would take otherwise.
+// Redirects stdin to /dev/null. If stdout or stderr is closed, it is also opened as /dev/null, so
+// that a pipe does not get its descriptor number.
 void drop_input() {
   close(STDIN_FILENO);
   for (int file = 0; file >= 0 && file <= STDERR_FILENO;) file = open("/dev/null", O_RDWR);

@@ -27,16 +27,20 @@ namespace {
 
 constexpr std::uint64_t kTicksPerMeasurement = 5;
 constexpr std::int64_t kGuessedRanMilli = 100;
-constexpr Duration kSteady = seconds(1);  // What is under way has arrived after that.
+// How long a condition must hold before a phase ends. Messages in transit arrive within this time.
+constexpr Duration kSteady = seconds(1);
 constexpr Duration kCommandGrace = seconds(1);
 constexpr Duration kRestartPause = seconds(1);
-constexpr std::uint32_t kLateRestartsMax = 5;  // After the cluster has recovered.
+// The maximum number of restarts of the command after the cluster has recovered.
+constexpr std::uint32_t kLateRestartsMax = 5;
 constexpr std::int64_t kSettlesMax = 10;
-// Both must have passed: the first in real time, the second in simulated time.
+// The trial is abandoned if the cluster has not recovered after both kRecoveryMax of real time and
+// kSimulatedRecoveryMax of simulated time.
 constexpr Duration kRecoveryMax = minutes(1);
 constexpr Duration kSimulatedRecoveryMax = minutes(30);
 
-// Such a fault needs the whole duration to show its effect.
+// Returns true if the scenario has a fault that never heals by itself. Such a fault needs the whole
+// duration to show its effect.
 bool has_endless_fault(const Scenario& scenario) {
   const auto lasts = [](const FaultSpec& fault) {
     return !fault.heal && fault_kind(fault.kind).heals != FaultKind::Heals::AtOnce;
@@ -155,7 +159,8 @@ class TrialPhases {
     cluster_->after(FairClock::kTick, [this] { tick(); });
   }
 
-  // One step for each tick, so that the world has turned before the next phase looks at it.
+  // Advances by at most one phase per tick, so that the simulation runs before the next phase
+  // examines it.
   void advance() {
     if (phase_ == Phase::Launch) return await_launch();
     if (phase_ == Phase::Faults) return await_faults();
@@ -179,15 +184,17 @@ class TrialPhases {
   void kill_command() {
     ++kills_;
     look_for_exit();
-    // A framework that has done its work would do it again.
+    // Do not kill and restart a framework that has finished its work, because it would do the work
+    // again.
     if (!command_.runs() || presence_.torn_down() || seems_ended()) return;
     command_.kill();
     judge_.command_killed();
     start_at_ = now();
   }
 
-  // A command that exits with 0 after a subscription has left either the framework, as a start
-  // script does, or mere helpers. Only the framework subscribes again.
+  // Returns true if the processes that the command left behind may be only helper processes. A
+  // command that exits with 0 after a subscription leaves either the framework itself, as a start
+  // script does, or helpers. A later subscription proves that it is the framework.
   [[nodiscard]] bool may_be_helpers() const {
     return command_.has_detached() && subscriptions_at_exit_ == presence_.subscriptions();
   }
@@ -230,13 +237,15 @@ class TrialPhases {
 
   [[nodiscard]] bool has_ended() const { return !command_.runs() && !start_at_; }
 
-  // The command is yet to start, or to subscribe after its start, and still has time for that.
+  // Returns true if the command is about to be started, or has started but not yet subscribed and
+  // is still within its start timeout.
   [[nodiscard]] bool is_starting() const {
     return start_at_ || (command_.runs() && presence_.subscriptions() == subscriptions_before_ &&
                          now() - started_ < terms_.start_timeout);
   }
 
-  // A driver of v0 may look for a new leader as seldom as each 30 s.
+  // Returns how long the framework has to subscribe again. A v0 driver gets at least the start
+  // timeout, because it may look for a new leader only every 30 s.
   [[nodiscard]] Duration time_to_return() const {
     return presence_.uses_v0() ? std::max(terms_.start_timeout, terms_.settle) : terms_.settle;
   }
@@ -248,13 +257,14 @@ class TrialPhases {
     return is_told ? "" : "; it gets the master's address in MESOS_MASTER, or in place of {master}";
   }
 
-  // True once the condition has held at each tick for kSteady.
+  // Returns true once the condition has been true at every tick for kSteady.
   bool has_held(bool condition) {
     if (!condition) unsteady_at_ = now();
     return now() - unsteady_at_ >= kSteady;
   }
 
-  // Whether the cluster has been calm in this phase. Gives up if that takes too long.
+  // Returns true if the cluster has recovered from all faults at some point in this phase. Abandons
+  // the trial if the recovery takes too long.
   bool has_calmed() {
     if (!calm_at_ && faults().pending() == 0 && world().calm()) calm_at_ = now();
     if (calm_at_) return true;
@@ -266,11 +276,13 @@ class TrialPhases {
   }
 
   void await_subscription() {
-    // A fault can hit the first subscription. What follows is a case for the judge.
+    // If a fault has hit the first subscription, the trial continues, and the judge decides whether
+    // the framework recovers.
     const bool was_hit = !faults().struck().empty() && presence_.last_refusal().empty();
     if (presence_.subscriptions() > 0 || was_hit) {
       measure();
-      // What a start takes says nothing about the rest, and would hold up the next trials.
+      // The CPU use during startup does not predict the later use, and would delay the next trials.
+      // So report a low estimate instead.
       setting_.board.ran_milli = std::min(setting_.board.ran_milli.load(), kGuessedRanMilli);
       setting_.board.waited_milli = 0;
       setting_.board.subscribed = true;
@@ -285,7 +297,7 @@ class TrialPhases {
     const Duration duration = world().to_real(*setting_.trial.scenario.duration);
     const bool is_over =
         has_ended() || now() - entered_ >= std::max(terms_.start_timeout, duration + terms_.settle);
-    // A fault that has struck already can be why the framework launches nothing.
+    // A fault that has already occurred may be the reason why the framework launches nothing.
     const bool was_hit = !faults().struck().empty();
     if (judge_.tasks_launched() > 0 || (was_hit && (is_over || !presence_.connected()))) {
       faults().begin();
@@ -302,7 +314,8 @@ class TrialPhases {
     const bool had_time = simulated() >= duration && active_ >= real;
     const bool waits = faults().waiting() > 0 || has_endless_fault(scenario);
     const bool pending = faults().pending() > 0 || world().faults_pending() > 0;
-    // Also ends the phase of a command that is always starting.
+    // The last condition also ends this phase for a command that keeps restarting, for which
+    // active_ does not grow.
     const bool overdue =
         simulated() >= duration * 2 && (active_ >= real * 2 + ExternalFaults::kSilenceNoticed ||
                                         now() - entered_ >= real * 2 + terms_.start_timeout);
@@ -328,7 +341,8 @@ class TrialPhases {
   }
 
   void await_review() {
-    // Only the next phases can tell whether the processes that remain are the framework.
+    // The command has exited and left processes behind. Only the later phases can tell whether
+    // these are the framework.
     if (seems_ended()) return end_streams();
     auto verdict = judge_.verdict();
     if (!verdict) return;
@@ -356,7 +370,8 @@ class TrialPhases {
   }
 
   bool has_settled() {
-    // Goals and the first launch have the whole duration, which takes longer at a low speed.
+    // The framework has the scenario's whole duration to launch a task and meet its goals. At a low
+    // speed, that is longer than `settle`.
     const bool had_time = now() - entered_ >= terms_.settle &&
                           (simulated() >= *setting_.trial.scenario.duration ||
                            (judge_.meets_goals() && judge_.tasks_launched() > 0 &&
@@ -365,7 +380,8 @@ class TrialPhases {
     return had_time && !progresses;
   }
 
-  // Real executors take real time, so a goal can wait for as long as their tasks keep finishing.
+  // Returns true if the trial should keep waiting for its goals. Real executors run in real time,
+  // so we wait while their tasks keep finishing, up to kSettlesMax times `settle`.
   bool makes_progress() {
     const std::uint64_t finished = judge_.tasks_finished();
     if (std::exchange(finished_, finished) != finished) finished_at_ = now();
@@ -400,20 +416,26 @@ class TrialPhases {
   TrialCommand command_;
   std::optional<Time> start_at_ = Time{};
   Time started_;
-  bool was_starting_ = true;                // At the last tick.
-  std::uint64_t subscriptions_before_ = 0;  // Its latest start.
-  std::uint32_t kills_ = 0;                 // Faults that keep it from starting.
+  bool was_starting_ = true;  // The value of is_starting() at the last tick.
+  // The number of subscriptions before the command was last started.
+  std::uint64_t subscriptions_before_ = 0;
+  // The number of active kill_framework faults. The command is not restarted until this is 0.
+  std::uint32_t kills_ = 0;
   std::uint32_t late_restarts_ = 0;
-  std::optional<std::uint64_t> subscriptions_at_exit_;  // None if it exited while it was starting.
+  // The number of subscriptions when the command exited. Unset if it exited before it had
+  // subscribed.
+  std::optional<std::uint64_t> subscriptions_at_exit_;
 
   Phase phase_ = Phase::Start;
   Time entered_;
   Duration entered_simulated_;
   Time unsteady_at_;
   std::optional<Time> calm_at_;
-  Duration active_;  // In which it could set off faults.
+  // The time in the Faults phase during which the command was not starting, and so could trigger
+  // faults.
+  Duration active_;
   bool had_stream_ = false;
-  std::uint64_t finished_ = 0;  // Tasks.
+  std::uint64_t finished_ = 0;  // The number of finished tasks that makes_progress() last saw.
   Time finished_at_;
   std::uint64_t subscriptions_at_end_ = 0;
   TrialOutcome outcome_;
@@ -431,7 +453,8 @@ void play_trial(const TrialSetting& setting) {
   if (!goals) return setting.board.report({.error = goals.error().message});
   TrialPhases phases(setting, *goals);
   setting.board.report(phases.run());
-  // While its connections are open, so that its output does not end with complaints about them.
+  // Stop the command while the cluster still exists, so that its output does not end with errors
+  // about broken connections.
   end_descendants(kCommandGrace);
 }
 

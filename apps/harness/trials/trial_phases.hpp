@@ -1,25 +1,28 @@
-// play_trial() is the course of one trial, in the process that serves its cluster.
+// play_trial() runs one trial, in the process that serves the trial's cluster. A trial goes through
+// these phases:
 //
 //     Start   until the framework subscribes
-//     Launch  until it launches a task, or has had its time for that
-//     Faults  until all have struck and healed, or it has had its time to set them off
-//     Heal    until the cluster is calm, and it is subscribed or has had its chance to be
-//     Alone   until the goals hold, or have had as much time as in Settle
-//     Review  until there is a verdict, which ends the trial if it finds a mistake
-//     Return  its stream is ended; until it subscribes again or has had its chance
-//     Settle  for TrialTerms::settle, and until it has launched and the goals hold, or the
-//             duration is over
+//     Launch  until the framework launches a task, or its time for that runs out
+//     Faults  until all faults have occurred and healed, or the time to trigger them runs out
+//     Heal    until the cluster has recovered, and the framework is subscribed or out of time
+//     Alone   until the goals hold, or as much time has passed as Settle would allow
+//     Review  until there is a verdict, which ends the trial if it has found a mistake
+//     Return  the stream is ended; until the framework subscribes again or is out of time
+//     Settle  for TrialTerms::settle, and until the framework has launched a task and the goals
+//             hold, or the scenario's duration has passed
 //     Judge   until there is a verdict
 //
-// A command that has ended for good needs only Heal and Judge. A framework that would end with its
-// stream skips Alone, Review and Return. All limits are on the FairClock.
+// If the command has exited and is not restarted, only Heal and Judge remain. If ending the stream
+// would make the master remove the framework, Alone, Review and Return are skipped. All time limits
+// use the FairClock.
 #pragma once
 
 #include "harness/trials/trial_setting.hpp"
 
 namespace meseta::harness {
 
-// Reports on the board, and ends the command. It stops early if is_asked_to_end().
+// Runs the trial, writes its outcome to the board, and then stops the command. The trial stops
+// early if is_asked_to_end() is true.
 void play_trial(const TrialSetting& setting);
 
 }  // namespace meseta::harness

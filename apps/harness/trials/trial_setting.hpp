@@ -1,4 +1,5 @@
-// TrialSetting is what the keeper of a trial has prepared for it.
+// TrialSetting holds what the keeper process has prepared for its trial, such as the folder and the
+// ports.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +17,12 @@ struct TrialSetting {
   TrialBoard& board;
   const TrialFolder& folder;
   std::uint16_t port = 0;
-  int output = -1;                          // Becomes stdout and stderr of the command.
-  std::uint16_t own_port = 0;               // For {port}. 0: the command has none.
-  std::optional<StoreUrl> zookeeper;        // For {zk}.
-  const ProgramStarter* starter = nullptr;  // For real executors.
+  int output = -1;  // The file descriptor that becomes the command's stdout and stderr.
+  // The value of the placeholder {port}, or 0 if the command does not use it.
+  std::uint16_t own_port = 0;
+  std::optional<StoreUrl> zookeeper;  // The value of the placeholder {zk}, if --zk was given.
+  // Starts the real executors. Null if the scenario has none.
+  const ProgramStarter* starter = nullptr;
 };
 
 }  // namespace meseta::harness

@@ -14,7 +14,8 @@ namespace meseta::harness {
 
 namespace {
 
-// Without programs and libraries, which all trials share.
+// Returns the resident memory of the process, excluding shared pages such as executables and
+// libraries, which all trials share.
 std::int64_t private_bytes(const std::string& process) {
   std::int64_t size = 0;
   std::int64_t resident = 0;

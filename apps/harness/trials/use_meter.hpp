@@ -1,5 +1,5 @@
-// UseMeter is what this thread and all descendants of this process take from the machine, and how
-// long they wait for it.
+// UseMeter measures the CPU time and memory that this thread and all descendants of this process
+// use, and how long they wait for a CPU.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,18 @@
 namespace meseta::harness {
 
 struct TrialUse {
-  Duration span;  // Since the measurement before.
-  Duration ran;   // Of all threads together.
-  // For a processor: this thread, plus the one of the descendants that has waited longest.
+  Duration span;  // The real time since the previous measurement.
+  Duration ran;   // The CPU time that all threads together have used during `span`.
+  // The time spent waiting for a CPU during `span`: the wait of this thread, plus the longest wait
+  // of any thread of a descendant.
   Duration waited;
   std::int64_t memory_bytes = 0;
 };
 
 class UseMeter {
  public:
-  // `starter` is the process that starts real executors, which count as descendants, or 0.
+  // Returns the use since the previous call. `starter` is the pid of the process that starts real
+  // executors, or 0 if there is none. That process and its executors are measured too.
   [[nodiscard]] TrialUse measure(int starter);
 
  private:
@@ -30,7 +32,8 @@ class UseMeter {
   };
 
   planning::Stopwatch since_;
-  std::map<std::string, Times> threads_;  // By their folders in /proc.
+  // The totals of each thread at the previous measurement, by the thread's folder in /proc.
+  std::map<std::string, Times> threads_;
 };
 
 }  // namespace meseta::harness
