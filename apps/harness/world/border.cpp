@@ -8,7 +8,7 @@
 namespace meseta::harness {
 
 Transport& Border::carrier(SessionId session) {
-  // The simulated operator calls without a session.
+  // Calls of the simulated operator have no session, and also use the simulated network.
   if (network_.carries(session) || !session.valid()) return network_;
   return router_;
 }
@@ -36,7 +36,8 @@ bool Border::contains(FrameworkId framework) const {
   return framework.valid() && !simulated_.contains(framework);
 }
 
-// The world may be behind when the span begins, and catch up during it.
+// Returns a simulated span that lasts at least `span` in real time. It adds up to Pace::kBehindMax,
+// because the simulation may be behind when the span begins and catch up during it.
 Duration Border::stretch(Duration span) const {
   return pace_.to_simulated(std::min(span, Pace::kSpanMax) + std::min(span, Pace::kBehindMax));
 }

@@ -1,7 +1,9 @@
-// Border is the transport of a live world. Sessions between simulated processes go through the
-// simulated network, and those from outside through a router, without latency or faults.
+// Border is the transport of a LiveWorld. Sessions between simulated processes go through the
+// simulated network. Sessions from outside the simulation go through a SessionRouter, without
+// latency or faults.
 //
-// It also knows which frameworks are outside: all that have not subscribed from within.
+// Border also knows which frameworks are external: every framework that has not subscribed through
+// the simulated network.
 #pragma once
 
 #include <set>
@@ -18,7 +20,7 @@ namespace meseta::harness {
 
 class Border final : public Transport, public ExternalFrameworks {
  public:
-  // All arguments must outlive it.
+  // All arguments must outlive this object.
   Border(Loop& loop, const Clock& clock, SimNetwork& network, const Pace& pace)
       : network_(network), router_(loop, clock), pace_(pace) {}
 

@@ -13,7 +13,7 @@ namespace {
 constexpr Duration kInjectedSpanMax = days(3650);
 constexpr std::size_t kVictimsNamedMax = 16;
 
-// Empty if nothing is wrong.
+// Returns what is wrong with the fault's kind, times or size, or an empty string if they are valid.
 std::string wrong_terms(const FaultSpec& fault, const FaultKind& kind) {
   if (kind.of == FaultKind::Of::Frameworks) {
     return "cannot be added while the cluster runs; list it under 'faults' in the scenario";

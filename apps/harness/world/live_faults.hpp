@@ -1,4 +1,5 @@
-// live_faults.hpp checks the faults that are added to a running world, and tells of all.
+// These functions validate the faults that are added to a running LiveWorld, and report each
+// cluster fault to a FrameworkObserver.
 #pragma once
 
 #include "backends/sim/faults/group.hpp"

@@ -17,20 +17,23 @@ namespace meseta::harness {
 
 namespace {
 
-// The world starts so long ago, and is usually assembled by the present.
+// The simulation starts this far in the past, so that the agents have usually registered by the
+// present time.
 constexpr Duration kHeadStart = seconds(3);
 constexpr Duration kLiveAssemblyMax = minutes(1);
 
-// These are in real time.
+// The next three durations are in real time.
 constexpr Duration kTurnMax = milliseconds(5);
 constexpr Duration kUpkeepInterval = seconds(1);
 constexpr Duration kSleepMax = minutes(1);
 
 constexpr unsigned kStepsPerClockRead = 32;
 constexpr std::uint32_t kLiveFaultsMax = 10'000;
-constexpr std::uint32_t kCompletedTasksMax = 20'000;  // That all agents together remember.
+// The total number of completed tasks that all agents together remember.
+constexpr std::uint32_t kCompletedTasksMax = 20'000;
 
-// The process of a master that others may go on reading.
+// A component that holds its Master through a shared_ptr, so that others can still read the Master
+// after its simulated process has ended.
 struct SharedMaster final : Component {
   explicit SharedMaster(std::shared_ptr<Master> shared) : master(std::move(shared)) {}
   void handle(const Event& event, Time now, Outbox& out) override {
@@ -85,24 +88,28 @@ class LiveWorld::Parts final : public WorldHost,
   mutable Pace pace_;
   Census census_;
   planning::Progress progress_{false, 0};
-  // One of these has the world. All below may hold bodies of its loop.
+  // Exactly one of `plain_` and `measured_` owns the world. They are declared first, because the
+  // members below may hold message bodies that belong to the world's loop.
   std::unique_ptr<World> plain_;
   std::unique_ptr<planning::Simulation> measured_;
 
   std::unique_ptr<Border> border_;
   Transport* transport_ = nullptr;
   Hooks hooks_;
-  std::vector<Observer*> observers_;  // Null: forgotten.
+  std::vector<Observer*> observers_;  // The observers. forget() replaces an entry with null.
   std::vector<std::weak_ptr<Master>> masters_;
   Leader leader_;
   std::uint64_t terms_ = 0;
-  std::optional<Election> unseen_;  // By the observers.
+  // An Elected event that has not been passed to the observers yet.
+  std::optional<Election> unseen_;
   Agenda::DoerId doer_ = 0;
   std::map<std::uint64_t, std::function<void()>> timers_;
   std::uint64_t timers_made_ = 0;
   std::optional<Time> begun_;
-  std::vector<FaultSpec> early_faults_;  // Injected before the scenario has started.
-  std::uint32_t changes_due_ = 0;        // Of replace_leader() and heal_all().
+  // The faults that were injected before the scenario started.
+  std::vector<FaultSpec> early_faults_;
+  // The number of replace_leader() and heal_all() calls that have not taken effect yet.
+  std::uint32_t changes_due_ = 0;
   bool between_turns_ = false;
   Time next_upkeep_;
   std::size_t violations_told_ = 0;
@@ -135,7 +142,9 @@ LiveWorld::Parts::Parts(Scenario scenario, const Clock& real, const Options& opt
   doer_ = agenda().enroll(*this);
 }
 
-// What comes from outside is stamped with the present, but never waits behind a backlog.
+// Returns the simulated time. Between turns, the clock advances with real time, so that external
+// messages get current timestamps. It never advances past the next pending event, so that those
+// messages do not wait behind a backlog.
 Time LiveWorld::Parts::now() const {
   SimClock& clock = sim_clock();
   if (between_turns_ && next() > clock.now()) {
@@ -200,12 +209,14 @@ bool LiveWorld::Parts::advance(Time until) {
 }
 
 void LiveWorld::Parts::set_leader(Leader leader) {
-  // The owner may still read the old master while it lets go of it.
+  // Keep the old master alive during the hook, because the owner may still read it while releasing
+  // it.
   const Leader old = std::exchange(leader_, std::move(leader));
   if (hooks_.leader) hooks_.leader(leader_);
 }
 
-// A master that has lost the election counts as deposed, even if it does not know that yet.
+// Updates leader_ and calls the hook on a change. A master that has lost the election no longer
+// counts as the leader, even if it does not know that yet.
 void LiveWorld::Parts::follow_leader() {
   const Master* master = world().leader();
   if (master != nullptr && (!master->leading() || master->epoch() != election().epoch()))
@@ -216,7 +227,7 @@ void LiveWorld::Parts::follow_leader() {
     const std::uint32_t index = processes().leading_master().value_or(0);
     set_leader({masters_[index].lock(), election().leader(), index, ++terms_});
   }
-  // Masters have the first places.
+  // The masters have the lowest Place numbers, so a master's index is also its Place.
   const bool paused =
       faults() != nullptr && faults()->troubles().at({leader_.index}, Trouble::Pause);
   if (std::exchange(leader_.paused, paused) != paused && hooks_.leader) hooks_.leader(leader_);
@@ -297,7 +308,8 @@ void LiveWorld::begin() {
 Time LiveWorld::turn() {
   Parts& p = *parts_;
   const Time real = p.real_.now();
-  if (!std::exchange(p.between_turns_, false)) return real;  // A hook has called.
+  // A hook has called turn() during another turn, so do nothing.
+  if (!std::exchange(p.between_turns_, false)) return real;
   const Time until = std::max(world().now(), p.pace_.due(real, std::max(world().now(), p.next())));
   for (unsigned steps = 1; p.advance(until); ++steps) {
     if (steps % kStepsPerClockRead == 0 && p.real_.now() - real >= kTurnMax) break;
@@ -322,7 +334,7 @@ Result<void> LiveWorld::inject(const FaultSpec& fault) {
     p.early_faults_.push_back(fault);
     return {};
   }
-  after({}, [] {});  // Brings the clock to the present, and asks for a turn.
+  after({}, [] {});  // This empty timer advances the clock to the present and requests a turn.
   p.add_fault(fault);
   return {};
 }
@@ -360,7 +372,8 @@ bool LiveWorld::calm() const {
     if (!agent->registered()) return false;
     ++up;
   }
-  // An agent that has come back under a new id is still known under its old one.
+  // Compare the counts, because an agent that has registered under a new id may still be known
+  // under its old id.
   return master->agents_awaited() == 0 && master->agents_known() == up &&
          master->agents_reached() == up;
 }

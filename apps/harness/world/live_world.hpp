@@ -1,13 +1,13 @@
-// LiveWorld is a simulated cluster that follows a real clock, and that processes outside of the
-// simulation can take part in. It has no sockets and no end.
+// LiveWorld is a simulated cluster that follows a real clock, so that processes outside the
+// simulation can take part. It opens no sockets itself, and it runs indefinitely.
 //
 //     construct --> set the hooks --> assemble() --> begin() -------------------->
 //                                     |-- turn(), post, turn() ... --->
 //
-// 1. Simulated time starts at the real clock's, and passes `speed` times as fast. If the machine is
-//    too slow for that, it passes more slowly. Time that was lost is not made up.
-// 2. What waits for an external framework takes its time on the real clock, or longer.
-// 3. Hooks are called between two events, unless they say otherwise.
+// 1. Simulated time starts at the real clock's time, and passes `speed` times as fast. If the
+//    machine cannot keep up, simulated time passes more slowly, and it does not catch up later.
+// 2. A timeout that waits for an external framework lasts at least its full length in real time.
+// 3. Hooks are called between two events, unless their comments say otherwise.
 #pragma once
 
 #include <cstdint>
@@ -42,97 +42,112 @@ class LiveWorld {
  public:
   struct Options {
     std::uint64_t seed = 1;
-    std::int64_t speed_milli = 1'000;                 // From kSpeedMilliMin to kSpeedMilliMax.
-    FrameworkObserver* framework_observer = nullptr;  // It is told the faults of the cluster.
-    // For outcome(). Null: no figures are kept, as they grow with the run.
+    // The ratio of simulated to real time, in thousandths, from kSpeedMilliMin to kSpeedMilliMax.
+    std::int64_t speed_milli = 1'000;
+    // An optional observer that is notified of the cluster's faults.
+    FrameworkObserver* framework_observer = nullptr;
+    // The goals for which outcome() needs figures. If null, no figures are recorded, because their
+    // memory grows with the length of the run.
     const std::vector<Goal>* goals = nullptr;
-    std::uint16_t agent_port = 5051;  // At the address of each agent.
+    // The port that each agent reports together with its own IP address.
+    std::uint16_t agent_port = 5051;
   };
 
   struct Leader {
-    // Null while none leads. It can be read after its process has ended, but must be dropped before
-    // the world is.
+    // The leading master, or null while there is no leader. The object stays readable after its
+    // simulated process has ended, but the pointer must be released before the world is destroyed.
     std::shared_ptr<Master> master;
     NodeId node;
-    std::uint32_t index = 0;  // Among the masters of the scenario.
-    std::uint64_t term = 0;   // Counts the leaderships, from 1.
-    bool paused = false;      // Its process hangs. What is sent to it waits.
+    std::uint32_t index = 0;  // The leader's index among the masters of the scenario.
+    std::uint64_t term = 0;   // The number of this leader's term, counted from 1.
+    // True while the leader's process hangs. Messages to the leader wait until it resumes.
+    bool paused = false;
   };
 
   struct Hooks {
-    // A leadership has begun or ended, or `paused` has changed. Between two leaders there is a call
-    // without one. The owner of the sessions with the old one must end them.
+    // Called when a leader's term has begun or ended, or when `paused` has changed. Between two
+    // leaders, there is one call with a null master. Whoever owns sessions with the old leader must
+    // end them.
     std::function<void(const Leader&)> leader;
-    // Asks for a turn() soon, after begin(), after() and changes of the faults.
+    // Asks the owner to call turn() soon. Called after begin(), after() and changes to the faults.
     std::function<void()> wake;
-    // The machine cannot keep the speed. At most once a minute, with the speed that it has reached.
+    // Called at most once a minute if the machine cannot keep up, with the speed that was actually
+    // reached.
     std::function<void(std::int64_t speed_milli)> lags;
-    // A checker has found a defect of Meseta.
+    // Called when a checker has found a violated invariant, which is a bug in Meseta.
     std::function<void(const std::string& what)> violated;
   };
 
-  // The scenario is copied. `real` and what the options point to must outlive this.
+  // Copies the scenario. `real` and the objects that the options point to must outlive the world.
   LiveWorld(const Scenario& scenario, const Clock& real, const Options& options);
   ~LiveWorld();
   LiveWorld(const LiveWorld&) = delete;
   LiveWorld& operator=(const LiveWorld&) = delete;
 
   [[nodiscard]] Hooks& hooks();
-  // All nodes call `outer` from now on. Returns the transport that they have called so far.
+  // Makes all nodes use the transport `outer` from now on. Returns the transport that they used
+  // before.
   [[nodiscard]] Transport& interpose(Transport& outer);
-  // The observer sees each event of all nodes, before its wants are carried out. But it sees
-  // Elected after Hooks::leader.
+  // Adds an observer, which sees each event of every node before the resulting actions are carried
+  // out. The exception is Elected, which the observer sees only after Hooks::leader has been
+  // called.
   void observe(Observer& observer);
   void forget(Observer& observer);
 
-  // Starts masters and agents, and runs at once until all have registered.
+  // Starts the masters and agents, and simulates at full speed until all agents have registered.
   void assemble();
-  // Starts the time of the scenario, with its frameworks and its faults. Only the first call
-  // counts. It may be called during an event.
+  // Starts the scenario's clock, its frameworks and its faults. Calls after the first have no
+  // effect. This may be called during an event.
   void begin();
-  [[nodiscard]] std::optional<Time> begun() const;  // In simulated time.
+  // Returns the simulated time at which begin() was called, or nothing before that call.
+  [[nodiscard]] std::optional<Time> begun() const;
 
-  // Handles what is due, for a few milliseconds at most. Returns the instant of the real clock at
-  // which it wants the next turn, which may have passed. Call it also after posting to the loop.
+  // Handles the events that are due, for at most a few milliseconds. Returns the real time at which
+  // turn() should be called again, which may already have passed. Also call turn() after posting an
+  // event to the loop.
   [[nodiscard]] Time turn();
 
-  [[nodiscard]] Time now() const;  // Simulated.
+  [[nodiscard]] Time now() const;  // Returns the current simulated time.
   [[nodiscard]] std::int64_t speed_milli() const;
   [[nodiscard]] Duration to_simulated(Duration real) const;
   [[nodiscard]] Duration to_real(Duration simulated) const;
-  // The real time that the world has lost so far, because the machine was too slow.
+  // Returns the total real time by which the simulation has fallen behind because the machine was
+  // too slow.
   [[nodiscard]] Duration lost() const;
-  // Calls `work` once, between two events, after a simulated span. It may be called during one.
+  // Calls `work` once, between two events, after `span` of simulated time. after() itself may be
+  // called during an event.
   void after(Duration span, std::function<void()> work);
 
   [[nodiscard]] const Leader& leader() const;
-  // Invalid while that agent is down.
+  // Returns the node of the agent with this index, or an invalid id while the agent is down.
   [[nodiscard]] NodeId agent_node(std::uint32_t index) const;
-  // For sessions from outside with any node: of frameworks, operators and executors.
+  // Returns the router through which external frameworks, operators and executors open sessions
+  // with simulated nodes.
   [[nodiscard]] SessionRouter& router();
   [[nodiscard]] Loop& loop();
-  // Simulated time, which also moves between two turns.
+  // Returns the clock of simulated time, which also advances between calls of turn().
   [[nodiscard]] const Clock& clock() const;
-  // Whether the framework is none of the scenario's.
+  // Returns true if the framework is not one of the scenario's simulated frameworks.
   [[nodiscard]] bool is_external(FrameworkId framework) const;
   [[nodiscard]] const ExternalFrameworks& externals() const;
 
-  // The fault begins `at` from now, or from begin() if that is later. It may be called during an
-  // event.
+  // Schedules a fault. It begins `fault.at` after now, or after begin() if that comes later. This
+  // may be called during an event.
   [[nodiscard]] Result<void> inject(const FaultSpec& fault);
-  // Ends the leadership. The same master or another one is elected.
+  // Makes the leader step down. The next leader may be the same master or another master.
   void replace_leader();
-  // Heals all faults, also those without an end, and drops those that have not begun. Those that
-  // hold work back until their end, such as hung_disk, run out.
+  // Heals all faults, including permanent faults, and drops the faults that have not begun. A fault
+  // that delays work until its end, such as hung_disk, is not cut short.
   void heal_all();
-  // The faults that have not begun, and those that will heal by themselves.
+  // Returns the number of faults that have not begun yet or that will heal by themselves.
   [[nodiscard]] std::uint32_t faults_pending() const;
-  // There is a leader and no active fault, all living agents have registered, and none is awaited.
-  // Agents that were marked gone do not count.
+  // Returns true if the cluster has recovered: there is a leader, no fault is active, all running
+  // agents have registered, and the master waits for no agent. Agents that were marked gone are
+  // ignored.
   [[nodiscard]] bool calm() const;
 
   [[nodiscard]] std::vector<std::string> violations() const;
-  // The figures from begin() until now. They are only kept with Options::goals.
+  // Returns the figures from begin() until now. This may only be called if Options::goals was set.
   [[nodiscard]] planning::RunOutcome outcome();
 
   [[nodiscard]] const Scenario& scenario() const;

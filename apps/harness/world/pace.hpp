@@ -1,7 +1,8 @@
-// Pace is the relation between real time and the time of a live world.
+// Pace converts between real time and the simulated time of a LiveWorld.
 //
-// The world may fall behind by kBehindMax, and catches up. More than that is lost. So no span of
-// simulated time passes faster than the speed says, by more than kBehindMax.
+// The simulation may fall behind by up to kBehindMax and then catch up. Any greater delay is never
+// made up. So a span of simulated time takes at most kBehindMax less real time than the speed
+// implies.
 #pragma once
 
 #include <cstdint>
@@ -14,31 +15,36 @@ namespace meseta::harness {
 class Pace {
  public:
   static constexpr Duration kBehindMax = milliseconds(50);
-  // Of simulated spans, so that times do not overflow. A world of this age goes on in real time.
+  // The maximum simulated span, which keeps times from overflowing. Once a simulation reaches this
+  // age, it continues at real-time speed.
   static constexpr Duration kSpanMax = days(36'500);
 
   explicit Pace(std::int64_t speed_milli) : speed_milli_(speed_milli) {}
 
   void start(Time real, Time simulated);
 
-  // The simulated time that is due at `real`. `next` is the earliest that is not done.
+  // Returns the simulated time that should be reached at the real time `real`. `next` is the time
+  // of the earliest event that has not been handled.
   [[nodiscard]] Time due(Time real, Time next);
-  // The first real instant at which the simulated one is due.
+  // Returns the earliest real time at which the time `simulated` is due.
   [[nodiscard]] Time when(Time simulated) const;
 
   [[nodiscard]] std::int64_t speed_milli() const { return speed_milli_; }
   [[nodiscard]] Duration to_simulated(Duration real) const;
   [[nodiscard]] Duration to_real(Duration simulated) const;
   [[nodiscard]] Duration lost() const { return lost_; }
-  // The speed of the last seconds, if it was clearly too low. At most once a minute.
+  // Returns the actual speed over the last few seconds if it was at least 20% too low, and
+  // otherwise nothing. A value is returned at most once a minute.
   [[nodiscard]] std::optional<std::int64_t> take_lag(Time real);
 
  private:
   std::int64_t speed_milli_;
-  Time real_;  // At this instant `simulated_` is due.
+  Time real_;  // The real time that corresponds to the simulated time `simulated_`.
   Time simulated_;
   Duration lost_;
-  Time measured_;  // By take_lag(), when `lost_before_` was lost.
+  // The real time of the last measurement by take_lag(). `lost_before_` is the value that `lost_`
+  // had then.
+  Time measured_;
   Duration lost_before_;
   Time quiet_until_;
 };
