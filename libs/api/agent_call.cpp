@@ -19,7 +19,8 @@ using AgentCallType = AgentCall::Type;
 
 constexpr int kSignalMax = 64;
 
-// The name of the field that belongs to the type of the call.
+// Returns the name of the field that holds the arguments of `call`, which is the call's type in
+// lower case.
 std::string own_part(const ToAgent& call) {
   std::string name = ToAgent::Type_Name(call.type());
   for (char& c : name) c = static_cast<char>(std::tolower(c));
@@ -34,7 +35,8 @@ Result<AgentCall> container_call(AgentCallType type, const Part& part) {
   });
 }
 
-// Refuses what asks for more than a process in the parent's container.
+// Fails if `task` asks for a feature that a nested container does not support. A nested container
+// is only another process in its parent's container.
 Result<void> check_nested(const mesos::v1::TaskInfo& task) {
   ToAgent::LaunchContainer launch;
   *launch.mutable_command() = task.command();
@@ -61,7 +63,8 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
     *task.mutable_resources() = part.resources();
     *task.mutable_limits() = part.limits();
   }
-  // The user database would see another name than the ACLs.
+  // Refuse zero bytes. The user database would cut the name at a zero byte, and so look up a
+  // different user than the ACLs have checked.
   if (task.command().user().find('\0') != std::string::npos) {
     return refuse("command.user: expected a name without zero bytes");
   }
@@ -102,7 +105,8 @@ Result<AgentCall> only_nested(Result<AgentCall> call) {
   return call;
 }
 
-// The fields of errors are those of the call's own part.
+// Translates a call that refers to one container. Field names in errors are relative to the call's
+// own field, such as `launch_container`.
 Result<AgentCall> call_on_container(const ToAgent& from) {
   switch (from.type()) {
     case ToAgent::LAUNCH_CONTAINER:
@@ -197,7 +201,8 @@ Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
   return refuse(own_part(from) + "." + call.error().message);
 }
 
-// In protobuf the number of a type is also one of a master's, but never with the same field.
+// In protobuf, the type number of an agent call is also the number of some master call, but the two
+// calls never use the same field. So we check whether the agent call's field is present.
 bool is_only_for_agents(std::string_view body, Encoding encoding) {
   ToAgent from;
   static_cast<void>(parse(body, encoding, from));

@@ -1,4 +1,5 @@
-// AgentCall is a call of the operator API that only agents have. See also daemon_call.hpp.
+// AgentCall is an operator API call that only agents serve. The calls that agents and masters have
+// in common are in daemon_call.hpp.
 #pragma once
 
 #include <csignal>
@@ -14,9 +15,9 @@
 
 namespace meseta::api {
 
-// The ids of a container's parents, the outermost first, and then its own.
+// Identifies a container: the ids of its ancestors, outermost first, followed by its own id.
 using ContainerPath = std::vector<std::string>;
-// `parent.child`, as Mesos writes it. An id has no dots.
+// Formats `path` as Mesos does, such as `parent.child`. A container id cannot contain a dot.
 [[nodiscard]] std::string path_text(const ContainerPath& path);
 
 struct AgentCall {
@@ -39,30 +40,35 @@ struct AgentCall {
     Other,
   };
   Type type = Type::Other;
-  std::string unsupported;  // Why the agent cannot do it. Empty: it can.
-  ContainerPath container;  // Empty: the call is not about one container.
-  bool older_form = false;  // It is one of *_NESTED_CONTAINER.
-  Ref<TaskInfo> launch;     // Command, user, resources and container, as if of a task.
+  // The reason why the agent cannot serve this call. Empty if the call is supported.
+  std::string unsupported;
+  // The container that the call refers to. Empty if the call is not about a single container.
+  ContainerPath container;
+  bool older_form = false;  // True if the client used one of the older *_NESTED_CONTAINER calls.
+  // For a launch, the command, user, resources and container settings, in the form of a task.
+  Ref<TaskInfo> launch;
   int signal = SIGKILL;
   bool show_nested = false;
   bool show_standalone = false;
 };
 
-// Errors name the field.
+// Parses and validates an agent call. An error message names the invalid field.
 [[nodiscard]] Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding);
-// Whether the body is a call of an agent, valid or not, that a master would not understand.
+// Returns true if `body` is an agent call, valid or not, that a master would not understand.
 [[nodiscard]] bool is_only_for_agents(std::string_view body, Encoding encoding);
 
-// A record of a container's input or output.
+// One record in the stream of a container's input or output.
 struct ProcessIo {
   enum class Type : std::uint8_t { Heartbeat, Stdin, Stdout, Stderr, Window };
   Type type = Type::Heartbeat;
-  std::string data;  // Empty input: its end.
+  // The bytes that are transferred. In a Stdin record, empty data mean the end of the input.
+  std::string data;
   WindowSize window;
 };
 inline constexpr Duration kProcessIoHeartbeat = seconds(30);
 
-// A record of ATTACH_CONTAINER_INPUT after the first.
+// Parses any record of an ATTACH_CONTAINER_INPUT stream except the first, which names the
+// container.
 [[nodiscard]] Result<ProcessIo> read_input_record(std::string_view record, Encoding encoding);
 [[nodiscard]] std::string output_record(const ProcessIo& io, Encoding encoding);
 [[nodiscard]] std::string wait_response(const TaskEnded& end, bool older_form, Encoding encoding);

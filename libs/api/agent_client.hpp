@@ -1,4 +1,5 @@
-// The calls with which a client runs a command in a container, and their answers, in protobuf.
+// This file builds the agent API calls with which a client runs a command in a container, and
+// parses their responses. All messages are in protobuf.
 #pragma once
 
 #include "api/agent_call.hpp"
@@ -7,9 +8,10 @@ namespace meseta::api {
 
 struct SessionCommand {
   std::vector<std::string> words;  // The program and its arguments.
-  std::string user;                // Empty: that of the parent container.
+  // The user to run the command as. If empty, the parent container's user is used.
+  std::string user;
   std::optional<WindowSize> terminal;
-  std::string terminal_type;  // For the variable TERM. Empty: the default.
+  std::string terminal_type;  // The value of the variable TERM. If empty, the default is used.
 };
 
 [[nodiscard]] std::string session_call(const ContainerPath& container,
@@ -20,7 +22,7 @@ struct SessionCommand {
 [[nodiscard]] std::string input_record(const ProcessIo& io);
 
 [[nodiscard]] std::string wait_call(const ContainerPath& container);
-// In the format of waitpid(2).
+// Returns the exit status from a WAIT_CONTAINER response, in the format of waitpid(2).
 [[nodiscard]] Result<int> read_exit_status(std::string_view response);
 
 }  // namespace meseta::api

@@ -52,7 +52,8 @@ void write_contents(const AgentContents& from, FromAgent::GetTasks& to) {
   }
 }
 
-// The agent keeps the result of an operation, but not what it was asked to do.
+// The `info` of each operation has only the id, because the agent keeps the result of an operation
+// but not the request.
 void write_contents(const AgentContents& from, FromAgent::GetOperations& to) {
   for (const OperationStatus& status : from.operations) {
     mesos::v1::Operation& entry = *to.add_operations();

@@ -1,4 +1,4 @@
-// An agent's response is its answer to a call GET_* of the operator API.
+// This file writes an agent's responses to the GET_* calls of the operator API.
 #pragma once
 
 #include <map>
@@ -9,7 +9,7 @@
 
 namespace meseta::api {
 
-// What a reader may see of an agent.
+// The part of an agent's state that the requesting client is allowed to see.
 struct AgentContents {
   AgentId id;
   Ref<AgentInfo> info;
@@ -17,21 +17,23 @@ struct AgentContents {
   std::optional<DrainTerms> drain;
 
   struct Framework {
-    std::string id;  // As clients know it.
+    std::string id;  // The framework id in the form that clients use.
     Ref<FrameworkInfo> info;
     bool completed = true;
   };
   struct Executor {
-    Ref<TaskInfo> task;  // One of its tasks, or its own process.
+    // One of the executor's tasks, or the TaskInfo that describes the executor's own process.
+    Ref<TaskInfo> task;
     bool completed = true;
   };
   struct Task {
     CompletedTask task;
     Text user;
-    bool completed = false;  // Its last update is acknowledged.
+    bool completed = false;  // True if the task's terminal status update has been acknowledged.
     std::span<const StateChange> changes;
   };
-  std::map<FrameworkId, Framework> frameworks;  // Has those of all executors and tasks.
+  // Includes the framework of every entry in `executors` and `tasks`.
+  std::map<FrameworkId, Framework> frameworks;
   std::map<TaskId, Executor> executors;
   std::vector<Task> tasks;
   std::vector<OperationStatus> operations;
@@ -41,12 +43,16 @@ struct AgentContents {
 
 struct ContainerEntry {
   ContainerPath path;
-  std::string framework;  // Empty: it is standalone, or nested in such a container.
+  // The id of the container's framework. Empty for a standalone container and for containers nested
+  // in one.
+  std::string framework;
   std::string executor;
   std::string executor_name;
   int pid = 0;
-  std::string ip;          // Empty: that of the agent.
-  std::string statistics;  // ResourceStatistics as JSON. Empty: they are part of the parent's.
+  std::string ip;  // The container's IP address. Empty if the container uses the agent's address.
+  // The container's ResourceStatistics as JSON. Empty if its usage is counted in the parent
+  // container's statistics.
+  std::string statistics;
 };
 [[nodiscard]] std::string containers_response(const std::vector<ContainerEntry>& containers,
                                               Encoding encoding);

@@ -12,17 +12,20 @@ namespace meseta::api {
 
 struct Check {
   CheckKind kind = CheckKind::None;
-  Command command;         // Of a command check.
-  std::uint16_t port = 0;  // On the computer of the task. Of an HTTP or TCP check.
+  Command command;         // The command to run. Used only by command checks.
+  std::uint16_t port = 0;  // The port that an HTTP or TCP check connects to, on the task's machine.
   bool ipv6 = false;
-  std::string host;     // Address of the container. Empty: that of the computer itself, 127.0.0.1.
-  std::string path;     // Of an HTTP check.
-  bool secure = false;  // The check uses HTTPS.
-  // Path of the network namespace from which to connect. Empty: that of the agent.
+  // The container's IP address. If empty, the check connects to the machine itself, at 127.0.0.1.
+  std::string host;
+  std::string path;     // The URL path that an HTTP check requests.
+  bool secure = false;  // True if the check uses HTTPS.
+  // The path of the network namespace from which the check connects. If empty, the agent's network
+  // namespace is used.
   std::string network;
 };
 
-// Returns nothing if the task has no such check, or an invalid one.
+// Returns the task's health check or status check, depending on `purpose`. Returns std::nullopt if
+// that check is missing or invalid.
 [[nodiscard]] std::optional<Check> check_of(const TaskInfo& task, CheckPurpose purpose);
 
 }  // namespace meseta::api

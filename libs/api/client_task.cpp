@@ -76,7 +76,8 @@ void write_container(const Container& container, mesos::v1::TaskInfo& task) {
     write_client_volume(volume, *to.add_volumes());
 }
 
-// A persistent volume lies in the sandbox. A second volume shows it at an absolute path.
+// Adds a persistent volume to `task`. A persistent volume is always mounted inside the sandbox, so
+// for an absolute target, a second volume mounts it again at that path.
 void write_persistent(const ClientTask::Persistent& persistent, mesos::v1::TaskInfo& task) {
   const auto& [volume, target, read_only] = persistent;
   const std::string inside = target.starts_with('/') ? volume.disk->container_path.str() : target;
@@ -96,7 +97,7 @@ void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
   if (task.container) write_container(*task.container, to);
   for (const ClientTask::Persistent& volume : task.persistent) write_persistent(volume, to);
   if (task.container && !task.container->image.empty() && task.command.empty()) {
-    to.mutable_command()->set_shell(false);  // The image has a command.
+    to.mutable_command()->set_shell(false);  // Run the image's own command.
   } else {
     to.mutable_command()->set_value(task.command);
   }
@@ -130,7 +131,8 @@ void fill_in(mesos::v1::TaskInfo& task, const ClientTask& defaults) {
   if (task.has_executor() && !task.executor().has_executor_id()) {
     task.mutable_executor()->mutable_executor_id()->set_value(task.task_id().value());
   }
-  if (!task.has_agent_id()) task.mutable_agent_id()->set_value("");  // The launch sets the agent.
+  // The real agent id is filled in when the task is launched.
+  if (!task.has_agent_id()) task.mutable_agent_id()->set_value("");
 }
 
 bool is_docker(const mesos::v1::ContainerInfo& container) {
@@ -159,7 +161,9 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
       .shape = std::move(shape)};
 }
 
-// Offers have the container_path with which a volume was created. A task may choose another.
+// Returns `wanted` with the container_path of each persistent volume replaced by the path in
+// `offered`, so that the two can be compared. Offers carry the path with which a volume was
+// created, but a task may choose a different path.
 Resources with_paths_of_offer(const Resources& wanted, const Resources& offered) {
   Resources needed;
   const std::vector<Resource> volumes = offered.persistent_volumes().list();

@@ -9,9 +9,12 @@ namespace meseta::api {
 
 namespace {
 
-constexpr Duration kGraceMax = days(1);  // As for --executor-shutdown-grace-period.
+// The longest grace period that an executor can request. The flag --executor-shutdown-grace-period
+// has the same limit.
+constexpr Duration kGraceMax = days(1);
 
-// `Info` is a TaskInfo or an ExecutorInfo.
+// Returns the command in `payload`, or std::nullopt if there is none. `Info` is the payload's type:
+// TaskInfo or ExecutorInfo.
 template <class Info>
 std::optional<mesos::v1::CommandInfo> command_in(const Text& payload) {
   Info info;
@@ -19,7 +22,7 @@ std::optional<mesos::v1::CommandInfo> command_in(const Text& payload) {
   return std::move(*info.mutable_command());
 }
 
-// As Mesos shows a command: `sh -c 'sleep 1000'` or `[sleep, 1000]`.
+// Abbreviates a command as Mesos does, such as `sh -c 'sleep 1000'` or `[sleep, 1000]`.
 std::string short_text(const mesos::v1::CommandInfo& command) {
   constexpr std::size_t kLineMax = 15;
   std::string line = command.value();
@@ -30,7 +33,8 @@ std::string short_text(const mesos::v1::CommandInfo& command) {
   return command.shell() ? "sh -c '" + line + "'" : "[" + line + "]";
 }
 
-// Of several variables with one name the last counts.
+// Returns the environment variables of `command` whose values are secrets. If several variables
+// have the same name, the last one wins.
 SecretVariables secrets_in(const mesos::v1::CommandInfo& command) {
   SecretVariables secrets;
   for (const auto& variable : command.environment().variables()) {
@@ -71,8 +75,8 @@ Command command_from(const mesos::v1::CommandInfo& from) {
   if (from.shell()) {
     command.argv = {"/bin/sh", "-c", from.value()};
   } else {
-    // As in execvp(3): `value` is the program, and the first argument is only the name that the
-    // program gets.
+    // As in execvp(3), `value` is the program to execute, and the first argument is only the name
+    // that the program sees as argv[0].
     command.argv.assign(from.arguments().begin(), from.arguments().end());
     if (command.argv.empty()) command.argv = {from.value()};
     if (command.argv.front() != from.value()) command.program = from.value();

@@ -21,46 +21,54 @@ struct Command {
   // A file to fetch before the command starts.
   struct File {
     std::string uri;
-    std::string name;  // Empty: the last part of the URI.
+    // The name of the fetched file. If empty, the last segment of the URI is used.
+    std::string name;
     bool executable = false;
-    bool extract = true;  // Unpack the file if it is an archive.
-    bool cached = false;  // A copy from the fetcher cache will do.
+    bool extract = true;  // If true, the file is unpacked if it is an archive.
+    bool cached = false;  // If true, a copy from the fetcher cache may be used.
   };
   std::vector<std::string> argv;  // The program and its arguments. Never empty.
-  std::string program;            // The file to run, if it is not the first of `argv`.
-  // For the entrypoint of an image: the value, if there is one, and then all arguments.
+  std::string program;            // The file to execute. Empty if that file is argv[0].
+  // The arguments for an image's entrypoint: CommandInfo.value, if it is set, followed by all of
+  // CommandInfo.arguments.
   std::vector<std::string> words;
-  bool shell = false;                    // The shell runs the value.
-  bool by_image = false;                 // There is no value, so an image's own program runs.
-  std::vector<std::string> environment;  // `NAME=value`, in the order given.
+  bool shell = false;     // True if a shell runs CommandInfo.value.
+  bool by_image = false;  // True if CommandInfo has no value, so that the image's own program runs.
+  // The environment variables as `NAME=value`, in their original order.
+  std::vector<std::string> environment;
   std::vector<File> files;
-  SecretVariables secrets;  // `environment` has none of these names.
-  // Of the commands of the task's checks. They are resolved with the task's own.
+  // The environment variables whose values are secrets. They are not in `environment`.
+  SecretVariables secrets;
+  // The secret variables of the task's health check command and, in `check_secrets`, of its status
+  // check command. They are resolved together with the task's own secrets.
   SecretVariables health_secrets;
   SecretVariables check_secrets;
-  // The program and the arguments of the task's health check, if they may contain a secret.
+  // The program and arguments of the task's health check, if they may contain a secret. Otherwise
+  // empty.
   std::vector<std::string> secret_health_argv;
-  bool is_secret = false;  // True if `argv` may contain a secret, so that a stored task lacks it.
+  // True if `argv` may contain a secret. The command is then left out when the task is stored.
+  bool is_secret = false;
 };
 
 [[nodiscard]] Command command_from(const mesos::v1::CommandInfo& wire);
 
-// The command of the task. For a task that describes a process of an executor, the command of the
-// executor. Returns nothing if there is none.
+// Returns the task's command, or std::nullopt if it has none. If `task` describes an executor's
+// process, returns the executor's command.
 [[nodiscard]] std::optional<Command> command_of(const TaskInfo& task);
 
-// The time that a custom executor asks for between SHUTDOWN and its end. Empty: it names none.
+// Returns the grace period that a custom executor has requested between the SHUTDOWN event and
+// being killed, or std::nullopt if it has requested none.
 [[nodiscard]] std::optional<Duration> grace_of(const ExecutorInfo& executor);
 
-// Name and source of the executor of a task, as Mesos shows them. A task with a command has no
-// executor of its own, so these are generated as Mesos does.
+// The name and source of a task's executor, as Mesos shows them. A command task has no executor of
+// its own, so its values are generated in the same way as in Mesos.
 struct ExecutorTitle {
   std::string name;
   std::string source;
 };
 [[nodiscard]] ExecutorTitle executor_title(const TaskInfo& task);
 
-// The payload of a task that runs this line in the shell.
+// Returns the payload for a task that runs `line` in a shell.
 [[nodiscard]] Text shell_payload(const std::string& line);
 
 }  // namespace meseta::api

@@ -17,7 +17,8 @@ namespace meseta::api {
 
 namespace {
 
-// Mesos' number of the first capability of Linux, which has number 0 there.
+// The Mesos enum value for CAP_CHOWN, which is capability 0 in Linux. Subtracting it from a Mesos
+// value gives the Linux number.
 constexpr int kFirstCapability = mesos::v1::CapabilityInfo::CHOWN;
 constexpr std::int64_t kThousandths = 1'000;
 
@@ -95,7 +96,7 @@ void read_linux(const mesos::v1::LinuxInfo& from, Container& to) {
   to.share_ipc_namespace = from.ipc_mode() == mesos::v1::LinuxInfo::SHARE_PARENT;
   to.own_pid_namespace = from.has_share_pid_namespace() && !from.share_pid_namespace();
   to.own_ipc_namespace = from.ipc_mode() == mesos::v1::LinuxInfo::PRIVATE;
-  to.shared_memory = std::uint64_t{from.shm_size()} << 20U;  // From megabytes.
+  to.shared_memory = std::uint64_t{from.shm_size()} << 20U;  // shm_size is in megabytes.
   to.seccomp = from.seccomp().profile_name();
   to.seccomp_unconfined = from.seccomp().unconfined();
 }
@@ -130,7 +131,8 @@ void read_networks(const mesos::v1::ContainerInfo& from, Container& to) {
   }
 }
 
-// Later versions of Mesos have the ports and the name of a network in NetworkInfo.
+// Reads the Docker settings. Ports and the network name are also taken from NetworkInfo, where
+// later Mesos versions put them.
 void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   using Docker = mesos::v1::ContainerInfo::DockerInfo;
   const Docker& docker = from.docker();
@@ -157,7 +159,8 @@ void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   }
 }
 
-// With the deprecated `volume_driver`, a relative `host_path` is the name of a volume.
+// Applies the deprecated field `volume_driver`. If that field is set, a relative `host_path` is the
+// name of a Docker volume.
 void read_volume_driver(const mesos::v1::ContainerInfo& from, Container& to) {
   const std::string& driver = from.docker().volume_driver();
   if (driver.empty()) return;
@@ -229,7 +232,8 @@ void read_container_label(const std::string& key, const std::string& value, Cont
                         std::strtoull(value.c_str() + (colon + 1), nullptr, 10) << 20U);
 }
 
-// The label is appended as a second message, because protobuf merges concatenated messages.
+// Returns `payload` with kConfinedLabel added. The label is appended as a second serialized
+// message, because protobuf merges concatenated messages.
 template <class Info>
 Text with_confined_label(const Text& payload) {
   static const std::string kSuffix = [] {
@@ -242,7 +246,9 @@ Text with_confined_label(const Text& payload) {
   return Text(payload.str() + kSuffix);
 }
 
-// A confined task gains no privileges on an agent of any release.
+// Returns `payload` without kNoNewPrivilegesUri, the URI that makes older agents refuse the task. A
+// confined task does not need that URI, because agents of every release prevent it from gaining
+// privileges.
 Text without_uri_of_privileges(const Text& payload) {
   mesos::v1::TaskInfo info;
   if (payload.view().find(kNoNewPrivilegesUri) == std::string_view::npos ||
@@ -274,7 +280,8 @@ Result<Container> parse_container(std::string_view json) {
 Result<std::uint64_t> parse_capabilities(std::string_view json) {
   mesos::v1::CapabilityInfo info;
   TRY(from_partial_json(json, info));
-  // The reader drops what it does not know. Each text is the key or a name.
+  // The JSON parser silently drops unknown names, so we detect them by counting. Each string in the
+  // JSON must be either the key or a capability that was parsed.
   const auto texts = std::count(json.begin(), json.end(), '"') / 2;
   const bool known = texts == info.capabilities_size() + 1 &&
                      json.find(R"("capabilities")") != std::string_view::npos;

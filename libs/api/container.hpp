@@ -1,4 +1,5 @@
-// Container is what a task asks of its container, read from the payload of the task.
+// Container holds the container settings that a task requests. They are read from the task's
+// payload.
 #pragma once
 
 #include <cstdint>
@@ -24,18 +25,20 @@ struct WindowSize {
 };
 [[nodiscard]] WindowSize window_of(const mesos::v1::TTYInfo& terminal);
 
-// In the Mesos containerizer, a task of root with this label and the value `true` stays root,
-// whatever user its image has. Docker has the parameter `user` for that.
+// If a task runs as root in the Mesos containerizer and has this label with the value `true`, it
+// stays root even if its image specifies another user. With Docker, the parameter `user` does the
+// same.
 inline constexpr const char* kIgnoreImageUserLabel = "meseta.ignore_image_user";
-// With this one, the arguments of a task replace the whole command of its image, as in Docker.
+// If a task has this label with the value `true`, its arguments replace the whole command of its
+// image, as in Docker.
 inline constexpr const char* kReplacesCommandLabel = "meseta.replaces_command";
 
-// With this one, the agent takes privileges from a task or a custom executor. A master with
-// accounts sets it, and no other label undoes it.
+// If a task or a custom executor has this label, the agent drops its privileges. A master with
+// accounts adds the label, and no other label can override it.
 inline constexpr const char* kConfinedLabel = "meseta.confined";
 
-// Its value is the address of the task in the private network. The agent connects the container
-// only if its master has said that this address is there.
+// The value of this label is the task's address in the private network. The agent connects the
+// container only if the master has assigned this address to that agent.
 inline constexpr const char* kPrivateAddressLabel = "meseta.private_address";
 
 struct Container {
@@ -44,112 +47,139 @@ struct Container {
     enum class From : std::uint8_t {
       Host,     // A path on the host.
       Sandbox,  // A path in the sandbox of the task.
-      Parent,   // A path in the sandbox of the executor, which the tasks of its groups can share.
-      Docker,   // A volume of the Docker engine; `path` is its name.
-      Other,    // A missing or unsupported source.
+      // A path in the executor's sandbox, which the tasks of the executor's task groups can share.
+      Parent,
+      Docker,  // A volume of the Docker engine; `path` is its name.
+      Other,   // A missing or unsupported source.
       Secret,
-      Image,     // `path` is its name.
-      Provided,  // A path on the host that the agent has made ready. No task can ask for it.
+      Image,  // The content of an image; `path` is the image's name.
+      // A host path that the agent itself has prepared. A task cannot request this source.
+      Provided,
     };
     From from = From::Host;
     std::string path;
-    std::string target;  // In the container.
+    std::string target;  // The path at which the volume is mounted in the container.
     bool read_only = false;
-    // Of mounts that are made below `path` later.
+    // The direction in which mounts that are later created below `path` propagate between the host
+    // and the container.
     enum class Propagation : std::uint8_t { None, FromHost, Both };
     Propagation propagation = Propagation::None;
-    std::string driver;  // Of a Docker volume. Empty: the engine's default.
+    // The driver of a Docker volume. If empty, Docker's default driver is used.
+    std::string driver;
     std::vector<std::pair<std::string, std::string>> driver_options;
     Secret secret;
   };
   struct Limit {
-    std::string name;  // As in setrlimit(2), without `RLIMIT_`.
+    std::string name;  // The name of the limit as in setrlimit(2), without the prefix `RLIMIT_`.
     std::optional<std::uint64_t> soft;
-    std::optional<std::uint64_t> hard;  // If both are absent, there is no limit.
+    // If both `soft` and `hard` are absent, the resource is unlimited.
+    std::optional<std::uint64_t> hard;
   };
 
-  // What only the Docker engine knows.
+  // The settings that are specific to the Docker engine.
   struct Docker {
     struct Port {
       std::uint32_t host = 0;
       std::uint32_t container = 0;
       std::string protocol;  // `tcp`, `udp` or `sctp`.
     };
-    std::string network = "host";  // Or `bridge`, `none`, or the name of a network.
+    std::string network = "host";  // `host`, `bridge`, `none`, or the name of a network.
     std::vector<Port> ports;
     bool privileged = false;
-    bool force_pull = false;  // Also for images of containers that the engine does not run.
-    Secret login;             // Docker's configuration with logins; none: that of the agent.
-    std::vector<std::pair<std::string, std::string>> parameters;  // Flags of `docker run`.
+    // If true, the image is pulled even if it is cached. This also applies to containers that
+    // Docker does not run.
+    bool force_pull = false;
+    // A Docker configuration file with registry logins. If it is not set, the agent's configuration
+    // is used.
+    Secret login;
+    // Additional flags for `docker run`, as pairs of name and value.
+    std::vector<std::pair<std::string, std::string>> parameters;
   };
 
-  // A network that is named in `network_infos`.
+  // A named network that the container joins, from `network_infos`.
   struct Network {
     std::string name;
     std::vector<Docker::Port> ports;
-    std::string info;  // Its whole NetworkInfo, as JSON.
+    std::string info;  // The network's complete NetworkInfo, as JSON.
   };
 
   Type type = Type::Any;
   std::string hostname;
-  std::string image;  // Its name. Empty: no image.
-  bool appc = false;  // The image is none of Docker, and cannot be pulled.
+  std::string image;  // The name of the image. Empty if the container has no image.
+  // True if the image is an Appc image instead of a Docker image. Such an image cannot be pulled.
+  bool appc = false;
   std::vector<Volume> volumes;
   std::vector<Limit> limits;
-  // Bit N is capability N of Linux. Absent: the default of the agent.
+  // The effective capabilities and, in `bounding`, the bounding set. Bit N stands for Linux
+  // capability N. If absent, the agent's default is used.
   std::optional<std::uint64_t> capabilities;
   std::optional<std::uint64_t> bounding;
-  bool share_pid_namespace = false;  // With the agent, or with the other tasks of an executor.
-  bool share_ipc_namespace = false;  // With the agent.
-  bool own_pid_namespace = false;    // It says that it shares none.
+  // True if the container shares the PID namespace of the agent, or of the other tasks of its
+  // executor.
+  bool share_pid_namespace = false;
+  bool share_ipc_namespace = false;  // True if the container shares the agent's IPC namespace.
+  bool own_pid_namespace = false;  // True if the task explicitly asks not to share a PID namespace.
   bool own_ipc_namespace = false;
-  std::uint64_t shared_memory = 0;  // Bytes. 0: the default of the agent.
-  std::string seccomp;              // Name of a profile. Empty: the default of the agent.
+  // The size of the shared memory in bytes. If 0, the agent's default is used.
+  std::uint64_t shared_memory = 0;
+  std::string seccomp;  // The name of the seccomp profile. If empty, the agent's default is used.
   bool seccomp_unconfined = false;
   Docker docker;
-  std::vector<Network> networks;  // For a task of a group that names none, those of its executor.
-  bool maps_ports = false;  // Outside of these networks, a port of the host leads to another one.
-  std::string impossible;   // Why no agent can make this container; empty: some can.
-  // Limits above the requested resources, in thousandths. INT64_MAX: no limit.
+  // The named networks that the container joins. A task of a task group that names no network gets
+  // its executor's networks.
+  std::vector<Network> networks;
+  // True if a NetworkInfo without a name maps a host port to a different container port.
+  bool maps_ports = false;
+  // The reason why no agent can create this container. Empty if there is no such reason.
+  std::string impossible;
+  // The limits up to which the task may exceed its requested CPUs and memory, in thousandths of a
+  // CPU and of a megabyte. INT64_MAX means unlimited.
   std::optional<std::int64_t> cpus_max;
   std::optional<std::int64_t> mem_max;
-  std::optional<WindowSize> terminal;  // Its first size. None: the task has no terminal.
+  // The initial size of the task's terminal. Empty if the task has no terminal.
+  std::optional<WindowSize> terminal;
   bool ignores_image_user = false;
-  bool shares_networks = false;  // `networks` are those of its executor.
+  bool shares_networks = false;  // True if `networks` were inherited from the task's executor.
   std::string executor_hostname;
   bool confined = false;
-  std::string private_address;  // Empty: it is not in the private network.
-  // See container_labels.hpp.
+  // The container's address in the private network. Empty if the container is not in that network.
+  std::string private_address;
+  // The following fields are set by task labels, which container_labels.hpp describes.
   std::vector<std::string> extra_hosts;
   std::vector<std::string> resolver;
   std::vector<std::string> mounts;
   std::string working_folder;
   std::string image_user;
   bool read_only = false;
-  std::vector<std::pair<std::string, std::uint64_t>> tmpfs;  // With their bytes.
+  // The path and the size in bytes of each tmpfs mount.
+  std::vector<std::pair<std::string, std::uint64_t>> tmpfs;
   std::vector<std::string> added_capabilities;
   bool only_restricts = false;
-  // With `only_restricts` this holds the bounding capabilities, in place of `bounding`.
+  // If `only_restricts` is true, the task's bounding capabilities are stored here instead of in
+  // `bounding`.
   std::optional<std::uint64_t> kept_capabilities;
   bool no_new_privileges = false;
-  std::uint32_t processes_max = 0;  // 0: the limit of the agent.
-  std::string stop_signal;          // Empty: the signal of the image.
+  // The maximum number of processes. If 0, the agent's limit applies.
+  std::uint32_t processes_max = 0;
+  // The signal that stops the container. If empty, the image's stop signal is used.
+  std::string stop_signal;
   std::vector<std::pair<std::string, std::string>> sysctls;
   std::vector<std::string> read_only_devices;
 };
 
-// These add kConfinedLabel.
+// Both overloads add kConfinedLabel to the payload, so that the agent drops the process's
+// privileges.
 void confine(TaskInfo& task);
 void confine(ExecutorInfo& executor);
 
-// Reads a ContainerInfo in JSON. Errors name the field.
+// Parses a ContainerInfo in JSON. An error message names the invalid field.
 [[nodiscard]] Result<Container> parse_container(std::string_view json);
 
-// Reads a CapabilityInfo in JSON, as for Container::capabilities.
+// Parses a CapabilityInfo in JSON into a bit mask in which bit N stands for Linux capability N.
 [[nodiscard]] Result<std::uint64_t> parse_capabilities(std::string_view json);
 
-// The container of the task. For a task that describes a process of an executor, the container of
-// the executor. `defaults` if none is described.
+// Returns the task's container settings, based on `defaults` if the task describes no container. If
+// `task` describes an executor's process, returns the executor's container settings.
 [[nodiscard]] Container container_of(const TaskInfo& task, const Container& defaults = {});
 
 }  // namespace meseta::api

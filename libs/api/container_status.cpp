@@ -21,7 +21,9 @@ mesos::v1::NetworkInfo network_info_of(const NetworkStatus& network) {
   return info;
 }
 
-// The message of a status can be its executor's, which frameworks may parse.
+// Adds a label to `status`, unless `value` is empty or the key exists. We use labels and leave the
+// status message alone, because the message may come from the executor, and frameworks may parse
+// it.
 void add_status_label(const char* key, const std::string& value, mesos::v1::TaskStatus& status) {
   if (value.empty()) return;
   for (const mesos::v1::Label& label : status.labels().labels()) {

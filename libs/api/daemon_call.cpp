@@ -94,7 +94,9 @@ std::string logging_level_response(std::uint32_t level, Encoding encoding) {
 }
 
 std::string list_files_response(const std::vector<FileEntry>& files, Encoding encoding) {
-  constexpr std::int64_t kSecondsMax = INT64_MAX / seconds(1).ns;  // A task can set any time.
+  // A task can give its files any modification time, so clamp the time to what fits into 64 bits of
+  // nanoseconds.
+  constexpr std::int64_t kSecondsMax = INT64_MAX / seconds(1).ns;
   CommonResponse response = common_response(CommonResponse::LIST_FILES);
   auto& all = *response.mutable_list_files();
   for (const FileEntry& file : files) {

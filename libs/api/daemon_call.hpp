@@ -1,6 +1,7 @@
 // DaemonCall is a call of the operator API that masters and agents have in common.
 //
-// These calls and their responses have the same names and numbers in both schemas.
+// These calls and their responses have the same names and numbers in the protobuf schemas of the
+// master and of the agent.
 #pragma once
 
 #include <cstdint>
@@ -28,14 +29,16 @@ struct DaemonCall {
     ReadFile,
   };
   Type type = Type::GetHealth;
-  std::uint32_t level = 0;  // Of SetLoggingLevel, as is the duration.
+  std::uint32_t level = 0;  // For SetLoggingLevel: the new level, which applies for `duration`.
   Duration duration;
-  std::string path;          // Of ListFiles and ReadFile.
-  std::int64_t offset = 0;   // Of ReadFile, in bytes.
-  std::int64_t length = -1;  // Of ReadFile, in bytes. Negative: as many as possible.
+  std::string path;         // For ListFiles and ReadFile: the path of the folder or file.
+  std::int64_t offset = 0;  // For ReadFile: the byte offset at which to start reading.
+  // For ReadFile: the number of bytes to read. If negative, as many bytes as possible are read.
+  std::int64_t length = -1;
 };
 
-// None if the body is not one of these calls. Errors name the field.
+// Parses a DaemonCall. Returns std::nullopt if `body` is a different kind of call. An error message
+// names the invalid field.
 [[nodiscard]] std::optional<Result<DaemonCall>> read_daemon_call(std::string_view body,
                                                                  Encoding encoding);
 
@@ -53,12 +56,13 @@ struct FileEntry {
 [[nodiscard]] std::string version_response(Encoding encoding);
 [[nodiscard]] std::string flags_response(const std::map<std::string, std::string>& flags,
                                          Encoding encoding);
-// `snapshot`: a JSON object of numbers, as /metrics/snapshot answers.
+// Returns the response to GET_METRICS. `snapshot` is a JSON object of numbers, in the format of
+// /metrics/snapshot.
 [[nodiscard]] std::string metrics_response(std::string_view snapshot, Encoding encoding);
 [[nodiscard]] std::string logging_level_response(std::uint32_t level, Encoding encoding);
 [[nodiscard]] std::string list_files_response(const std::vector<FileEntry>& files,
                                               Encoding encoding);
-// `size`: of the whole file.
+// Returns the response to READ_FILE. `size` is the size of the whole file, not of `data`.
 [[nodiscard]] std::string read_file_response(std::int64_t size, const std::string& data,
                                              Encoding encoding);
 

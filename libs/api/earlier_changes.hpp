@@ -1,6 +1,7 @@
-// The earlier changes of a task that runs are the states that it has reached before its agent
-// registers. They reach a new leader as the changes of an ended task do (state_changes.hpp), in
-// another field. Older agents leave out the present state.
+// The earlier changes of a running task are the states that the task went through before its agent
+// registered. The agent passes them to a new leader in the task's payload, in the same way as the
+// state changes of an ended task (see state_changes.hpp), but in a different field. Older agents
+// leave out the task's current state.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-// Encoding is the format of a message of the API: JSON or protobuf.
+// Encoding is the format of an API message: JSON or protobuf.
 #pragma once
 
 #include <cstdint>

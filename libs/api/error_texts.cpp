@@ -6,7 +6,8 @@
 
 namespace meseta::api {
 
-// Beginnings come first, as the rest of a text can quote any input.
+// Prefixes are checked before substrings, because the rest of a message can quote arbitrary user
+// input.
 ErrorKind classify_error(std::string_view text) {
   static constexpr std::pair<std::string_view, ErrorKind> kBeginnings[] = {
       {"Framework has been removed", ErrorKind::NotFound},

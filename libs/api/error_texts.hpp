@@ -1,9 +1,10 @@
-// The error texts are those words of a master or an agent on which the behaviour of a client
-// depends.
+// This file lists and recognizes the error messages of masters and agents on which the behavior of
+// clients depends.
 //
-// An ERROR event has only a message, and one status of HTTP has several causes. So the words are a
-// part of the protocol: Mesos and earlier releases send them too, and they must not change. The
-// same holds for the messages of task statuses that `meseta execute` reads.
+// An ERROR event has only a message, and one HTTP status can have several causes, so clients must
+// look at the text. These texts are therefore part of the protocol. Mesos and earlier releases send
+// them too, and they must not change. This also applies to the task status messages that `meseta
+// execute` parses.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,8 @@
 
 namespace meseta::api {
 
-// How the bodies of endpoints begin. The engine, which cannot include this, has its own texts.
+// The beginnings of error responses from endpoints. The engine cannot include this header, so it
+// defines its error texts itself.
 inline constexpr const char* kUnknownFrameworkText = "Unknown framework";
 inline constexpr const char* kUnknownNamespaceText = "unknown namespace";
 inline constexpr const char* kUnknownServiceText = "unknown service";
@@ -23,25 +25,32 @@ inline constexpr const char* kNotAuthorizedText = "Not authorized";
 inline constexpr const char* kTooManyText = "Too many";
 inline constexpr const char* kUsesTlsText = "This port uses TLS";
 
-// `text` is the message of an ERROR event or of the master's reply to an operator, or the body of
-// an answer. Of the invalid requests, only those with invalid roles are told from Other.
+// Returns the kind of error that `text` describes. `text` is the message of an ERROR event, the
+// master's reply to an operator, or the body of an HTTP response. An invalid request gives
+// ErrorKind::Invalid only if the error is about a role, and otherwise ErrorKind::Other.
 [[nodiscard]] ErrorKind classify_error(std::string_view text);
 
-// The capacity of the rate limit, if that is why a call was dropped.
+// If `text` says that a call was dropped because it exceeded a rate limit's capacity, returns that
+// capacity. Otherwise returns std::nullopt.
 [[nodiscard]] std::optional<std::uint64_t> exceeded_call_capacity(std::string_view text);
 
-// Returns the encoding that a master of an earlier release expects, if that is why it has refused
-// an agent. Such a master names its encoding in no field.
+// If `text` says that an older master has refused an agent because of its protocol version, returns
+// the version of the encoding that the master expects. Such a master reports the version only in
+// this text.
 [[nodiscard]] std::optional<std::uint64_t> encoding_in_refusal(std::string_view text);
 
-// CommandEnd is what the message of a task's last status says about the end of its command.
+// CommandEnd describes how a task's command ended, according to the message of the task's last
+// status update.
 struct CommandEnd {
   std::optional<std::uint64_t> exit_status = {};
-  std::string_view signal = {};  // The description from strsignal(). Empty if none is named.
+  // The description of the signal that ended the command, from strsignal(). Empty if the message
+  // names no signal.
+  std::string_view signal = {};
 };
 [[nodiscard]] CommandEnd command_end_in(std::string_view message);
 
-// Returns true if the master has answered a reconciliation with the state that it knows.
+// Returns true if `message` marks a status update as the master's answer to a reconciliation, with
+// the latest task state that the master knows.
 [[nodiscard]] bool is_latest_known_state(std::string_view message);
 
 }  // namespace meseta::api

@@ -1,4 +1,5 @@
-// ExecutorCall is a call of the executor API, translated for the engine. Events go the other way.
+// ExecutorCall is a call of the executor API, translated for the engine. This file also translates
+// the engine's messages into executor events.
 //
 //     POST /api/v1/executor --body--> read_executor_call() --> the agent
 //     the executor's stream <--event-- write_executor_event() <-- the agent
@@ -15,7 +16,8 @@
 
 namespace meseta::api {
 
-// A call without effect: the agent does not wait for heartbeats.
+// The HEARTBEAT call. It has no effect, because the agent does not expect heartbeats from
+// executors.
 struct ExecutorHeartbeat {};
 
 struct ExecutorCall {
@@ -24,10 +26,12 @@ struct ExecutorCall {
   std::variant<ExecutorHeartbeat, SubscribeExecutor, ExecutorUpdate, MessageToFramework> content;
 };
 
-// Errors name the field. They are the body of the response with status 400.
+// Parses and validates an executor call. An error message names the invalid field, and is meant to
+// be the body of a 400 response.
 [[nodiscard]] Result<ExecutorCall> read_executor_call(std::string_view body, Encoding encoding);
 
-// Empty if the API has no event for the message. `container`: id of the executor's container.
+// Returns the executor event for `message`, or an empty string if the API has no such event.
+// `container` is the id of the executor's container.
 [[nodiscard]] std::string write_executor_event(const Body& message, Encoding encoding,
                                                const std::string& container);
 

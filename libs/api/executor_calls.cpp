@@ -15,11 +15,13 @@ namespace wire = mesos::v1;
 using WireExecutorCall = wire::executor::Call;
 
 constexpr double kNanosecondsPerSecond = 1e9;
-constexpr double kTimestampMax =
-    4e9;  // Seconds. Later times do not fit into the engine's nanoseconds.
+// The latest timestamp that is accepted, in seconds. The limit keeps times within the range of the
+// engine's nanoseconds.
+constexpr double kTimestampMax = 4e9;
 
-// The fields that the framework gets again when it reconciles the task: all but `data`, and those
-// that the engine translates.
+// Returns the fields of `status` that the framework receives again when it reconciles the task, as
+// a serialized TaskStatus. This leaves out `data` and the fields that the engine stores in its own
+// form.
 Text lasting_fields(wire::TaskStatus status, const std::string& executor) {
   status.clear_task_id();
   status.clear_state();
@@ -41,7 +43,8 @@ Time time_of(const wire::TaskStatus& status) {
   return Time{static_cast<std::int64_t>(seconds * kNanosecondsPerSecond)};
 }
 
-// `field` is the path of the status.
+// Validates and translates a status update. `field` is the path of `status` within the call, for
+// error messages.
 Result<ExecutorUpdate> update(const wire::TaskStatus& status, const std::string& field,
                               const WireExecutorCall& call) {
   const std::string& executor = call.executor_id().value();
@@ -62,7 +65,8 @@ Result<ExecutorUpdate> update(const wire::TaskStatus& status, const std::string&
   return ExecutorUpdate{
       .task = Text(status.task_id().value()),
       .timestamp = time_of(status),
-      .state = static_cast<TaskState>(status.state()),  // Same numbers, as for reasons.
+      // The engine's states and reasons have the same numeric values as the protobuf enums.
+      .state = static_cast<TaskState>(status.state()),
       .reason =
           status.has_reason() ? static_cast<StatusReason>(status.reason()) : StatusReason::None,
       .message = Text(status.message()),

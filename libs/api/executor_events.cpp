@@ -13,7 +13,8 @@ namespace {
 namespace wire = mesos::v1;
 using ExecutorEvent = wire::executor::Event;
 
-// The payload is the description as the framework has sent it.
+// Parses `payload` into `to`. A payload is the serialized protobuf message that the framework
+// originally sent.
 template <class Message>
 void fill(const Text& payload, Message& to) {
   static_cast<void>(to.ParsePartialFromString(payload.str()));

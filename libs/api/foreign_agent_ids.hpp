@@ -1,7 +1,9 @@
-// ForeignAgentIds are ids of agents that a framework has named, and that no master can have given.
+// ForeignAgentIds remembers agent ids that a framework has used, but that no Meseta master can have
+// assigned.
 //
-// The engine gets an AgentId that stands for such a text and belongs to no agent. Its answer has
-// that AgentId again, and the framework must get the text.
+// For such an id, the engine gets a placeholder AgentId that belongs to no agent. The engine's
+// answer contains the placeholder, and this class maps it back to the original text for the
+// framework.
 #pragma once
 
 #include <cstddef>
@@ -16,17 +18,19 @@ namespace meseta::api {
 
 class ForeignAgentIds {
  public:
-  static constexpr std::size_t kBytesMax = 4U << 20U;  // With more, the oldest are forgotten.
+  // The memory limit. When it is exceeded, the oldest ids are forgotten.
+  static constexpr std::size_t kBytesMax = 4U << 20U;
 
   [[nodiscard]] static AgentId stand_in(std::string_view text);
   [[nodiscard]] static bool is_stand_in(AgentId id) { return id.epoch > kEpochMax.value; }
 
   void add(const std::string& text);
-  // Empty if it is not known.
+  // Returns the original text for the placeholder `id`, or an empty string if the id is not known.
   [[nodiscard]] std::string text_of(AgentId id) const;
 
  private:
-  static constexpr std::size_t kEntryBytes = 96;  // Besides the text.
+  // The memory that is counted for each entry in addition to its text.
+  static constexpr std::size_t kEntryBytes = 96;
 
   std::map<AgentId, std::string> texts_;
   std::deque<AgentId> order_;

@@ -21,9 +21,11 @@ using WireCall = mesos::v1::scheduler::Call;
 using WireEvent = mesos::v1::scheduler::Event;
 
 constexpr const char* kMarkTask = "meseta-pacing-mark";
-// With an id of another form, a master does not answer while any agent may still reregister.
+// The nonexistent agent that the marker call names. The id has the format of a real agent id,
+// because for other ids a master does not answer while any agent may still reregister.
 constexpr AgentId kMarkAgent{.epoch = 1, .number = UINT32_MAX};
-constexpr std::size_t kInverseOffersMax = 8;  // Of one agent.
+// The maximum number of inverse offers that are remembered per agent.
+constexpr std::size_t kInverseOffersMax = 8;
 
 template <class Id>
 Id hashed_id(std::string_view text) {
@@ -33,7 +35,7 @@ Id hashed_id(std::string_view text) {
 
 double in_seconds(Duration span) { return seconds_of(Time{span.ns}); }
 
-// Ranges and sets are left out, except that they exist.
+// Converts an attribute. An attribute of type ranges or set keeps its name, but loses its value.
 Attribute attribute_of(const mesos::v1::Attribute& from) {
   Attribute made{.name = Text(from.name()), .text = Text(from.text().value())};
   if (const auto amount = quantity(from.scalar().value()); from.has_scalar() && amount) {
@@ -169,7 +171,8 @@ class FrameworkCodec::Reader {
                              .agent = remember(codec_.agents_, offer.agent_id().value()),
                              .info = agent_of(offer),
                              .role = Text(offer.allocation_info().role()),
-                             // An offer that cannot be read is of no use, and is declined.
+                             // Resources that cannot be parsed become empty, so the offer is
+                             // useless and gets declined.
                              .resources = resources(offer.resources()).value_or(Resources()),
                              .shape = Text(offer.shape())});
       if (!offer.has_unavailability()) continue;
@@ -215,7 +218,7 @@ class FrameworkCodec::Writer {
  public:
   Writer(FrameworkCodec& codec, WireCall& call) : codec_(codec), call_(call) {}
 
-  // False if there is nothing to send.
+  // Translates `message` into the call. Returns false if there is nothing to send.
   bool write(const Body& message) {
     if (!codec_.framework_.empty()) call_.mutable_framework_id()->set_value(codec_.framework_);
     if (message.is<Subscribe>()) return subscribe(message.as<Subscribe>());
@@ -283,7 +286,8 @@ class FrameworkCodec::Writer {
     for (const Text& role : info.roles) to.add_roles(role.str());
     for (const auto& [capability, has] :
          {std::pair{Capability::MULTI_ROLE, true},
-          // Otherwise the master acknowledges that state itself, in calls that nothing paces.
+          // Without this capability, the master would acknowledge TASK_KILLING updates itself, in
+          // calls that the scheduler cannot pace.
           {Capability::TASK_KILLING_STATE, true},
           {Capability::RESERVATION_REFINEMENT, info.capabilities.reservation_refinement},
           {Capability::PARTITION_AWARE, info.partition_aware},
@@ -323,7 +327,8 @@ class FrameworkCodec::Writer {
     for (const Ref<TaskInfo>& task : from.tasks) write_task(*task, *group.add_tasks());
   }
 
-  // Masters add the role of the offer to resources that name none.
+  // The resources are written without an allocation role, because the master adds the offer's role
+  // to such resources.
   void write_operation(const Operation& from, WireOperation& to) const {
     const ResourceForm form{.refined = true};
     if (!from.id.empty()) to.mutable_id()->set_value(from.id.str());

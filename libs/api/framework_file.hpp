@@ -1,5 +1,5 @@
-// write_framework() is the description of a framework as agents of Mesos keep it in a file: the
-// message FrameworkInfo.
+// This file converts a framework's description to and from the format in which Mesos agents store
+// it on disk: a serialized FrameworkInfo message.
 #pragma once
 
 #include <string>
@@ -8,9 +8,10 @@
 
 namespace meseta::api {
 
-// Without the id. Empty: the framework has not described itself by such a message.
+// Returns the framework's serialized FrameworkInfo, without the framework id. Returns an empty
+// string if the framework did not subscribe with a FrameworkInfo message.
 [[nodiscard]] std::string write_framework(const FrameworkInfo& info);
-// Null: the text is no such message.
+// Parses a serialized FrameworkInfo. Returns null if `text` is not a valid one.
 [[nodiscard]] Ref<FrameworkInfo> read_framework(const std::string& text);
 
 }  // namespace meseta::api

@@ -8,12 +8,14 @@ namespace meseta::api {
 
 namespace {
 
-// With one slash at its end, so that a folder is a prefix of what it holds.
+// Returns the normalized path with one trailing slash, so that a folder's path is a prefix of the
+// paths inside the folder.
 std::string as_folder(const std::string& path) {
   return std::filesystem::path(path + "/").lexically_normal().string();
 }
 
-// Gives the task's volumes from the executor's sandbox the source of the volume that is there.
+// Resolves the task's PARENT volumes. If such a volume refers to a path at which the executor has a
+// volume, it gets the source of the executor's volume.
 void reach_through(const std::vector<Container::Volume>& of_executor, Container& task) {
   using From = Container::Volume::From;
   for (Container::Volume& volume : task.volumes) {
@@ -42,7 +44,7 @@ void reach_through(const std::vector<Container::Volume>& of_executor, Container&
   }
 }
 
-// Fills what `first` does not say.
+// Copies from `second` each setting that `first` does not have.
 void complete(const Container& second, Container& first) {
   if (first.image.empty() && !second.image.empty()) {
     first.type = second.type;
@@ -90,7 +92,7 @@ void inherit(const Container& executor, bool described, Container& task) {
   }
   reach_through(group.volumes, task);
   std::erase_if(group.volumes, [](const auto& volume) { return !volume.target.starts_with('/'); });
-  // That an executor shares the agent's namespaces does not give them to its tasks.
+  // Tasks do not inherit the sharing of the agent's namespaces from their executor.
   group.share_pid_namespace = false;
   group.share_ipc_namespace = false;
   const bool shares = !executor.networks.empty() && (!described || task.networks.empty());

@@ -1,16 +1,19 @@
-// The container of a group is that of its executor, which has no process. So each task of the
-// group inherits from it what its own container does not say.
+// This file computes the container settings of a task in a task group. The group's container is
+// described by its executor, but that executor has no process. So each task inherits the executor's
+// settings that the task does not set itself.
 //
-// A volume of the executor at an absolute path is at that path in each task. One at a relative path
-// is in the executor's sandbox, where tasks reach it by a volume of the type PARENT.
+// An executor's volume with an absolute path is mounted at that path in each task. A volume with a
+// relative path is in the executor's sandbox, and tasks reach it through a volume of the type
+// PARENT.
 #pragma once
 
 #include "api/container.hpp"
 
 namespace meseta::api {
 
-// `described`: the task has a container of its own. Otherwise `task` is the agent's default, and
-// what the executor says counts first.
+// Merges the executor's container settings into `task`. `described` is true if the task has its own
+// ContainerInfo, whose settings then take precedence. Otherwise `task` holds the agent's defaults,
+// and the executor's settings take precedence.
 void inherit(const Container& executor, bool described, Container& task);
 
 }  // namespace meseta::api

@@ -1,17 +1,21 @@
-// Group labels are how a task of a group asks for an order, and for a sandbox that it shares.
+// Group labels are task labels with which the tasks of a task group request a start order and a
+// shared sandbox.
 #pragma once
 
 namespace meseta::api {
 
-// The value names the task of its group that must have finished, or started, before it starts.
+// The value names another task of the same group. The labeled task starts only after that task has
+// finished (kAfterLabel) or has started (kAfterStartLabel).
 inline constexpr const char* kAfterLabel = "meseta.after";
 inline constexpr const char* kAfterStartLabel = "meseta.after_start";
 inline constexpr const char* kSharedSandboxLabel = "meseta.shared_sandbox";
-// The program of the task is started again in its container whenever it fails.
+// A task with this label has its program restarted in the same container whenever the program
+// fails.
 inline constexpr const char* kRestartLabel = "meseta.restart";
 
-// Agents ignore labels that they do not know. One that knows these skips their URI, and any other
-// fails to fetch it, and so names it.
+// A task that uses the group labels also lists one of these fake URIs, because agents ignore labels
+// that they do not know. An agent that knows the labels skips the URI. An older agent fails to
+// fetch the URI and shows it in the error.
 inline constexpr const char* kGroupLabelsUri = "/meseta/sidecars-and-steps-need-a-newer-agent";
 inline constexpr const char* kRestartLabelUri = "/meseta/restart-of-a-sidecar-needs-a-newer-agent";
 

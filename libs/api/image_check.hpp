@@ -1,9 +1,10 @@
-// An image check is a health check that stands for the HEALTHCHECK of the task's image.
+// An image check is a health check that tells the agent to run the HEALTHCHECK of the task's image.
 //
-// The API of Mesos has no such check, so it is a command with the program below. Its arguments are
-// the interval, the timeout, the grace and the interval during the grace, all in nanoseconds, and
-// the number of failures. Each replaces the value of the image, unless it is 0. Only agents with
-// the ability ImageChecks know this program.
+// The Mesos API has no such check, so it is expressed as a command check whose program is
+// kImageCheckProgram. The arguments are the interval, the timeout, the grace period and the
+// interval during the grace period, all in nanoseconds, and then the number of allowed failures.
+// Each argument overrides the image's value, unless it is 0. Only agents with the ability
+// ImageChecks recognize this program.
 #pragma once
 
 namespace meseta::api {

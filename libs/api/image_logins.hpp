@@ -1,5 +1,5 @@
-// Image logins are how a task brings the logins for the pull of its image: as the secret
-// `container.mesos.image.docker.config`, which both containerizers read.
+// Image logins are the registry credentials for pulling a task's image. A task carries them in the
+// secret `container.mesos.image.docker.config`, which both containerizers read.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace meseta::api {
 
-// `config` is the text of Docker's config.json. The payload of a task without an image is returned
-// as it is.
+// Returns the task payload with the logins added. `config` is the content of Docker's config.json.
+// If the task has no image, the payload is returned unchanged.
 [[nodiscard]] Text with_image_logins(const Text& payload, const std::string& config);
 
 }  // namespace meseta::api

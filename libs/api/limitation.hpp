@@ -1,4 +1,5 @@
-// The `limitation` of a status names the resource of which a task has used too much.
+// This file fills in the field `limitation` of a task status, which names the resource whose limit
+// the task has exceeded.
 #pragma once
 
 #include "engine/base/text.hpp"
@@ -12,7 +13,8 @@ namespace meseta::api {
          reason == StatusReason::ContainerLimitationDisk;
 }
 
-// Adds it to `known`, see StatusDetails. The amount is what the task may use.
+// Returns `known`, a serialized partial TaskStatus (see StatusDetails), with the `limitation` for
+// `reason` added. The reported amount is the task's limit, not its actual usage.
 [[nodiscard]] Text with_limitation(const Text& known, StatusReason reason, const TaskInfo& task);
 
 }  // namespace meseta::api

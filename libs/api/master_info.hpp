@@ -1,5 +1,5 @@
-// A master info is how a master describes itself in ZooKeeper and etcd: MasterInfo of Mesos as
-// JSON.
+// A master info is the description that a master publishes in ZooKeeper or etcd. It is a Mesos
+// MasterInfo message in JSON.
 #pragma once
 
 #include <string>
@@ -10,9 +10,10 @@ namespace meseta::api {
 struct MasterAddress;
 
 [[nodiscard]] std::string master_info(const MasterAddress& master);
-// As libmesos before 0.23 reads it. Empty if the JSON is not a MasterInfo.
+// Converts a master info from JSON to protobuf, which libmesos before 0.23 reads. Returns an empty
+// string if `json` is not a MasterInfo.
 [[nodiscard]] std::string master_info_as_protobuf(const std::string& json);
-// HOST:PORT. Empty if the JSON is not a MasterInfo.
+// Returns the master's address as HOST:PORT, or an empty string if `json` is not a MasterInfo.
 [[nodiscard]] std::string address_in_master_info(std::string_view json);
 
 }  // namespace meseta::api

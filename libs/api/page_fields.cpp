@@ -21,7 +21,8 @@ namespace {
 
 namespace wire = mesos::v1;
 
-// Skips the value of a field. False: the message ends here.
+// Skips the value of the protobuf field with this tag. Returns false if the input is truncated or
+// malformed.
 bool skip(google::protobuf::io::CodedInputStream& in, std::uint32_t tag) {
   constexpr std::uint32_t kTypeBits = 7;
   std::uint64_t number = 0;
@@ -40,7 +41,8 @@ bool skip(google::protobuf::io::CodedInputStream& in, std::uint32_t tag) {
   }
 }
 
-// Reads only some fields of a message. Most of a task is its command, which pages do not show.
+// Parses only the fields of `payload` with the given numbers. This is faster, because most of a
+// task's payload is its command, which pages do not show.
 template <class Message>
 Message read_fields(const Text& payload, std::initializer_list<std::uint32_t> numbers) {
   const std::string_view all = payload.view();
@@ -59,7 +61,8 @@ Message read_fields(const Text& payload, std::initializer_list<std::uint32_t> nu
   return message;
 }
 
-// Calls `visit(number, bytes)` for each field that is a text or a message.
+// Calls `visit(number, bytes)` for each length-delimited field, such as a string or a nested
+// message.
 template <class Visit>
 void for_each_long_field(std::string_view all, Visit visit) {
   google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(all.data()),
@@ -82,18 +85,20 @@ void add_labels(const Message& from, JsonFields& to) {
     to.push_back({"labels", json_array(from.labels().labels(), to_standard_json)});
 }
 
-// `{"cpus": 2, "mem": "Infinity"}`
+// Returns the task's limits as JSON, such as `{"cpus": 2, "mem": "Infinity"}`.
 std::string limits_json(const wire::TaskInfo& task) {
-  std::map<std::string, std::string> limits;  // In the same order on each page.
+  // The map is sorted, so that the order is always the same.
+  std::map<std::string, std::string> limits;
   for (const auto& [name, limit] : task.limits()) {
-    const std::string scalar = to_standard_json(limit);  // `{"value":2}`
+    const std::string scalar = to_standard_json(limit);  // This gives a text such as `{"value":2}`.
     const std::size_t begin = scalar.find(':') + 1;
     limits[name] = scalar.substr(begin, scalar.size() - begin - 1);
   }
   return json_object(limits);
 }
 
-// Those of a framework that did not come through this API.
+// Returns the capabilities of a framework that did not subscribe through the Mesos API, and
+// therefore has no payload.
 std::string capabilities_json(const FrameworkInfo& info) {
   const Capabilities& known = info.capabilities;
   const std::array<std::pair<bool, const char*>, 6> all{

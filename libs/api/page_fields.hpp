@@ -1,9 +1,10 @@
-// JsonFields are the members of an object on the pages of a daemon that the engine does not know:
-// they are read from payloads, in the format of Mesos' pages.
+// JsonFields are the JSON members that a daemon's HTTP pages show, but that the engine does not
+// model. They are read from payloads, and have the same format as on the pages of Mesos.
 //
 //     task_fields(task)  ->  "name": "web", "labels": [{"key": "tier", "value": "1"}]
 //
-// Fields that are not set are left out, unless the comment says otherwise.
+// Fields that are not set are left out, unless a function's comment says that they are always
+// present.
 #pragma once
 
 #include <map>
@@ -16,48 +17,55 @@
 namespace meseta::api {
 
 struct JsonField {
-  std::string_view name;  // Valid for ever.
+  std::string_view name;  // The member's name. It refers to a string literal, so it never dangles.
   std::string json;
 };
 using JsonFields = std::vector<JsonField>;
 
-// Always the `name`, and `labels`, `discovery`, `container`, `health_check` and `limits`.
+// Returns a task's `name`, which is always present, and its `labels`, `discovery`, `container`,
+// `health_check` and `limits`.
 [[nodiscard]] JsonFields task_fields(const TaskInfo& task);
 
-// What filters and sums need of a task, without the cost of reading its whole description. The
-// texts are parts of the task.
+// The few fields of a task that filters and summaries need. Reading them is cheaper than parsing
+// the whole task. The string views point into the task.
 struct TaskNames {
   std::string_view name;
-  std::string_view discovery;  // The name for discovery, and
-  std::string_view version;    // its version.
-  bool checked = false;        // It has a health check.
+  std::string_view discovery;  // The name in the task's DiscoveryInfo.
+  std::string_view version;    // The version in the task's DiscoveryInfo.
+  bool checked = false;        // True if the task has a health check.
 };
 [[nodiscard]] TaskNames task_names(const TaskInfo& task);
 
-// Always the `capabilities`, `hostname` and `webui_url`, and `labels`.
+// Returns a framework's `capabilities`, `hostname` and `webui_url`, which are always present, and
+// its `labels`.
 [[nodiscard]] JsonFields framework_fields(const FrameworkInfo& framework);
 
-// `labels` and `container_status`. `known`: see StatusDetails.
+// Returns the `labels` and `container_status` of `known`, a serialized partial TaskStatus (see
+// StatusDetails).
 [[nodiscard]] JsonFields status_fields(const Text& known);
 [[nodiscard]] std::string status_message(const Text& known);
-// Returns the name in the v1 API, also for a reason that only custom executors give.
+// Returns the name of `reason` in the v1 API. This also works for reasons that only custom
+// executors use.
 [[nodiscard]] std::string reason_name(StatusReason reason);
-// `known` with the reason and the message of a preemption.
+// Returns the serialized TaskStatus `known`, with its reason and message set to describe the
+// preemption.
 [[nodiscard]] Text with_preemption(const Text& known, const PreemptionCause& cause);
-// `known` with the beginning of this message.
+// Returns the serialized TaskStatus `known`, with its message set to at most the first 300 bytes of
+// `message`.
 [[nodiscard]] Text with_message(const Text& known, const Text& message);
 
-// Always the `name`, `type` and `command`, and `labels`. The command is without its environment and
-// its URIs, which can have secrets.
+// Returns an executor's `name`, `type` and `command`, which are always present, and its `labels`.
+// The command's environment and URIs are left out, because they can contain secrets.
 [[nodiscard]] JsonFields executor_fields(const ExecutorInfo& executor);
 
-// A list of objects in the format of `Resource`. A resource with one reservation has it in the old
-// form, too.
+// Returns a JSON array of `Resource` objects. A resource with exactly one reservation also shows
+// that reservation in the older, unrefined format.
 [[nodiscard]] std::string resources_json(const Resources& resources);
-// The same with the role that each is allocated to.
+// Returns a JSON array of `Resource` objects, each with the role that it is allocated to.
 [[nodiscard]] std::string resources_json(const std::map<Text, Resources>& by_role);
 
-// Returns an object in the format of `AgentInfo`, with the resources that the reader may see.
+// Returns an `AgentInfo` as JSON. It lists only the resources in `visible`, which the requesting
+// client may see.
 [[nodiscard]] std::string agent_info_json(AgentId agent, const AgentInfo& info,
                                           const Resources& visible);
 

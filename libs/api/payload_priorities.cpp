@@ -11,7 +11,8 @@ namespace meseta::api {
 
 namespace {
 
-// Most payloads need not be parsed: they have no such label, nor the tag of the field 1000 or 1001.
+// Returns false if the payload certainly has no priority, so that most payloads need not be parsed.
+// Searches for the prefix of Meseta's labels and for the protobuf tags of the fields 1000 and 1001.
 bool may_hold_priorities(const Text& payload) {
   const auto has = [&](std::string_view part) {
     return payload.view().find(part) != std::string_view::npos;
@@ -23,7 +24,8 @@ void restore_task_priorities(Ref<TaskInfo>& task) {
   if (!task || task->priority || task->away || !may_hold_priorities(task->payload)) return;
   mesos::v1::TaskInfo given;
   if (!given.ParsePartialFromString(task->payload.str())) return;
-  // The field can be that of a shape, which replaces a label.
+  // The `priority` field may have been added from the task's shape, and then overrides a priority
+  // label. So the labels are read without the field.
   const auto field = given.has_priority() ? std::optional(given.priority()) : std::nullopt;
   given.clear_priority();
   TaskInfo info = *task;

@@ -1,6 +1,8 @@
-// Payload priorities are how priorities and away limits pass through encodings that lack them.
+// This file carries priorities and away limits through older encodings that have no fields for
+// them. An away limit restricts how many tasks of a group may be preempted at a time.
 //
-// Agents and registries of earlier releases keep the payload of a task or a framework as it is.
+// The values travel in the payload of the task or framework, which the agents and registries of
+// earlier releases keep unchanged.
 #pragma once
 
 #include <vector>
@@ -10,10 +12,12 @@
 
 namespace meseta::api {
 
-// For a priority that the task has from its shape, so that its framework has not written it.
+// Writes the task's priority into its payload. This is needed if the priority comes from a demand's
+// shape, because the framework then has not put it into the TaskInfo.
 void keep_priority_in_payload(Ref<TaskInfo>& task);
 
-// Invalid values, which only an earlier master can have let through, count as absent.
+// Both overloads restore priorities and away limits from the payloads. Invalid values, which only
+// an earlier master can have accepted, are treated as absent.
 void restore_priorities(RegisterAgent& message);
 void restore_priorities(std::vector<Record>& registry);
 

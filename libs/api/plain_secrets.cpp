@@ -54,7 +54,8 @@ bool has_secret_health_command(const mesos::v1::TaskInfo& task) {
 }
 
 bool erase_words(mesos::v1::CommandInfo& command) {
-  if (command.value() == kImageCheckProgram) return false;  // Its arguments are only numbers.
+  // The arguments of an image check are only numbers, and cannot contain a secret.
+  if (command.value() == kImageCheckProgram) return false;
   const bool had_words = !command.value().empty() || !command.arguments().empty();
   if (command.has_value()) command.set_value("");
   command.clear_arguments();

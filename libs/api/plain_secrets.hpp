@@ -1,6 +1,7 @@
-// Plain secrets are secret variables of a task that travel as ordinary ones, with a label that
-// names each. Mesos and agents of 0.1.0 have no form for a secret variable that both understand.
-// Neither shows the variables of tasks on its pages.
+// Plain secrets are secret environment variables of a task that are sent as ordinary variables,
+// with a label that marks each one as secret. This is needed because no format for secret variables
+// is understood by both Mesos and Meseta 0.1.0 agents. Neither of them shows a task's variables on
+// its HTTP pages.
 #pragma once
 
 #include <set>
@@ -19,17 +20,20 @@ struct SensitiveParts;
 
 namespace meseta::api {
 
-// Changes each variable that has the type SECRET and a `value`.
+// Returns `payload` with each variable that has the type SECRET and a `value` turned into a plain
+// secret.
 [[nodiscard]] Text with_plain_secrets(const Text& payload);
 
-// Adds the labels that name the sensitive parts of a service's task. An agent stores no values of
-// these, and nobody shows them.
+// Adds labels to a service's task that name its sensitive parts. Agents do not store the values of
+// these parts, and no page or command shows them.
 void mark_sensitive_parts(const services::SensitiveParts& parts, mesos::v1::TaskInfo& task);
-// Returns true if the task's command and that of its health check may contain a secret.
+// Returns true if the task is labeled to say that its command and its health check's command may
+// contain a secret.
 [[nodiscard]] bool has_secret_commands(const mesos::v1::TaskInfo& task);
-// Returns true if the task has secret commands, and its health check runs one of them.
+// Returns true if the task is labeled as having secret commands, and its health check is a command
+// other than the image check.
 [[nodiscard]] bool has_secret_health_command(const mesos::v1::TaskInfo& task);
-// Empties a command's program and arguments. Returns true if it had any.
+// Clears the program and the arguments of `command`. Returns true if there was anything to clear.
 bool erase_words(mesos::v1::CommandInfo& command);
 
 [[nodiscard]] std::set<std::string> plain_secret_names(const mesos::v1::TaskInfo& task);

@@ -1,7 +1,9 @@
-// PreemptionNotice is what the headers of the answer to SUBSCRIBE say about preemption.
+// PreemptionNotice holds what a master reports about preemption in the HTTP headers of its response
+// to SUBSCRIBE.
 //
-// A demand can end other tasks only at a master that preempts, so a framework may ask differently
-// there. Other masters, and those of Mesos, send neither header.
+// A demand can preempt other tasks only if the master has preemption enabled, so a framework may
+// ask for resources differently in that case. Masters without preemption, including Mesos masters,
+// send neither header.
 #pragma once
 
 #include <optional>
@@ -11,11 +13,14 @@
 namespace meseta::api {
 
 struct PreemptionNotice {
-  static constexpr const char* kEnabledHeader = "Meseta-Preemption";  // Its value is `true`.
+  // This header has the value `true` if preemption is enabled.
+  static constexpr const char* kEnabledHeader = "Meseta-Preemption";
   static constexpr const char* kPriorityMaxHeader = "Meseta-Priority-Max";
 
   bool enabled = false;
-  std::optional<Priority> priority_max;  // Of the framework's role, if it has only one.
+  // The highest priority that the framework's role may use. Set only if the framework has exactly
+  // one role.
+  std::optional<Priority> priority_max;
 };
 
 }  // namespace meseta::api

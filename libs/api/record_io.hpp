@@ -1,4 +1,5 @@
-// RecordIO is a stream of records, each after a line with its size in bytes: `5\nhello`.
+// RecordIO is a format for a stream of records. Each record is preceded by a line with its size in
+// bytes, as in `5\nhello`.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +17,8 @@ inline constexpr const char* kRecordIoType = "application/recordio";
   return size_line(record.size()) + record;
 }
 
-// Removes the first record from `text`. None: it is not complete yet.
+// Removes the first record from `text` and returns it. Returns std::nullopt if that record has not
+// been received completely yet.
 [[nodiscard]] Result<std::optional<std::string>> take_record(std::string& text,
                                                              std::size_t bytes_max);
 

@@ -1,4 +1,5 @@
-// SchedulerCall is a call of the scheduler API, translated for the engine. Events go the other way.
+// SchedulerCall is a call of the scheduler API, translated for the engine. This file also
+// translates the engine's messages into scheduler events.
 //
 //     POST /api/v1/scheduler --body--> read_scheduler_call() --> the master
 //     the framework's stream <--events-- write_scheduler_events() <-- the master
@@ -25,73 +26,92 @@
 
 namespace meseta::api {
 
-// How events are written for a framework. All but the encoding follows from its capabilities.
+// The format in which events are written for one framework. All fields except `encoding` are
+// derived from the framework's capabilities.
 struct EventFormat {
   Encoding encoding = Encoding::Json;
-  bool multi_role = false;  // Offers and resources name the role they are allocated to.
-  bool refined = false;     // Resources have all their reservations, not only the last one.
-  bool killing = false;     // The framework understands TASK_KILLING.
+  // If true, offers and resources name the role that they are allocated to.
+  bool multi_role = false;
+  bool refined = false;  // If true, a resource lists all its reservations, not only the last.
+  bool killing = false;  // True if the framework understands TASK_KILLING.
 };
 
-// A call that is accepted without effect.
+// A call that the master accepts but ignores.
 struct NoEffect {};
 
 struct SchedulerCall {
-  FrameworkId framework;  // Invalid if the call has no framework id, or one that no master gave.
-  bool has_framework = false;  // The call has a framework id.
-  bool is_update = false;      // The Subscribe changes a framework that has a stream.
+  // Invalid if the call has no framework id, or an id that no master can have assigned.
+  FrameworkId framework;
+  bool has_framework = false;  // True if the call has a framework id.
+  // True for UPDATE_FRAMEWORK. `content` is then a Subscribe that changes a framework that is
+  // already subscribed.
+  bool is_update = false;
   std::variant<NoEffect, Subscribe, Teardown, Accept, Decline, AcceptInverse, DeclineInverse,
                Revive, Suppress, Kill, Ack, OperationAck, Reconcile, ReconcileOperations,
                ShutdownExecutor, MessageToExecutor, RequestOffers, DeclareServices>
       content;
-  EventFormat format;  // Of a Subscribe. The encoding is not set: it follows from `Accept`.
-  std::vector<OperationStatus> refused;     // Of an Accept: its invalid operations.
-  std::vector<std::string> foreign_agents;  // The texts of the stand-ins in `content`.
+  // For a Subscribe, the format of the framework's events. Its `encoding` is not set, because that
+  // comes from the HTTP header `Accept`.
+  EventFormat format;
+  // For an Accept, the statuses of the operations that were rejected as invalid.
+  std::vector<OperationStatus> refused;
+  // The original texts of the agent ids that `content` has placeholders for. See ForeignAgentIds.
+  std::vector<std::string> foreign_agents;
 };
 
 using DefaultsOf = std::function<TaskDefaults(FrameworkId)>;
 
-// Errors name the field. They are the body of the response with status 400.
+// Parses and validates a scheduler call. An error message names the invalid field, and is meant to
+// be the body of a 400 response.
 [[nodiscard]] Result<SchedulerCall> read_scheduler_call(std::string_view body, Encoding encoding,
                                                         const DefaultsOf& defaults_of);
 
-// Whether read_scheduler_call() refuses a SUBSCRIBE for the roles, the offer filters or the
-// failover timeout of its framework. The API tells that error in an ERROR event, not with status
-// 400.
+// Returns true if `body` is a SUBSCRIBE call that read_scheduler_call() refuses because of the
+// framework's roles, offer filters or failover timeout. The API reports such an error in an ERROR
+// event, not with status 400.
 [[nodiscard]] bool is_refused_subscription(std::string_view body, Encoding encoding);
 
-// The master, as it describes itself to frameworks.
+// The identity and address of a master, as it reports them to frameworks.
 struct MasterAddress {
   std::string id;
   std::string hostname;
-  std::uint32_t ip = 0;  // IPv4, in network byte order.
+  std::uint32_t ip = 0;  // The IPv4 address, in network byte order.
   std::uint16_t port = 0;
-  std::string domain;              // `region/zone`. Empty if unknown.
-  std::string process = "master";  // The name in its pid.
+  std::string domain;  // The fault domain as `region/zone`. Empty if it is unknown.
+  // The process name in the master's libprocess pid, as in `master@HOST:PORT`.
+  std::string process = "master";
 };
 
-// What an offer says of its agent besides the agent's description.
+// The information about an agent that an offer contains in addition to the AgentInfo.
 struct OfferedAgent {
-  std::uint32_t number = 1;     // Among the agents of its process, as in `slave(1)`.
+  // The agent's number among the agents of its process, as in `slave(1)`.
+  std::uint32_t number = 1;
   std::vector<Text> executors;  // The framework's executors on the agent.
 };
 using DescribeAgent = std::function<OfferedAgent(FrameworkId, AgentId)>;
 
-// The default, and the longest that clients must expect.
+// The default interval between heartbeats. It is also the longest interval that clients must
+// expect.
 inline constexpr Duration kHeartbeatInterval = seconds(15);
 
-// The framework that gets the events.
+// The framework for which events are written, and the context that is needed to write them.
 struct Subscriber {
   FrameworkId framework;
-  Ref<FrameworkInfo> info = nullptr;  // Null if the framework did not choose its id.
+  // Provides the framework's id text if the framework has chosen its own id. Otherwise this may be
+  // null.
+  Ref<FrameworkInfo> info = nullptr;
   EventFormat format;
   const MasterAddress* master = nullptr;
-  const DescribeAgent* describe = nullptr;  // Null: each agent is the default one.
+  // Provides the OfferedAgent for each offer. If null, a default OfferedAgent is used.
+  const DescribeAgent* describe = nullptr;
   Duration heartbeat_interval = kHeartbeatInterval;
-  const ForeignAgentIds* foreign_agents = nullptr;  // Null: it has named none.
+  // Maps placeholder agent ids back to their texts. Null if the framework has used no foreign agent
+  // id.
+  const ForeignAgentIds* foreign_agents = nullptr;
 };
 
-// One text for each event. Empty if the API has no event for the message.
+// Returns the encoded events for `message`, one string per event. The list is empty if the API has
+// no event for the message.
 [[nodiscard]] std::vector<std::string> write_scheduler_events(const Body& message,
                                                               const Subscriber& subscriber);
 [[nodiscard]] std::string write_heartbeat(Encoding encoding);

@@ -30,14 +30,15 @@ std::vector<OfferId> offer_ids(const Repeated<OfferID>& from) {
 
 std::vector<Text> texts(const Repeated<std::string>& from) { return {from.begin(), from.end()}; }
 
-// An invalid duration is ignored, as in Mesos: then the default applies.
+// Returns the duration of the filter, or std::nullopt for the default duration. An invalid duration
+// also gives the default, as in Mesos.
 std::optional<Duration> refuse_for(const Filters& filters) {
   if (!filters.has_refuse_seconds()) return std::nullopt;
   const auto span = duration(filters.refuse_seconds());
   return span ? std::optional(*span) : std::nullopt;
 }
 
-// SUBSCRIBE and UPDATE_FRAMEWORK have the same fields.
+// Translates a SUBSCRIBE or an UPDATE_FRAMEWORK call, which have the same fields.
 template <class From>
 Result<Content> subscribe(const Call& call, const From& from, const std::string& field,
                           EventFormat& format) {
@@ -82,7 +83,8 @@ Result<Content> acknowledge_operation(const Call::AcknowledgeOperationStatus& fr
   return OperationAck{agent_id(from.agent_id().value()), Text(from.operation_id().value()), *id};
 }
 
-// For a call whose answer names the agent again.
+// Translates the agent id of a call whose answer repeats that id. An id that no master can have
+// assigned becomes a placeholder, and its text is recorded in `read`.
 AgentId claimed_agent(const std::string& text, SchedulerCall& read) {
   const AgentId id = agent_id(text);
   if (id.valid() || text.empty()) return id;

@@ -16,7 +16,7 @@ namespace {
 namespace wire = mesos::v1;
 using wire::scheduler::Event;
 
-// Where the agent's pages are. Clients take the address of an agent from here.
+// Writes the URL of the agent's HTTP endpoints. Clients get the agent's address from this URL.
 void write_url(const AgentInfo& agent, std::uint32_t number, wire::URL& to) {
   to.set_scheme("http");
   to.mutable_address()->set_hostname(agent.hostname.str());
@@ -79,7 +79,7 @@ class EventWriter {
     for (const Text& executor : agent.executors) to.add_executor_ids()->set_value(executor.str());
     auto& resources = *to.mutable_resources();
     api::write(from.resources, form(from.role), resources);
-    // An agent hands these out itself.
+    // Ephemeral ports are not offered, because the agent assigns them itself.
     for (int i = resources.size(); i-- > 0;) {
       if (resources[i].name() == "ephemeral_ports") resources.DeleteSubrange(i, 1);
     }

@@ -1,4 +1,5 @@
-// Secret is a value that only its task may see, or a reference that the agent resolves to one.
+// Secret is a value that only one task may see, or a reference that the agent resolves to such a
+// value.
 #pragma once
 
 #include <cstdint>
@@ -15,12 +16,13 @@ struct Secret {
     None,
     Value,
     Reference,
-    Invalid,  // Its fields contradict each other.
+    Invalid,  // The fields of the protobuf message contradict each other.
   };
   Kind kind = Kind::None;
   std::string value;
-  std::string name;  // Of a reference.
-  std::string key;   // Of a reference. Empty: the whole secret.
+  std::string name;  // For a reference, the name of the secret.
+  // For a reference, the key within the secret. If empty, the whole secret is used.
+  std::string key;
 };
 
 [[nodiscard]] Secret secret_from(const mesos::v1::Secret& wire);

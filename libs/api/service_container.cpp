@@ -24,7 +24,8 @@ void require_newer_agent(const char* uri, mesos::v1::TaskInfo& to) {
     to.mutable_command()->add_uris()->set_value(uri);
 }
 
-// An older agent would ignore the label, so it gets a URI that it cannot fetch.
+// Adds a label that only newer agents know. An older agent would ignore the label, so this also
+// adds the fake URI `uri`, which makes the launch fail on such an agent.
 void add_newer_label(const char* key, const char* uri, const std::string& value,
                      mesos::v1::TaskInfo& to) {
   if (value.empty()) return;
@@ -32,7 +33,8 @@ void add_newer_label(const char* key, const char* uri, const std::string& value,
   require_newer_agent(uri, to);
 }
 
-// Returns true if the container has one of the keys for which kContainerLabelsUri stands.
+// Returns true if the container uses any of the settings that require the fake URI
+// kContainerLabelsUri. Other settings have URIs of their own.
 bool has_first_container_keys(const services::ContainerSettings& from) {
   return !from.mounts.empty() || !from.entrypoint.empty() || !from.folder.empty() ||
          !from.user.empty() || from.megabytes_max != 0 || from.shared_megabytes != 0 ||
@@ -82,21 +84,25 @@ void write_settings_for_docker(const services::ContainerSettings& from, mesos::v
   add("pids-limit", pids_limit_text(from));
   add("init", from.init ? "true" : "");
   add("stop-signal", from.stop_signal.empty() ? "" : "SIG" + from.stop_signal);
-  // Only a task in the private network has a host name already. Elsewhere the field would be
-  // refused in the network of the host, where the engine takes the parameter.
+  // Only a task in the private network already has a hostname, which is replaced in the field
+  // `hostname`. Other tasks use Docker's parameter, because in the host's network the field would
+  // be refused, whereas Docker accepts the parameter.
   const bool is_private = to.container().has_hostname();
   if (!is_private) add("hostname", from.hostname);
   if (is_private && !from.hostname.empty()) to.mutable_container()->set_hostname(from.hostname);
   for (const auto& [name, value] : from.sysctls) {
     add("sysctl", name + "=" + value);
-    // An older agent overwrites these two when it connects the container.
+    // An older agent overwrites these two sysctls when it connects the container to the private
+    // network.
     if (is_private &&
         (name == "net.ipv4.ip_unprivileged_port_start" || name == "net.ipv4.ping_group_range"))
       require_newer_agent(kSysctlUri, to);
   }
 }
 
-// Older agents know this field too. The names that it lacks are among the added capabilities.
+// Writes the capabilities that the task keeps into `bounding_capabilities`, a field that older
+// agents know too. Names that the protobuf enum lacks are skipped here, and reach the agent as
+// added capabilities.
 void write_kept_capabilities(const services::ContainerSettings& from, mesos::v1::TaskInfo& to) {
   if (from.dropped_capabilities.empty()) return;
   auto& set = *to.mutable_container()->mutable_linux_info()->mutable_bounding_capabilities();
@@ -107,7 +113,8 @@ void write_kept_capabilities(const services::ContainerSettings& from, mesos::v1:
   }
 }
 
-// `init` needs nothing here, as the first process of a container with an image is meseta-init.
+// Writes the restrictions for the Mesos containerizer. The setting `init` needs no translation,
+// because the first process of a container with an image is always meseta-init.
 void write_restrictions_for_mesos(const services::ContainerSettings& from,
                                   mesos::v1::TaskInfo& to) {
   write_kept_capabilities(from, to);
@@ -177,7 +184,8 @@ void write_container_settings(const services::ContainerSettings& from, mesos::v1
   const bool in_docker = to.container().type() == mesos::v1::ContainerInfo::DOCKER;
   mesos::v1::CommandInfo& command = *to.mutable_command();
   if (!from.entrypoint.empty()) {
-    // Docker's entry point is one word, and a program is its own first argument.
+    // Docker's `entrypoint` parameter takes only the first word, so the other words become
+    // arguments. In the Mesos containerizer, the arguments also include the first word, as argv[0].
     std::vector<std::string> words(from.entrypoint.begin() + (in_docker ? 1 : 0),
                                    from.entrypoint.end());
     words.insert(words.end(), command.arguments().begin(), command.arguments().end());

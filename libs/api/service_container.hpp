@@ -1,4 +1,5 @@
-// The ContainerSettings of a service, in the terms of each containerizer.
+// This file translates the ContainerSettings of a service into the TaskInfo fields and labels that
+// each containerizer understands.
 #pragma once
 
 #include "services/container_settings.hpp"
@@ -9,7 +10,8 @@ class TaskInfo;
 
 namespace meseta::api {
 
-// `to` must have its command and its container.
+// Adds the settings in `from` to the task `to`. The task's command and container must already be
+// set.
 void write_container_settings(const services::ContainerSettings& from, mesos::v1::TaskInfo& to);
 
 }  // namespace meseta::api

@@ -19,7 +19,8 @@ void add_group_label(const char* key, const std::string& value, mesos::v1::TaskI
   label.set_value(value);
 }
 
-// The agent writes it, so it is there when the task counts as started.
+// Adds a sandbox file to the command. The agent writes the file, so the file already exists when
+// the task counts as started.
 void add_group_file(const services::NamedText& file, mesos::v1::CommandInfo& to) {
   auto& variable = *to.mutable_environment()->add_variables();
   variable.set_name(std::string(kFileVariable) + file.name);
@@ -28,7 +29,8 @@ void add_group_file(const services::NamedText& file, mesos::v1::CommandInfo& to)
   variable.mutable_secret()->mutable_value()->set_data(file.text);
 }
 
-// A task has the executor's volume only where it asks for it.
+// Mounts the executor's persistent volume `folder` in a task of the group. A task sees that volume
+// only at the paths where it requests a PARENT volume.
 void reach_group_data(const std::string& folder, mesos::v1::ContainerInfo& to) {
   using Source = mesos::v1::Volume::Source;
   const auto normal = [](const std::string& path) {
@@ -49,7 +51,8 @@ void reach_group_data(const std::string& folder, mesos::v1::ContainerInfo& to) {
   }
 }
 
-// Turns the spec and the instance of the program into those of a step or a sidecar.
+// Changes `task` and `instance`, which describe the main program, so that they describe the step or
+// sidecar `one`.
 void become_companion(const services::Companion& one, services::TaskSpec& task,
                       services::Instance& instance) {
   task.command = one.command;
@@ -59,7 +62,8 @@ void become_companion(const services::Companion& one, services::TaskSpec& task,
   task.container.megabytes_max = 0;
   task.container.stop_signal.clear();
   if (std::uint32_t& limit = task.container.millicpus_max; limit != 0) {
-    // A task is refused if its limit is below its request.
+    // Raise the CPU limit to the request of this step or sidecar, because a task is refused if its
+    // limit is below its request.
     const Quantity own = parse_resources(one.resources).value_or(Resources()).cpus();
     limit = static_cast<std::uint32_t>(std::clamp<std::int64_t>(own.milli, limit, UINT32_MAX));
   }
@@ -90,10 +94,12 @@ struct ServiceGroupWriter {
   bool job;
   mesos::v1::ExecutorInfo executor;
 
-  const char* order = kAfterLabel;  // The label with which the next task waits for `after`.
+  // The label that makes the next task wait for the task named in `after`.
+  const char* order = kAfterLabel;
   std::string after = {};
 
-  // Each waits for the one before. `companion`: null for the program.
+  // Returns the payload of the next task of the group, which waits for the previous task.
+  // `companion` is the step or sidecar, or null for the main program.
   Text next(const services::Companion* companion, bool is_step) {
     Text payload = member(companion);
     order = is_step ? kAfterLabel : kAfterStartLabel;

@@ -32,7 +32,8 @@ void write_name_settings(const services::TaskSpec& task, const services::Instanc
     label.set_key(key);
     label.set_value(value);
   };
-  // In the private network, only the agent knows which address leads to its machine.
+  // The address at which the container reaches its machine. In the private network only the agent
+  // knows that address, so the agent replaces kHostGateway there.
   const std::string machine =
       to.container().network_infos().empty() ? "127.0.0.1" : instance.address;
   for (const auto& [name, address] : from.extra_hosts) {

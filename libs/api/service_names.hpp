@@ -1,7 +1,9 @@
-// write_name_settings() tells the agent how the container of an instance resolves names.
+// write_name_settings() adds the settings for hostname resolution to the task of a service
+// instance.
 //
-// Outside the private network, Docker makes /etc/hosts and /etc/resolv.conf, and gets parameters.
-// For all other containers with an image the agent makes these files, and gets labels.
+// For a Docker container outside the private network, Docker creates /etc/hosts and
+// /etc/resolv.conf, so the settings become Docker parameters. For all other containers with an
+// image, the agent creates these files, so the settings become labels.
 #pragma once
 
 #include "services/state.hpp"

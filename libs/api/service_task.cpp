@@ -21,9 +21,12 @@ namespace meseta::api {
 namespace {
 
 constexpr const char* kDockerHost = "host.docker.internal";
-constexpr const char* kPrivate = "(private)";  // No other network has this name.
+// The name that stands for the private network. No real network can have this name.
+constexpr const char* kPrivate = "(private)";
 constexpr const char* kDataInImage = "/mnt/data";
-constexpr std::size_t kCopiedBytesMax = 32'768;  // The kernel limits the size of variables.
+// The largest template that is passed to the shell in an environment variable. The kernel limits
+// the size of environment variables.
+constexpr std::size_t kCopiedBytesMax = 32'768;
 
 std::string network_for(const services::TaskSpec& task, const services::Instance& instance) {
   if (task.private_network) return kPrivate;
@@ -31,7 +34,8 @@ std::string network_for(const services::TaskSpec& task, const services::Instance
   return task.network == "bridge" && !instance.docker ? "host" : task.network;
 }
 
-// A secret has a plain `value`, as agents of 0.1.0 read only that.
+// Writes an environment variable. The text of a secret goes into the plain `value` field, because
+// agents of 0.1.0 read only that field.
 void write_variable(const services::NamedText& from, mesos::v1::Environment::Variable& to) {
   to.set_name(from.name);
   if (from.secret || from.reference) to.set_type(mesos::v1::Environment::Variable::SECRET);
@@ -40,7 +44,8 @@ void write_variable(const services::NamedText& from, mesos::v1::Environment::Var
   to.mutable_secret()->mutable_reference()->set_name(from.text);
 }
 
-// Returns no words for a check that is no command, or that the shell runs.
+// Returns the program and arguments of a health check. The list is empty if the check is not a
+// command, or is a shell command.
 std::vector<std::string> check_arguments(const services::Health& health) {
   if (!health.follows_image()) return health.arguments;
   std::vector<std::string> words{kImageCheckProgram};
@@ -50,7 +55,8 @@ std::vector<std::string> check_arguments(const services::Health& health) {
   return words;
 }
 
-// Knows the ports as the program of one instance sees them.
+// Writes the parts of the TaskInfo for one instance. It knows the instance's network, and thus the
+// ports as the instance's program sees them.
 class ServiceTaskWriter {
  public:
   ServiceTaskWriter(const services::TaskSpec& task, const services::Instance& instance)
@@ -95,7 +101,7 @@ class ServiceTaskWriter {
     }
   }
 
-  // FrameworkCodec adds the times.
+  // Writes the health check without its timing, which FrameworkCodec adds.
   void write_health(mesos::v1::HealthCheck& to) const {
     const services::Health& health = task_.health;
     to.set_type(static_cast<mesos::v1::HealthCheck::Type>(health.kind));
@@ -125,7 +131,8 @@ class ServiceTaskWriter {
   }
 
  private:
-  // With data it is the name by which others reach this instance.
+  // Returns the instance's hostname. If the service has data, the name ends with the instance's
+  // index, and other instances reach this instance by that name.
   [[nodiscard]] std::string hostname(const std::string& service) const {
     constexpr std::size_t kHostnameBytesMax = 63;
     const std::string suffix =
@@ -142,7 +149,9 @@ class ServiceTaskWriter {
     return network_ == "host" || port.inner == 0 ? port.host : port.inner;
   }
 
-  // An image has a working folder of its own, and only the agent knows where the sandbox is.
+  // Returns the path at which the program finds its data, or an empty string if there is no single
+  // such path. With an image, a relative path is replaced by kDataInImage, because an image has its
+  // own working folder and only the agent knows where the sandbox is.
   [[nodiscard]] std::string data_path() const {
     if (!task_.container.data_folders.empty()) return "";
     const bool in_sandbox = !task_.data.empty() && !task_.data.path.starts_with('/');
@@ -173,15 +182,18 @@ class ServiceTaskWriter {
     return variables;
   }
 
-  // Without a value they are for the entrypoint of the image.
+  // Writes a command that runs without a shell. With an image, `value` stays unset, so that the
+  // arguments are passed to the image's entrypoint.
   void write_arguments(mesos::v1::CommandInfo& to) const {
     to.set_shell(false);
     if (task_.image.empty() && !task_.arguments.empty()) to.set_value(task_.arguments.front());
     for (const std::string& argument : task_.arguments) to.add_arguments(argument);
   }
 
-  // The API has no field for the content of a file, so it travels in a variable. The lines that are
-  // returned let the shell write it, which works on any agent. Otherwise the agent does.
+  // Adds the task's files and templates. The API has no field for file contents, so each file
+  // travels in an environment variable. Returns shell commands that write the files, which works on
+  // any agent. If the task has no shell command or a template is too large, the agent writes that
+  // file instead.
   [[nodiscard]] std::string add_files(std::map<std::string, std::string>& variables,
                                       mesos::v1::Environment& environment) const {
     std::string lines;

@@ -1,4 +1,4 @@
-// service_payload() is the TaskInfo of an instance of a service, or of a run of a job.
+// service_payload() builds the TaskInfo for an instance of a service, or for a run of a job.
 #pragma once
 
 #include <string>
@@ -10,18 +10,20 @@
 
 namespace meseta::api {
 
-// As protobuf, without agent and resources, which FrameworkCodec adds. The templates of `task`
-// are filled already.
+// Returns the serialized TaskInfo, without the agent id and the resources, which FrameworkCodec
+// adds. The templates in `task` must already be filled in.
 [[nodiscard]] Text service_payload(const std::string& service, const services::TaskSpec& task,
                                    const services::Instance& instance, bool job = false);
 
-// The address of an agent as this instance reaches it. In a network of Docker, a loopback address
-// would be the container's own.
+// Returns the address at which this instance reaches the agent that has the address `address`. The
+// two differ if `address` is a loopback address and the instance is in a Docker network, where
+// loopback would mean the container itself.
 [[nodiscard]] std::string address_for(const services::TaskSpec& task,
                                       const services::Instance& instance,
                                       const std::string& address);
 
-// What a task of a service says of its instance. It lacks the agent, and shares no memory with it.
+// Returns the facts about a service instance that can be read from its task. The agent is not
+// filled in. The result shares no memory with `task`.
 [[nodiscard]] services::ChangeFacts::RunningTask running_task(const TaskInfo& task);
 
 }  // namespace meseta::api

@@ -18,9 +18,12 @@ namespace {
 
 namespace wire = mesos::v1;
 
-constexpr int kField = 50'001;  // Messages of type TaskStatus.
+// The number of the extra TaskInfo field that holds the state changes, each as a TaskStatus
+// message.
+constexpr int kField = 50'001;
 constexpr int kEarlierField = 50'011;
-constexpr double kMicros = 1e6;  // In a second. A timestamp is not more exact.
+// Microseconds per second. A protobuf timestamp is not more precise than a microsecond.
+constexpr double kMicros = 1e6;
 
 std::string write_change(const StateChange& change) {
   wire::TaskStatus status;
@@ -56,7 +59,8 @@ Text with_field(int number, const Text& payload, const std::vector<StateChange>&
   return Text(payload.str() + more.SerializePartialAsString());
 }
 
-// The other fields are not parsed, as a new leader asks this of each task.
+// Returns the state changes in the field `number` of `payload`. The other fields are skipped
+// without parsing, because a new leader calls this for every task.
 std::vector<StateChange> in_field(int number, const Text& payload) {
   using Format = google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream input(

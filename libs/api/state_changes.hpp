@@ -1,7 +1,7 @@
-// StateChange is when and why a task reached a state.
+// StateChange records when and why a task reached a state.
 //
-// After a failover only the agents know that of the tasks that have ended. So an agent adds the
-// changes to the payload of such a task, in a field that TaskInfo does not have:
+// After a master failover, only the agents know the state changes of tasks that have ended. So an
+// agent reports them in the payload of such a task, in a field number that TaskInfo does not use:
 //
 //     payload  ->  with_changes(payload, changes)  ->  master  ->  changes_in(payload)
 #pragma once
@@ -18,15 +18,18 @@ namespace meseta::api {
 
 struct StateChange {
   TaskState state;
-  Time at;                      // Of the latest update with this state. Zero: unknown.
-  std::optional<bool> healthy;  // In that update, as is
-  Text known;                   // what StatusDetails::known says.
-  std::optional<StatusSource> source = std::nullopt;  // Empty if no update is known for the state.
+  Time at;  // The time of the latest update with this state. Zero if it is unknown.
+  // The health that the latest update with this state reported, if any.
+  std::optional<bool> healthy;
+  // StatusDetails::known of the latest update with this state: a serialized partial TaskStatus.
+  Text known;
+  // The source of the update. Empty if no update is known for this state.
+  std::optional<StatusSource> source = std::nullopt;
   StatusReason reason = StatusReason::None;
 };
 
-// Returns what daemons remember of an update. The message is kept only if the task has ended
-// without finishing, and only its beginning.
+// Returns the part of a status update that the daemons remember. The update's message is kept, in
+// shortened form, only if the task has ended in a state other than TASK_FINISHED.
 [[nodiscard]] StateChange change_of(const StatusUpdate& status);
 
 [[nodiscard]] Text with_changes(const Text& payload, const std::vector<StateChange>& changes);

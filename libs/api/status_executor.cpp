@@ -7,7 +7,8 @@
 namespace meseta::api {
 
 StatusUpdate with_executor(StatusUpdate status, const TaskInfo& task) {
-  // A command has no executor before it is on its agent. An error is about another task of this id.
+  // Leave two kinds of updates from the master unchanged. A command task has no executor before it
+  // reaches its agent, and TASK_ERROR refers to a different task with the same id.
   if (status.source == StatusSource::Master &&
       (!task.executor || status.state == TaskState::Error)) {
     return status;

@@ -1,5 +1,5 @@
-// with_executor() adds the `executor_id` to an update that lacks it. An agent knows it only if it
-// has seen the task's container.
+// with_executor() adds the `executor_id` to a status update that lacks it. An agent sets that id
+// itself only if it has seen the task's container.
 #pragma once
 
 #include "engine/event/info.hpp"

@@ -12,7 +12,8 @@ namespace meseta::api {
 
 namespace {
 
-// It adds no field, as the presence of most has a meaning.
+// Clears the secret values in a task. It never adds a field, because for most fields it matters
+// whether they are present.
 struct SecretEraser {
   std::set<std::string> plain_secrets;
   bool secret_commands = false;

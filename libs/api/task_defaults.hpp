@@ -1,4 +1,5 @@
-// TaskDefaults are what applies to the tasks of a framework that do not name their own.
+// TaskDefaults are the user and the role that a framework's tasks get if they do not specify their
+// own.
 #pragma once
 
 #include "engine/base/text.hpp"
@@ -7,7 +8,7 @@ namespace meseta::api {
 
 struct TaskDefaults {
   Text user;
-  Text role;  // The role of the offers. Empty if the framework has several.
+  Text role;  // The role of the framework's offers. Empty if the framework has several roles.
 };
 
 }  // namespace meseta::api

@@ -1,4 +1,5 @@
-// TaskDescription is what a master or an agent knows of a task, for the operator API.
+// TaskDescription holds what a master or an agent knows about a task, for responses of the operator
+// API.
 #pragma once
 
 #include <span>
@@ -11,14 +12,16 @@
 namespace meseta::api {
 
 struct TaskDescription {
-  std::string framework;  // The id by which clients know it.
+  std::string framework;  // The framework id in the form that clients use.
   const TaskInfo& info;
   TaskState state;
-  Text role;                             // Empty if unknown.
-  Text user;                             // Empty if unknown.
-  std::span<const StateChange> changes;  // The oldest first.
-  Uuid status_uuid = {};  // Of the latest update that a master has forwarded. Invalid if unknown.
-  TaskState status_state = TaskState::Staging;  // Of that update.
+  Text role;  // The role that the task's resources are allocated to. Empty if it is unknown.
+  Text user;  // The user that the task runs as. Empty if it is unknown.
+  std::span<const StateChange> changes;  // The task's state changes, oldest first.
+  // The uuid of the latest status update that the master has forwarded. Invalid if it is unknown.
+  Uuid status_uuid = {};
+  // The task state in the update that `status_uuid` identifies.
+  TaskState status_state = TaskState::Staging;
 };
 
 }  // namespace meseta::api

@@ -7,7 +7,7 @@ namespace meseta::api {
 
 namespace {
 
-// `Info` is a TaskInfo or an ExecutorInfo.
+// Returns the labels in `payload`. `Info` is the payload's type: TaskInfo or ExecutorInfo.
 template <class Info>
 Labels labels_in(const Text& payload) {
   Info info;

@@ -1,4 +1,4 @@
-// The labels and resources in the payload of a task, which hooks read and change.
+// This file lets hooks read and change the labels and resources in a task's payload.
 #pragma once
 
 #include <string>
@@ -11,14 +11,18 @@ namespace meseta::api {
 
 using Labels = std::vector<std::pair<std::string, std::string>>;
 
-// Of a task as a framework has sent it. A label without a value has an empty one.
+// Returns the labels of a task, as the framework sent them. A label without a value gets an empty
+// value.
 [[nodiscard]] Labels labels_of_task(const TaskInfo& task);
-// Of a task with a command, or else of the executor whose process it describes.
+// Returns the labels of a command task. If `task` describes an executor's process, returns the
+// executor's labels.
 [[nodiscard]] Labels labels_of_process(const TaskInfo& task);
 
-// If the labels of priorities are invalid, so is the task: it has no resources then.
+// Replaces the task's labels. If the labels that set priorities are invalid, the task is marked as
+// invalid: its resources become null, and its payload holds the error.
 void set_labels(TaskInfo& task, const Labels& labels);
-// `refined`: the framework has the capability RESERVATION_REFINEMENT.
+// Replaces the task's resources, also in its payload. `refined` must be true if the framework has
+// the capability RESERVATION_REFINEMENT.
 void set_resources(TaskInfo& task, const Resources& resources, bool refined);
 
 }  // namespace meseta::api

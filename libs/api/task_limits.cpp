@@ -17,7 +17,8 @@ std::int64_t requested_milli(const Resources& resources, const std::string& name
   return resources.scalars().get(name == "cpus" ? KnownName::Cpus : KnownName::Mem).milli;
 }
 
-// Without parsing it: an executor can have many tasks, with large data.
+// Returns true if the serialized task has limits. The task is not fully parsed, because an executor
+// can have many tasks with large data.
 bool has_limits(std::string_view task) {
   using Format = google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream input(reinterpret_cast<const std::uint8_t*>(task.data()),

@@ -1,4 +1,5 @@
-// The limits of a task are the most CPUs and memory that it may use, beyond what it has requested.
+// The limits of a task are the maximum CPUs and memory that the task may use. They can be higher
+// than its requests.
 #pragma once
 
 #include <vector>
@@ -12,12 +13,14 @@ class TaskInfo;
 
 namespace meseta::api {
 
-// Refused: a limit of another resource, or one below the request.
+// Fails if the task has a limit for a resource other than cpus and mem, or a limit below its
+// request.
 [[nodiscard]] Result<void> check_limits(const mesos::v1::TaskInfo& task,
                                         const Resources& requested);
 
-// Sets the limits of a container that several tasks share: `requested`, which includes their
-// requests, and what each may use beyond its request. None for a resource that no task limits.
+// Sets the limits of a container that several tasks share. Each limit is the container's request,
+// `requested`, plus the amounts by which the tasks' limits exceed their own requests. `requested`
+// includes the tasks' requests. A resource that no task limits gets no limit.
 void sum_limits(const std::vector<Ref<TaskInfo>>& tasks, const Resources& requested,
                 Container& container);
 

@@ -16,7 +16,8 @@ std::string command_line_in(std::string_view command) {
   if (v0::raw_field(command, Info::kShellFieldNumber).integer != 0U) return line;
   bool first = true;
   v0::for_each_bytes(command, Info::kArgumentsFieldNumber, [&](std::string_view word) {
-    // The first argument is usually the program again, but not for an entrypoint.
+    // Skip the first argument if it only repeats the program, as argv[0] usually does. The
+    // arguments for an image's entrypoint do not begin with the program.
     const bool repeats = word == value || word == value.substr(value.rfind('/') + 1);
     if (std::exchange(first, false) && repeats) return;
     line.append(line.empty() ? "" : " ").append(word);

@@ -1,5 +1,5 @@
-// TaskWords are the texts by which people know a task. They are found in the bytes of its payload,
-// which is not parsed.
+// TaskWords are the texts by which users recognize a task: its name, labels and command. They are
+// extracted from the payload's bytes without parsing the whole message.
 #pragma once
 
 #include <optional>
@@ -11,15 +11,15 @@
 namespace meseta::api {
 
 struct TaskWords {
-  std::string_view name;  // Points into the payload.
+  std::string_view name;  // The task's name. It points into the payload.
   Labels labels;
-  // The line for the shell, or the program and its arguments with spaces between them. For a task
-  // without a command, that of its executor.
+  // The shell command, or the program and its arguments separated by spaces. For a task without a
+  // command, this is its executor's command.
   std::string command;
   bool has_container = false;
 };
 
-// Returns nothing if the task did not come through the API.
+// Returns the texts of `task`, or std::nullopt if the task was not launched through the Mesos API.
 [[nodiscard]] std::optional<TaskWords> task_words(const TaskInfo& task);
 
 }  // namespace meseta::api

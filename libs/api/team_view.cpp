@@ -16,7 +16,7 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using ShownFields = std::span<const std::string_view>;
 
-// These lists name fields by their paths. docs/reference/accounts.md repeats them.
+// The paths of the fields that other teams may see. docs/reference/accounts.md repeats these lists.
 constexpr auto kShownOfTask = std::to_array<std::string_view>({
     "name",
     "labels.labels.key",
@@ -57,8 +57,8 @@ constexpr auto kShownOfFramework = std::to_array<std::string_view>({
     "priority",
     "capabilities.type",
 });
-// These are the shown labels that begin with `meseta.`. The others stand for settings of the
-// container, such as its paths.
+// The labels with the prefix `meseta.` whose values other teams may see. The other labels with that
+// prefix are hidden, because they hold container settings such as paths.
 constexpr auto kShownOwnLabels = std::to_array<std::string_view>({
     "meseta.priority",
     "meseta.away_group",
@@ -92,7 +92,8 @@ void empty_field(google::protobuf::Message& message, const FieldDescriptor* fiel
     case FieldDescriptor::CPPTYPE_DOUBLE:
       return all.SetDouble(&message, field, 0);
     default:
-      // An enum has no empty value, and a message cannot be read without a required one.
+      // Clear the field, because an enum has no empty value. Keep a required field, because clients
+      // could not parse the message without it.
       if (!field->is_required()) all.ClearField(&message, field);
   }
 }
@@ -116,7 +117,8 @@ void hide_unlisted(google::protobuf::Message& message, const std::string& prefix
   }
 }
 
-// A payload that is no such message gives an empty one.
+// Parses `payload` and hides all fields that are not in `shown`. Returns an empty message if the
+// payload cannot be parsed.
 template <class Message>
 Message listed_part(const Text& payload, ShownFields shown) {
   Message message;
@@ -218,7 +220,8 @@ Resource resource_for_other_teams(const Resource& resource) {
     shown.reservations = make_ref(std::move(stack));
   }
   if (const Ref<Disk>& disk = resource.disk) {
-    // Only an agent describes a disk. Released programs cannot read a volume without its path.
+    // The fields that describe the disk are shown, because only an agent sets them. The container
+    // path is shown because released programs cannot parse a volume without it.
     shown.disk = make_ref(Disk{.source = disk->source,
                                .root = disk->root,
                                .source_id = disk->source_id,

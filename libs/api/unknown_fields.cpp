@@ -24,7 +24,8 @@ std::string describe(const std::string& key, const JsonValue& value, const Descr
          (near.empty() ? "" : "; did you mean " + quote_input(near) + "?");
 }
 
-// The depth is limited by that of the JSON.
+// Adds a message to `found` for each unknown field in `json`. The recursion is bounded by the
+// nesting depth of the parsed JSON.
 void find_unknown(const JsonValue& json, const Descriptor& type, std::vector<std::string>& found) {
   if (json.kind == JsonValue::Kind::Array) {
     for (const JsonValue& item : json.items) find_unknown(item, type, found);

@@ -1,7 +1,9 @@
-// A usual ACKNOWLEDGE is a valid one in JSON that has each field once, and no other.
+// This file is a fast path for the usual ACKNOWLEDGE call: a valid call in JSON that has each field
+// exactly once, and no other fields.
 //
-// Most calls that a master gets are such, so they are read and written without a message of
-// protobuf. The result of reading is that of the general reader, which also has the errors.
+// Most calls that a master receives have this form, so they are read and written without a protobuf
+// message. The result is the same as with the general parser, which handles all other input and
+// reports the errors.
 #pragma once
 
 #include <optional>
@@ -12,17 +14,18 @@
 
 namespace meseta::api {
 
-// Nothing for any other text.
+// Parses a plain, valid ACKNOWLEDGE call. Returns std::nullopt for any other text, which the caller
+// must pass to the general parser.
 [[nodiscard]] std::optional<SchedulerCall> read_usual_ack(std::string_view json);
 
 struct AckTexts {
   std::string_view framework;
   std::string_view agent;
   std::string_view task;
-  std::string_view uuid;  // Bytes.
+  std::string_view uuid;  // The raw bytes of the uuid, not encoded in base64.
 };
 
-// The same text as to_json() makes of the call.
+// Returns the ACKNOWLEDGE call as JSON, exactly as to_json() would write it.
 [[nodiscard]] std::string write_usual_ack(const AckTexts& ack);
 
 }  // namespace meseta::api

@@ -1,4 +1,4 @@
-// kMesosVersion is the version of Mesos whose API the daemons have.
+// kMesosVersion is the Mesos version whose API the daemons implement.
 #pragma once
 
 #include <array>
@@ -7,7 +7,7 @@ namespace meseta::api {
 
 inline constexpr const char* kMesosVersion = "1.11.0";
 
-// What agents and masters can do, in the words of Mesos.
+// The Mesos capabilities that agents and masters advertise.
 inline constexpr std::array kAgentCapabilities{
     "MULTI_ROLE",          "HIERARCHICAL_ROLE",        "RESERVATION_REFINEMENT",
     "RESIZE_VOLUME",       "AGENT_OPERATION_FEEDBACK", "AGENT_DRAINING",

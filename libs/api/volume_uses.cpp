@@ -28,7 +28,7 @@ std::vector<VolumeUse> uses_in(const Text& payload) {
   return uses;
 }
 
-// It ends with a slash.
+// Returns the normalized path with a trailing slash.
 std::string volume_path_of(const std::string& path) {
   return std::filesystem::path(path + "/").lexically_normal();
 }

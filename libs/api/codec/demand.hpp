@@ -1,4 +1,5 @@
-// role_demand() reads the demand in a REQUEST. write() is the other direction.
+// role_demand() translates the demand of a REQUEST call for the engine, and write() translates it
+// back.
 #pragma once
 
 #include "engine/base/result.hpp"
@@ -7,8 +8,8 @@
 
 namespace meseta::api {
 
-// A shape without a name is named by its digest. The role stays empty if it is not given. Errors
-// begin with the field. The master checks the rest.
+// Translates a demand. A shape without a name gets its digest as its name, and a missing role stays
+// empty. An error message begins with the invalid field. The master does the remaining validation.
 [[nodiscard]] Result<RoleDemand> role_demand(const mesos::v1::scheduler::Demand& from);
 
 void write(const RoleDemand& demand, mesos::v1::scheduler::Demand& to);

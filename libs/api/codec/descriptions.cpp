@@ -15,14 +15,15 @@ namespace {
 
 namespace wire = mesos::v1;
 
-// `ip`: in network byte order.
+// Formats an IPv4 address that is given in network byte order.
 std::string ip_text(std::uint32_t ip) {
   std::array<char, INET_ADDRSTRLEN> text{};
   inet_ntop(AF_INET, &ip, text.data(), text.size());
   return text.data();
 }
 
-// The payloads of a scenario's frameworks are not messages.
+// Parses `payload` into `to`, or clears `to` if that fails. The frameworks of a scenario have
+// payloads that are not protobuf messages.
 void read_description(const Text& payload, google::protobuf::Message& to) {
   const std::string_view bytes = payload.view();
   if (!to.ParsePartialFromArray(bytes.data(), static_cast<int>(bytes.size()))) to.Clear();
@@ -60,7 +61,8 @@ void describe(const TaskDescription& task, wire::Task& to) {
   to.set_state(static_cast<wire::TaskState>(task.state));
   if (info.resources) describe(*info.resources, task.role, *to.mutable_resources());
   for (const StateChange& change : task.changes) {
-    if (change.state != TaskState::Staging) add_status(change, to);  // No update says that.
+    // TASK_STAGING is left out, because no status update reports that state.
+    if (change.state != TaskState::Staging) add_status(change, to);
   }
   if (!to.statuses().empty()) to.set_status_update_state(to.statuses().rbegin()->state());
   if (task.status_uuid.valid()) {
@@ -116,7 +118,8 @@ void describe(const DrainTerms& terms, wire::DrainConfig& to) {
 void describe(const Resources& resources, const Text& role, Repeated<wire::Resource>& list) {
   write(resources, {.role = role, .refined = true}, list);
   for (wire::Resource& one : list) {
-    if (one.reservations_size() > 1) continue;  // The old form has no refined reservations.
+    // The older format cannot express refined reservations.
+    if (one.reservations_size() > 1) continue;
     if (one.reservations().empty()) {
       one.set_role("*");
       continue;
@@ -182,7 +185,8 @@ void write_master(const MasterAddress& master, wire::MasterInfo& to) {
   }
 }
 
-// A domain is `region/zone/rack`. The API has no racks.
+// Writes a domain of the form `region/zone/rack`. The rack is dropped, because the API has no field
+// for it.
 void write_domain(std::string_view domain, wire::DomainInfo& to) {
   const std::size_t region = domain.find('/');
   if (region == std::string_view::npos) return;

@@ -38,7 +38,8 @@ std::vector<Text> roles(const wire::FrameworkInfo& info) {
   return roles;
 }
 
-// Protobuf maps have no order. The engine needs the same order for the same call.
+// Returns the entries of a protobuf map sorted by key. Protobuf maps are unordered, but the
+// deterministic engine needs the same order for the same call.
 template <class Map>
 auto in_order(const Map& map) {
   std::map<std::string, const typename Map::mapped_type*> sorted;

@@ -1,4 +1,4 @@
-// framework_info() reads how a framework describes itself in a subscription.
+// framework_info() translates the FrameworkInfo of a subscription for the engine.
 #pragma once
 
 #include <vector>
@@ -9,13 +9,13 @@
 
 namespace meseta::api {
 
-// Whether the framework may have several roles, so that each offer must name its role.
+// Returns true if the framework has the capability MULTI_ROLE. Each offer must then name its role.
 [[nodiscard]] bool multi_role(const mesos::v1::FrameworkInfo& info);
-// Whether the framework understands the state TASK_KILLING.
+// Returns true if the framework understands the state TASK_KILLING.
 [[nodiscard]] bool knows_killing(const mesos::v1::FrameworkInfo& info);
 
-// Fields that the engine uses are translated. The whole description, without the id, is the
-// payload. Errors begin with the field.
+// Translates the fields that the engine uses, and keeps the whole message, without the id, as the
+// payload. An error message begins with the invalid field.
 [[nodiscard]] Result<FrameworkInfo> framework_info(
     const mesos::v1::FrameworkInfo& info,
     const mesos::v1::scheduler::OfferConstraints& constraints);

@@ -11,17 +11,20 @@ namespace meseta::api {
 
 namespace {
 
-constexpr std::size_t kEpochDigits = 16;  // With the cluster.
+// The number of hexadecimal digits at the start of an id: 8 for the cluster and 8 for the epoch.
+constexpr std::size_t kEpochDigits = 16;
 constexpr std::size_t kUuidBytes = 16;
 
-// An id that is not written as to_string() writes it was not given by a master. Its number is
-// filled with zeros to `digits` digits.
+// Parses an id that has exactly the format that to_string() writes. Any other text gives an invalid
+// id, because no master can have assigned it. `mark` precedes the id's number, which is padded with
+// zeros to `digits` digits.
 template <class Id>
 Id id_of(std::string_view text, std::string_view mark, std::size_t digits = 1) {
   if (text.size() < kEpochDigits + mark.size() + digits) return {};
   if (text.substr(kEpochDigits, mark.size()) != mark) return {};
   std::uint64_t epoch = 0;
-  for (const char c : text.substr(0, kEpochDigits)) {  // from_chars() would take capitals too.
+  // Parse the digits by hand, because from_chars() would also accept upper-case letters.
+  for (const char c : text.substr(0, kEpochDigits)) {
     const bool is_decimal = c >= '0' && c <= '9';
     if (!is_decimal && (c < 'a' || c > 'f')) return {};
     epoch = epoch << 4U | static_cast<unsigned>(is_decimal ? c - '0' : c - 'a' + 10);

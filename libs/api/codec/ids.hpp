@@ -1,4 +1,5 @@
-// Ids: which id of the engine does a client's text name? to_string() is the other direction.
+// This file parses the id texts that clients send into the engine's ids. to_string() converts an id
+// back into text.
 #pragma once
 
 #include <string>
@@ -9,17 +10,20 @@
 
 namespace meseta::api {
 
-// Invalid if no master can have given this id.
+// agent_id() and offer_id() return an invalid id if no master can have assigned `text`.
 [[nodiscard]] AgentId agent_id(std::string_view text);
 [[nodiscard]] OfferId offer_id(std::string_view text);
-// A framework can also choose its id. Such a text gives a number after kEpochMax that is always the
-// same; the text itself is in FrameworkInfo. Invalid if the text is empty.
+// Parses a framework id, or returns an invalid id if `text` is empty. A framework may also choose
+// its own id. Such a text is hashed to a stable id with an epoch above kEpochMax, and the text
+// itself is kept in FrameworkInfo.
 [[nodiscard]] FrameworkId framework_id(std::string_view text);
 
-// What agents of the previous release call this framework: their ids have no cluster.
+// Returns the id under which agents of the previous release know this framework. Their ids do not
+// include the cluster id.
 [[nodiscard]] std::string earlier_framework_id(std::string_view text);
 
-// Refuses anything but 16 bytes. The highest byte is the first. A UUID of zeros is invalid.
+// Parses a UUID from exactly 16 bytes, most significant byte first. Fails for any other length, and
+// if all bytes are zero.
 [[nodiscard]] Result<Uuid> uuid(std::string_view bytes);
 [[nodiscard]] std::string bytes_of(const Uuid& uuid);
 

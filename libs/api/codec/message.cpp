@@ -10,18 +10,22 @@ namespace meseta::api {
 
 namespace {
 
-// An object of two bytes can take 200 in memory and any other value 50, so the size of a body is no
-// sufficient limit. These have room for an ACCEPT of 100,000 tasks that fills the body.
+// Limits on the number of values and objects in a call. Limiting the body size is not enough,
+// because a two-byte object can take 200 bytes of memory after parsing, and any other value 50
+// bytes. These limits allow an ACCEPT call with 100,000 tasks that has the maximum body size.
 constexpr std::size_t kCallValuesMax = 16'000'000;
 constexpr std::size_t kCallObjectsMax = 4'000'000;
-constexpr int kSmallTypeFieldsMax = 4;  // Ids, labels and variables cost little more than a text.
+// A message type with at most this many fields is not counted as an object. Such messages, like
+// ids, labels and variables, take little more memory than a string.
+constexpr int kSmallTypeFieldsMax = 4;
 
 struct CallSize {
   std::size_t values = 0;
-  std::size_t objects = 0;  // Among them.
+  std::size_t objects = 0;  // How many of the values are objects.
 };
 
-// Each value but the outermost follows one of three characters. An empty list or object counts
+// Estimates the number of values and objects in a JSON text. Every value except the outermost
+// follows `,`, `[` or `{`, so we count these characters. An empty array or object is thus counted
 // twice.
 void measure_json(std::string_view text, CallSize& size) {
   bool quoted = false;
@@ -34,8 +38,9 @@ void measure_json(std::string_view text, CallSize& size) {
   }
 }
 
-// Bytes that cannot be read count as objects, and so do those of groups, which the API does not
-// have.
+// Counts the values and objects in a serialized protobuf message. Each byte that cannot be parsed
+// counts as one object. So does each byte from the first protobuf group on, because the API does
+// not use groups.
 void measure_protobuf(std::string_view bytes, const google::protobuf::Descriptor& type, int depth,
                       CallSize& size) {
   using Format = google::protobuf::internal::WireFormatLite;

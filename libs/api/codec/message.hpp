@@ -14,8 +14,9 @@
 
 namespace meseta::api {
 
-// A short-lived message with many allocations, such as a call or an event. They all come from one
-// arena, which begins with a buffer in this object and is freed at once.
+// Holds a short-lived protobuf message that needs many allocations, such as a call or an event. All
+// allocations come from one arena, which starts with a buffer inside this object and is freed in
+// one step.
 template <class Message>
 class ArenaMessage {
  public:
@@ -29,16 +30,18 @@ class ArenaMessage {
  private:
   alignas(std::max_align_t) std::array<char, 4'096> buffer_;
   google::protobuf::Arena arena_{buffer_.data(), buffer_.size()};
-  // Arena::Create() of protobuf 3.21 would leave the message's fields on the heap.
+  // We use New(), because Arena::Create() in protobuf 3.21 would allocate the message's fields on
+  // the heap.
   Message* message_ = Message::default_instance().New(&arena_);
 };
 
-// Refuses a message without a required field. Errors name the field.
+// Parses `body` into `to`. Fails if a required field is missing. An error message names the invalid
+// field.
 [[nodiscard]] Result<void> parse(std::string_view body, Encoding encoding,
                                  google::protobuf::Message& to);
 [[nodiscard]] std::string serialize(const google::protobuf::Message& message, Encoding encoding);
-// The same with standard JSON, so that no number or name of a framework breaks the tools of
-// operators.
+// Like serialize(), but writes strictly standard JSON, so that an unusual number or name from a
+// framework cannot break the tools of operators.
 [[nodiscard]] std::string serialize_for_readers(const google::protobuf::Message& message,
                                                 Encoding encoding);
 

@@ -15,7 +15,7 @@ constexpr double kThousandthsInUnit = 1000;
 }  // namespace
 
 Result<Duration> duration(double seconds) {
-  // This condition is false for NaN, too.
+  // The comparison is negated so that NaN is refused too.
   if (!(seconds >= 0)) return refuse("expected seconds, at least 0, not " + to_string(seconds));
   const double most = static_cast<double>(kDurationMax.ns);
   return Duration{static_cast<std::int64_t>(std::min(seconds * kNanosecondsInSecond, most))};
@@ -23,7 +23,7 @@ Result<Duration> duration(double seconds) {
 
 Result<Quantity> quantity(double value) {
   const double milli = std::round(value * kThousandthsInUnit);
-  // This condition is false for NaN, too.
+  // The comparison is negated so that NaN is refused too.
   if (!(milli >= 0 && milli <= static_cast<double>(kQuantityMax.milli))) {
     return refuse("expected 0 to " + meseta::to_string(kQuantityMax) + ", not " + to_string(value));
   }

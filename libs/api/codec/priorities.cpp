@@ -13,9 +13,10 @@ namespace {
 constexpr std::string_view kOwnLabelPrefix = "meseta.";
 constexpr std::size_t kQuotedSettingMax = 64;
 
-// What a field and its labels say.
+// The value of a setting that can be given as a field or as a label.
 struct LabelledSetting {
-  std::string source;  // For errors. Empty: it is not set.
+  // The field or label that gave the value, for error messages. Empty if the setting was not given.
+  std::string source;
   std::string value;
 
   [[nodiscard]] bool given() const { return !source.empty(); }
@@ -101,7 +102,8 @@ Result<std::optional<Priority>> priority_of(const mesos::v1::FrameworkInfo& from
 Result<void> read_priorities(const mesos::v1::TaskInfo& from, TaskInfo& to) {
   to.priority.reset();
   to.away = nullptr;
-  if (!may_have_priorities(from)) return {};  // Each launch comes here.
+  // This is a fast path, because this function runs for every launched task.
+  if (!may_have_priorities(from)) return {};
   const auto priority = labelled_priority(from);
   TRY(priority);
   auto away = labelled_away_limit(from);

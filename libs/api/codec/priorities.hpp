@@ -1,5 +1,6 @@
-// Priorities and away limits on the wire. Each field has a label with the same meaning, for
-// frameworks that have only the messages of Mesos: `priority` is also `meseta.priority`.
+// This file reads and writes priorities and away limits in API messages. Each of these fields can
+// also be given as a label, for frameworks that use the unmodified Mesos messages. For example, the
+// label `meseta.priority` means the same as the field `priority`.
 #pragma once
 
 #include <optional>
@@ -10,9 +11,11 @@
 
 namespace meseta::api {
 
-// Errors begin with the field or the label.
+// Returns the framework's priority from its field or label, or std::nullopt if it has none. An
+// error message begins with the invalid field or label.
 [[nodiscard]] Result<std::optional<Priority>> priority_of(const mesos::v1::FrameworkInfo& from);
-// Replaces `priority` and `away`.
+// Reads the priority and the away limit of `from`, and overwrites `to.priority` and `to.away` with
+// them.
 [[nodiscard]] Result<void> read_priorities(const mesos::v1::TaskInfo& from, TaskInfo& to);
 
 void write_priorities(const TaskInfo& from, mesos::v1::TaskInfo& to);

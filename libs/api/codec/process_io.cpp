@@ -10,7 +10,8 @@ namespace {
 
 using WireIo = mesos::v1::agent::ProcessIO;
 
-constexpr std::size_t kContainerIdMax = 242;  // Bytes, as in Mesos.
+// The maximum length of a container id in bytes, as in Mesos.
+constexpr std::size_t kContainerIdMax = 242;
 constexpr std::size_t kContainerDepthMax = 8;
 
 bool is_container_id(const std::string& id) {
@@ -58,7 +59,8 @@ void write(WindowSize size, mesos::v1::TTYInfo& to) {
   to.mutable_window_size()->set_columns(size.columns);
 }
 
-// The types of data have the same numbers on both sides.
+// Translates a ProcessIO message. Its data types have the same numeric values as ProcessIo::Type,
+// so they can be cast.
 Result<ProcessIo> process_io(const WireIo& from) {
   if (from.type() == WireIo::DATA) {
     if (from.data().type() == WireIo::Data::UNKNOWN || !from.data().has_data()) {

@@ -1,4 +1,5 @@
-// Ids of containers, and records of their input and output, as agents and their clients send them.
+// This file converts container ids and the records of a container's input and output, which agents
+// and their clients exchange, from and to protobuf.
 #pragma once
 
 #include "api/agent_call.hpp"
@@ -6,7 +7,8 @@
 
 namespace meseta::api {
 
-// Ids become names of folders, so few characters are allowed.
+// Validates a container id and returns its path. Only letters, digits, `-` and `_` are allowed,
+// because ids are used as folder names.
 [[nodiscard]] Result<ContainerPath> container_path(const mesos::v1::ContainerID& id);
 void write(const ContainerPath& path, mesos::v1::ContainerID& to);
 

@@ -58,7 +58,8 @@ Ref<Disk> disk(const wire::Resource& from) {
   Disk disk;
   if (given.has_source()) {
     const auto& source = given.source();
-    disk.source = static_cast<DiskSource>(source.type());  // The numbers are the same.
+    // DiskSource has the same numeric values as the protobuf enum.
+    disk.source = static_cast<DiskSource>(source.type());
     disk.root = Text(source.has_path() ? source.path().root() : source.mount().root());
     disk.source_id = Text(source.id());
     disk.profile = Text(source.profile());
@@ -170,7 +171,8 @@ void write_disk(const Disk& disk, wire::Resource::DiskInfo& to) {
   to.mutable_volume()->set_container_path(disk.container_path.str());
 }
 
-// Resources and attributes have these fields in common: `scalar`, `ranges`, `set` and `type`.
+// The following templates work for both resources and attributes, which have the fields `scalar`,
+// `ranges`, `set` and `type` in common.
 template <class From, class Wire>
 void write_number(const From& from, Wire& to) {
   to.set_type(wire::Value::SCALAR);
@@ -220,7 +222,7 @@ Result<Resources> resources(const Repeated<wire::Resource>& from) {
 
 void write(const Resources& resources, const ResourceForm& form, Repeated<wire::Resource>& to) {
   resources.for_each([&](const Resource& resource) {
-    // Mesos has no count of uses. It repeats the resource.
+    // The Mesos API has no use count, so a resource is repeated once for each use.
     for (std::uint32_t use = 0; use < resource.uses; ++use) write_one(resource, form, *to.Add());
   });
 }

@@ -1,4 +1,4 @@
-// resources() reads resources of a client for the engine. write() is the other direction.
+// resources() translates a client's resources for the engine, and write() translates them back.
 #pragma once
 
 #include <google/protobuf/repeated_ptr_field.h>
@@ -15,14 +15,18 @@ namespace meseta::api {
 template <class T>
 using Repeated = google::protobuf::RepeatedPtrField<T>;
 
-// Reads reservations in both forms: the list `reservations`, and the older `role` and
-// `reservation`. Errors name the resource.
+// Validates and translates resources. Accepts both formats of reservations: the list
+// `reservations`, and the older fields `role` and `reservation`. An error message names the invalid
+// resource.
 [[nodiscard]] Result<Resources> resources(const Repeated<mesos::v1::Resource>& wire);
 
-// How resources are written for a framework.
+// The options for writing resources for a framework.
 struct ResourceForm {
-  Text role;             // The role they are allocated to. Empty: it is not written.
-  bool refined = false;  // Write `reservations` instead of `role` and `reservation`.
+  // The role that the resources are allocated to. If empty, no allocation role is written.
+  Text role;
+  // If true, the list `reservations` is written instead of the older fields `role` and
+  // `reservation`.
+  bool refined = false;
 };
 void write(const Resources& resources, const ResourceForm& form,
            Repeated<mesos::v1::Resource>& wire);

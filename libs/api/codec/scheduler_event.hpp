@@ -1,4 +1,5 @@
-// make_scheduler_events() is write_scheduler_events() before the events are encoded.
+// make_scheduler_events() works like write_scheduler_events(), but yields protobuf messages instead
+// of encoded events.
 #pragma once
 
 #include <functional>
@@ -8,7 +9,8 @@
 
 namespace meseta::api {
 
-// It may change the event, which ends when it returns.
+// A callback that receives one event. The callback may modify the event, which is destroyed when
+// the callback returns.
 using TakeSchedulerEvent = std::function<void(mesos::v1::scheduler::Event&)>;
 
 void make_scheduler_events(const Body& message, const Subscriber& subscriber,

@@ -24,8 +24,9 @@ Result<CheckTerms> terms_of(const std::string& field, const Check& check) {
                     .timeout = span_of(check.timeout_seconds())};
 }
 
-// Refuses a check without the fields of its kind. CheckInfo and HealthCheck have their command in
-// different fields.
+// Returns `kind`, or fails if `check` lacks the fields for that kind. The command and its field
+// name are passed separately, because CheckInfo and HealthCheck keep the command in different
+// fields.
 template <class Check>
 Result<CheckKind> complete(CheckKind kind, const Check& check, const wire::CommandInfo& command,
                            const std::string& command_field) {
@@ -87,7 +88,8 @@ Result<Ref<Supervision>> supervision(const wire::TaskInfo& task) {
 }
 
 void write(const CheckResult& result, wire::CheckStatusInfo& to) {
-  to.set_type(static_cast<wire::CheckInfo::Type>(result.kind));  // The numbers are the same.
+  // CheckKind has the same numeric values as the protobuf enum.
+  to.set_type(static_cast<wire::CheckInfo::Type>(result.kind));
   switch (result.kind) {
     case CheckKind::Command:
       to.mutable_command();  // The field must be set, even without a result.

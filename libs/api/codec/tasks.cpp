@@ -23,15 +23,19 @@ namespace {
 
 namespace wire = mesos::v1;
 
-constexpr Duration kKillGrace = seconds(3);  // The default, as in Mesos.
+// The default grace period for killing a task, as in Mesos.
+constexpr Duration kKillGrace = seconds(3);
 constexpr std::size_t kDescriptionBytesMax = 4U << 20U;
-constexpr int kVariablesMax = 16'384;  // Shells need quadratic time for them.
+// The maximum number of environment variables. The time that a shell needs for them grows
+// quadratically.
+constexpr int kVariablesMax = 16'384;
 
 tl::unexpected<Refusal> refuse_part(const std::string& part, const Refusal& refusal) {
   return refuse(part + ": " + refusal.message);
 }
 
-// The role of the offer that the task uses.
+// Returns the role that `resources` are allocated to, which is the role of their offer. Returns
+// `standard` if they name no role.
 Text role_of(const Repeated<wire::Resource>& resources, const Text& standard) {
   for (const wire::Resource& resource : resources) {
     const std::string& role = resource.allocation_info().role();
@@ -40,7 +44,8 @@ Text role_of(const Repeated<wire::Resource>& resources, const Text& standard) {
   return standard;
 }
 
-// The agent's launcher does not see the tasks of custom executors, so disks are checked here.
+// Translates the resources of a task or an executor, and refuses unsupported disk settings. Disks
+// are checked here, because the agent's launcher never sees the tasks of custom executors.
 Result<Resources> requested(const Repeated<wire::Resource>& from) {
   for (const wire::Resource& resource : from) {
     if (!resource.has_disk()) continue;
@@ -62,8 +67,8 @@ Result<Text> description_of(const google::protobuf::MessageLite& message) {
                 ", and larger data in `uris`");
 }
 
-// Old releases of Mesos name the image in a field that is unknown here. Were it skipped like other
-// such fields, the command would run on the host.
+// Refuses `command.container`, the removed field in which old Mesos releases named the image. If it
+// were ignored like other unknown fields, the command would run directly on the host.
 template <class Info>
 Result<void> check_retired(const Info& info) {
   constexpr int kCommandContainer = 4;
@@ -76,8 +81,9 @@ Result<void> check_retired(const Info& info) {
   return {};
 }
 
-// Without a line the shell ends at once, as if the task had done its work. Without the shell the
-// image can know what to run.
+// Validates a command. A shell command needs a value, because otherwise the shell would exit at
+// once, as if the task had succeeded. A command without a shell may have no value, because its
+// image can provide the program.
 Result<void> check_command(const wire::CommandInfo& command) {
   if (const int count = command.environment().variables_size(); count > kVariablesMax) {
     return refuse("command.environment: " + std::to_string(count) +
@@ -113,8 +119,8 @@ Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
                                .custom = custom});
 }
 
-// The functions below find what every agent would fail to start. They pass over what is only handed
-// to a custom executor, which can give it any meaning.
+// The following functions detect tasks that no agent could start. They do not check fields that are
+// only passed to a custom executor, because that executor can interpret them as it likes.
 
 Result<void> check_secrets(const wire::CommandInfo& command) {
   const auto& variables = command.environment().variables();
@@ -174,7 +180,8 @@ bool has_image(const wire::ContainerInfo& container) {
   return !container.docker().image().empty() || container.mesos().has_image();
 }
 
-// A task inherits the container of a default executor, or only its image.
+// Checks a task of a task group. With a default executor, a task without a container inherits the
+// executor's container, and a task without an image inherits the executor's image.
 Result<void> check_start(const wire::TaskInfo& task, const wire::ExecutorInfo& executor) {
   if (executor.type() != wire::ExecutorInfo::DEFAULT) return check_program(executor);
   TRY(check_secrets(task.command()));
@@ -189,7 +196,8 @@ Result<Ref<TaskInfo>> single_task(const wire::TaskInfo& task, const TaskDefaults
   return info;
 }
 
-// A task can repeat the executor of its group. That has no effect.
+// Translates one task of a task group. The task may repeat the group's executor, which has no
+// effect.
 Result<Ref<TaskInfo>> group_task(const wire::TaskInfo& task, const wire::ExecutorInfo& executor,
                                  const TaskDefaults& defaults) {
   if (task.has_executor()) {
@@ -234,7 +242,7 @@ Operation::LaunchGroup launch_group(const wire::Offer::Operation::LaunchGroup& f
   return group;
 }
 
-// An operation that has only a list of resources.
+// Translates an operation whose only argument is a list of resources.
 template <class ResourceOperation>
 Result<Operation::Content> resource_operation(const Repeated<wire::Resource>& from) {
   auto read = resources(from);
@@ -300,14 +308,15 @@ Result<Operation::Content> content(const wire::Offer::Operation& from,
     case wire::Offer::Operation::DESTROY_DISK:
       return refuse(wire::Offer::Operation::Type_Name(from.type()) + " is not supported");
     case wire::Offer::Operation::UNKNOWN:
-      break;  // Refused before.
+      break;  // read_operations() has already refused this type.
   }
   return refuse("unknown type");
 }
 
 Text user_of(const wire::TaskInfo& task, const Text& user) {
   if (!task.command().user().empty()) return Text(task.command().user());
-  return task.executor().command().user().empty() ? user : Text();  // That of the executor.
+  // If the executor names a user, return an empty user, so that the executor's user applies.
+  return task.executor().command().user().empty() ? user : Text();
 }
 
 }  // namespace
@@ -389,8 +398,8 @@ void write(const StatusUpdate& status, wire::TaskStatus& to) {
     if (check.kind != CheckKind::None) write(check, *to.mutable_check_status());
   }
   to.mutable_task_id()->set_value(status.task.str());
-  to.set_state(static_cast<wire::TaskState>(
-      status.state));  // All enums here have the same numbers in the engine.
+  // The engine's state, source and reason enums have the same numeric values as the protobuf enums.
+  to.set_state(static_cast<wire::TaskState>(status.state));
   to.set_source(static_cast<wire::TaskStatus::Source>(status.source));
   if (status.reason != StatusReason::None) {
     to.set_reason(static_cast<wire::TaskStatus::Reason>(status.reason));

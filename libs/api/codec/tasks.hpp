@@ -1,5 +1,5 @@
-// task_info() and read_operations() read what a framework launches and reserves. write() writes
-// updates.
+// task_info() and read_operations() translate a framework's tasks and offer operations for the
+// engine. write() translates status updates into protobuf.
 #pragma once
 
 #include <vector>
@@ -11,16 +11,19 @@
 
 namespace meseta::api {
 
-// Fields that the engine uses are translated. The whole description is the payload.
+// Validates a task and translates the fields that the engine uses. The whole serialized TaskInfo is
+// kept as the payload.
 [[nodiscard]] Result<Ref<TaskInfo>> task_info(const mesos::v1::TaskInfo& task,
                                               const TaskDefaults& defaults);
 
-// An invalid task or operation does not affect the others. An invalid task has no resources, and
-// its payload is the reason: the master refuses it as it refuses other invalid tasks. The call is
-// refused only if the type of an operation is unknown.
+// The operations of an ACCEPT call. An invalid task or operation does not affect the other ones. An
+// invalid task gets no resources and has the reason as its payload, and the master then refuses it
+// like any other invalid task. The whole call is refused only if an operation has an unknown type.
 struct ReadOperations {
   std::vector<Operation> valid;
-  std::vector<OperationStatus> refused;  // The others. Without an id, the message has the type.
+  // The statuses of the invalid operations. If an operation has no id, the status message names its
+  // type.
+  std::vector<OperationStatus> refused;
 };
 [[nodiscard]] Result<ReadOperations> read_operations(
     const Repeated<mesos::v1::Offer::Operation>& wire, const TaskDefaults& defaults);

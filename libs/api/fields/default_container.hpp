@@ -1,5 +1,5 @@
-// check_default_container() holds an agent's default container to the field table. It is part of
-// no request, so UnmetFields of a task do not have it.
+// check_default_container() checks an agent's default container against the field table. The
+// default container is not part of any request, so the UnmetFields of a task do not cover it.
 #pragma once
 
 #include <string>
@@ -13,9 +13,10 @@ namespace meseta::api::fields {
 
 [[nodiscard]] Column column_named(std::string_view containerizer);
 
-// `json`: a ContainerInfo. `containerizers`: as in `mesos,process`.
-// Refused if all of those for its type refuse it. Else returns the warnings, up to those of the
-// first one that accepts it.
+// Checks the ContainerInfo in `json` against each containerizer for its type. `containerizers` is a
+// list such as `mesos,process`. Fails if all of these containerizers refuse the container.
+// Otherwise returns, as warnings, the refusals that precede the first containerizer that accepts
+// it, and that containerizer's warnings.
 [[nodiscard]] Result<std::vector<std::string>> check_default_container(
     std::string_view json, std::string_view containerizers);
 

@@ -4,7 +4,8 @@ namespace meseta::api::fields {
 
 namespace {
 
-using Cells = std::array<Cell, kColumns>;  // mesos, docker, process, a module
+// The cells of one row, in the order of Column: mesos, docker, process, module.
+using Cells = std::array<Cell, kColumns>;
 using Why = std::string_view;
 
 constexpr Cell kApplied{Outcome::Applied};

@@ -1,13 +1,14 @@
-// The field table is what becomes of each field of a task, an executor, an operation or a
-// framework.
+// The field table records what Meseta does with each field of a task, an executor, an operation or
+// a framework.
 //
-// A section has the rows of one message in one place: a CommandInfo means less in a check than in a
-// task. Refusals and warnings are made from the table (UnmetFields), and so is
-// docs/reference/fields.md. Tests hold these rules:
-//   1. Each field has a row, or lies in a message whose row says that it is not applied.
-//   2. What is applied or passed on has a test in tests/clients/field_effects.txt.
+// A section holds the rows for one message type in one context. For example, a CommandInfo supports
+// fewer fields in a check than in a task. The refusals and warnings (see UnmetFields) and
+// docs/reference/fields.md are generated from the table. Tests enforce these rules:
+//   1. Each field has a row, or is inside a message whose row says that it is not applied.
+//   2. Each field that is applied or passed on has a test in tests/clients/field_effects.txt.
 //
-// The table does not know an agent's flags. An isolator that is off is a matter of Isolation.
+// The table does not depend on an agent's flags. The class Isolation handles the case that an
+// isolator is disabled.
 #pragma once
 
 #include <array>
@@ -18,7 +19,7 @@
 
 namespace meseta::api::fields {
 
-// The kinds of containerizers.
+// The kinds of containerizers. The table has one column for each kind.
 enum class Column : std::uint8_t { Mesos, Docker, Process, Module };
 inline constexpr std::size_t kColumns = 4;
 
@@ -43,40 +44,46 @@ enum class Subject : std::uint8_t {
 };
 
 enum class Outcome : std::uint8_t {
-  Parts,  // See the rows of its own fields.
+  Parts,  // The field is a message, and the rows for its own fields give the outcome.
   Applied,
-  Passed,  // To the executor, the module or the plugin, which decides.
+  // The field is passed to the executor, module or plugin, which decides what to do with it.
+  Passed,
   Refused,
   Warned,
   NoEffect,
-  Depends,  // The containerizer decides, by the contents or its rights. See the note.
+  // The containerizer decides, based on the field's value or on the containerizer's privileges. The
+  // row's note has the details.
+  Depends,
 };
 
 struct Cell {
   Outcome outcome = Outcome::Parts;
-  std::string_view why;  // Of a refusal or a warning.
-  // If the request also has the field of this other row, the outcome is `otherwise`.
+  std::string_view why;  // The reason that is shown in a refusal or a warning.
+  // The path of another row. If the request also sets that row's field, the outcome is `otherwise`
+  // instead of `outcome`.
   std::string_view unless;
   Outcome otherwise = Outcome::Parts;
 };
 
 struct Row {
-  // `docker.network`; `docker.network=USER` for one value of it; `parameters.{key,value}` for a
-  // message whose fields all fare alike.
+  // The path of the field, such as `docker.network`. The form `docker.network=USER` stands for one
+  // value of the field, and `parameters.{key,value}` for a message whose fields all have the same
+  // outcome.
   std::string_view path;
   std::array<Cell, kColumns> cells;
-  std::string_view note;         // For the manual.
-  std::optional<Subject> parts;  // The section with the rows of its own fields.
+  std::string_view note;  // A remark for docs/reference/fields.md.
+  // If the field is a message, the section that has the rows for that message's fields.
+  std::optional<Subject> parts;
 };
 
 struct Section {
   Subject subject;
   std::string_view title;
-  std::string_view message;  // Its name, without `mesos.v1.`.
+  std::string_view message;  // The name of the protobuf message, without the prefix `mesos.v1.`.
   std::span<const Row> rows;
 };
 
-// In the order of Subject.
+// Returns all sections, in the order of the enum Subject.
 [[nodiscard]] std::span<const Section> sections();
 [[nodiscard]] inline const Section& section_of(Subject subject) {
   return sections()[static_cast<std::size_t>(subject)];

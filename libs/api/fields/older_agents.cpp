@@ -22,7 +22,8 @@ Result<void> check_for_older(const Resources& resources, const std::string& abov
 
 Result<void> check_for_older(const mesos::v1::CommandInfo& command, const std::string& above) {
   for (const auto& variable : command.environment().variables()) {
-    // Its type does not tell: with a plain `value` it is set there too.
+    // Check the field `secret`, not the variable's type. An older agent does set a variable of the
+    // type SECRET if it has a plain `value`.
     if (secret_from(variable.secret()).kind == Secret::Kind::None) continue;
     return needs_upgrade(above + "command.environment.variables.secret");
   }
@@ -72,7 +73,8 @@ void refuse_for_older_agents(const std::function<bool(AgentId)>& is_older,
     if (!task->resources || !is_older(task->agent)) return;
     const Result<void> met = check_for_older(*task, executor);
     if (met) return;
-    // ACLs are checked first, so it keeps its user.
+    // The invalid task keeps its user, because the master checks the ACLs before it validates the
+    // task.
     TaskInfo invalid = *task;
     invalid.resources = nullptr;
     invalid.payload = Text(met.error().message);

@@ -1,8 +1,10 @@
-// refuse_for_older_agents() keeps from agents of 0.1.0 the tasks that they would run without their
-// volumes or secrets. Such an agent has no field table, so its master refuses for it.
+// refuse_for_older_agents() rejects tasks that an agent of release 0.1.0 would run without their
+// volumes or secrets. Such an agent has no field table, so the master must refuse these tasks on
+// its behalf.
 //
-// What works there is not refused: named volumes of the Docker engine, and what a custom executor
-// reads from its tasks. Nor is CREATE: the volume gets its folder when the agent is upgraded.
+// Features that work on such an agent are not refused: named Docker volumes, and fields that a
+// custom executor reads from its tasks. The CREATE operation is not refused either, because the
+// volume gets its folder when the agent is upgraded.
 #pragma once
 
 #include <functional>
@@ -12,8 +14,8 @@
 
 namespace meseta::api::fields {
 
-// Replaces each such task by an invalid one, whose payload names the field. The descriptions of
-// tasks for other agents are not read.
+// Replaces each task that its older agent cannot run by an invalid task, whose payload names the
+// unsupported field. Tasks for agents for which `is_older` returns false are not parsed.
 void refuse_for_older_agents(const std::function<bool(AgentId)>& is_older,
                              std::vector<Operation>& operations);
 

@@ -17,10 +17,10 @@ using google::protobuf::FieldDescriptor;
 struct WireField {
   int number = 0;
   std::uint64_t scalar = 0;
-  std::string_view bytes;  // Of a text or a message.
+  std::string_view bytes;  // The content of a string or of a nested message.
 };
 
-// Ends at the first damaged field.
+// Calls `visit` for each field of a serialized message. Stops at the first malformed field.
 template <class Visit>
 void for_each_wire_field(std::string_view bytes, const Visit& visit) {
   using Wire = google::protobuf::internal::WireFormatLite;
@@ -45,10 +45,12 @@ void for_each_wire_field(std::string_view bytes, const Visit& visit) {
   }
 }
 
-// No message of the table contains itself, so the depth is limited.
+// Returns true if the field has a value other than its default. The recursion is bounded, because
+// no message type in the table contains itself.
 bool asks_for_something(const FieldDescriptor& field, const WireField& given) {
   if (const auto* const type = field.message_type()) {
-    // Empty, these ask for no capabilities and for a terminal.
+    // These two messages have an effect even if they are empty: CapabilityInfo drops all
+    // capabilities, and TTYInfo requests a terminal.
     bool asks = type->name() == "CapabilityInfo" || type->name() == "TTYInfo";
     for_each_wire_field(given.bytes, [&](const WireField& part) {
       const FieldDescriptor* const known = type->FindFieldByNumber(part.number);

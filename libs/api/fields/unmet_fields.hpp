@@ -1,10 +1,11 @@
-// UnmetFields are the fields of a request that some containerizer refuses or warns of.
+// UnmetFields are the fields of a request that at least one containerizer refuses or warns about.
 //
-// They are found in the bytes of the request, which is not parsed. For a request without any,
-// nothing is allocated. Texts name fields but never quote their contents, which can be secret.
+// They are found by scanning the serialized request, without parsing it. If a request has no such
+// fields, nothing is allocated. Messages name the fields but never quote their values, which can be
+// secret.
 //
-// A field with its default value, or a message of only such fields, asks for nothing: many clients
-// send every field.
+// A field that has its default value, or a message that has only such fields, does not count as a
+// request for anything, because many clients send every field.
 #pragma once
 
 #include <string>
@@ -22,23 +23,27 @@ struct WatchedField;
 class UnmetFields {
  public:
   UnmetFields() = default;
-  // `bytes`: the message of the subject, in protobuf.
+  // Scans `bytes`, which is a serialized protobuf message of the type that `subject` stands for.
   UnmetFields(Subject subject, std::string_view bytes);
-  // Of what a launcher runs: a command with the executor of its group, or a custom executor.
+  // Scans what a launcher runs: a command task together with the executor of its task group, or a
+  // custom executor.
   explicit UnmetFields(const TaskInfo& task);
 
-  // Refuses the first field that the containerizer refuses, as in `container.volumes: needs ...`.
+  // Fails if the containerizer `column` refuses any field. The error names the first such field, as
+  // in `container.volumes: needs ...`.
   [[nodiscard]] Result<void> check(Column column) const;
-  // Refuses the first field that all of them refuse.
+  // Fails if there is a field that every containerizer refuses. The error names the first such
+  // field.
   [[nodiscard]] Result<void> check() const;
-  // Each as in `limits is ignored: needs ...`.
+  // Returns the warnings of the containerizer `column`, such as `limits is ignored: needs ...`.
   [[nodiscard]] std::vector<std::string> warnings(Column column) const;
 
  private:
   void search(const std::vector<WatchedField>& watched, std::string_view bytes);
   [[nodiscard]] Outcome outcome_of(const Cell& cell) const;
 
-  std::vector<const WatchedField*> found_;  // Each at most once.
+  // The watched fields that the request sets, without duplicates.
+  std::vector<const WatchedField*> found_;
 };
 
 }  // namespace meseta::api::fields

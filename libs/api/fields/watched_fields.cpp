@@ -13,7 +13,8 @@ namespace {
 
 using google::protobuf::Descriptor;
 
-// It is refused or warned of, or the outcome of another row depends on it.
+// Returns true if some containerizer refuses or warns about the row's field, or if the outcome of
+// another row depends on that field.
 bool is_watched(const Row& row, const Section& section) {
   for (const Row& each : section.rows) {
     for (const Cell& cell : each.cells) {
@@ -31,7 +32,7 @@ std::uint64_t number_of(const google::protobuf::FieldDescriptor& field, std::str
   return static_cast<std::uint64_t>(named->number());
 }
 
-// Adds the nodes that are missing on the path.
+// Returns the node for `path` in `nodes`, and creates any nodes on the path that are missing.
 WatchedField& node_at(std::string_view path, const Descriptor* type,
                       std::vector<WatchedField>& nodes) {
   CHECK(type != nullptr);

@@ -1,6 +1,8 @@
-// WatchedField is a node in the tree of those fields that some containerizer refuses or warns of.
+// WatchedField is a node in the tree of fields that at least one containerizer refuses or warns
+// about.
 //
-// It is the field table by the numbers of the wire, so that a request can be searched as bytes.
+// The tree indexes the field table by protobuf field numbers, so that a request can be searched
+// without parsing it.
 #pragma once
 
 #include <cstdint>
@@ -18,13 +20,16 @@ namespace meseta::api::fields {
 
 struct WatchedField {
   const google::protobuf::FieldDescriptor* field = nullptr;
-  std::optional<std::uint64_t> value;  // The row is only about this one.
-  const Row* row = nullptr;            // Null: only some of its parts are watched.
-  std::string path;                    // From the root; `executor.` leads those of executors.
+  std::optional<std::uint64_t> value;  // If set, the node matches only if the field has this value.
+  // The field's row in the table. Null if only some of the field's subfields are watched.
+  const Row* row = nullptr;
+  // The field's path from the root message. For the fields of an executor, it begins with
+  // `executor.`.
+  std::string path;
   std::vector<WatchedField> parts;
 };
 
-// Made at the first call for the subject. Any thread may call it.
+// Returns the tree of watched fields for `subject`, which is built at the first call. Thread-safe.
 [[nodiscard]] const std::vector<WatchedField>& watched_fields(Subject subject);
 
 }  // namespace meseta::api::fields

@@ -18,7 +18,7 @@ JsonType::Field::Field(const google::protobuf::FieldDescriptor& field)
       key('"' + std::string(field.name()) + "\":"),
       is_repeated(field.is_repeated()),
       is_map(field.is_map()) {
-  CHECK(!field.is_packed());  // The API has no such field.
+  CHECK(!field.is_packed());  // The API has no packed fields, so they are not supported.
   const google::protobuf::EnumDescriptor* const values = field.enum_type();
   for (int i = 0; values != nullptr && i < values->value_count(); ++i) {
     values_.push_back({values->value(i)->number(), values->value(i)->name()});
@@ -54,7 +54,9 @@ JsonType::JsonType(const google::protobuf::Message& message)
     : reflection_(message.GetReflection()) {
   const google::protobuf::Descriptor& type = *message.GetDescriptor();
   for (int i = 0; i < type.field_count(); ++i) fields_.emplace_back(*type.field(i));
-  CHECK(std::is_sorted(fields_.begin(), fields_.end(),  // As the writer finds them.
+  // The writer relies on this order, because the wire format has the fields in the order of their
+  // numbers.
+  CHECK(std::is_sorted(fields_.begin(), fields_.end(),
                        [](const Field& a, const Field& b) { return a.tag < b.tag; }));
   std::size_t place = 0;
   for (const Field& field : fields_) {

@@ -1,7 +1,8 @@
-// JsonType is what the JSON reader and writer need to know of a type of message, looked up once.
+// JsonType caches what the JSON reader and writer need to know about one protobuf message type.
 //
-// To ask a message for its type, or a type for a field by its name, costs more than to read the
-// field. Each thread has its own objects, which last as long as it does.
+// The cache exists because looking up a message's type, or a field by its name, through reflection
+// takes longer than reading the field. Each thread has its own JsonType objects, which live until
+// the thread ends.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -26,17 +27,19 @@ class JsonType {
    public:
     explicit Field(const google::protobuf::FieldDescriptor& field);
 
-    // Of a field whose values are messages.
+    // Returns the type of the field's values. Valid only for a field of a message type.
     [[nodiscard]] const JsonType& type() const { return type_ == nullptr ? find_type() : *type_; }
-    // Of a field whose values are of an enum. Null if the value is unknown.
+    // Both overloads look up a value of an enum field, by name or by number. They return null if
+    // the value is unknown.
     [[nodiscard]] const EnumValue* find_value(std::string_view value) const;
     [[nodiscard]] const EnumValue* find_value(int number) const;
 
     const google::protobuf::FieldDescriptor* descriptor;
     google::protobuf::FieldDescriptor::Type kind;
-    std::uint32_t tag;  // That precedes each value in the wire format.
+    std::uint32_t tag;  // The tag that precedes each value of this field in the wire format.
     std::string_view name;
-    std::string key;  // As in `"name":`.
+    // The field's name as a JSON key, including the quotes and the colon, as in `"name":`.
+    std::string key;
     bool is_repeated;
     bool is_map;
 
@@ -47,20 +50,23 @@ class JsonType {
     std::vector<EnumValue> values_;
   };
 
-  // The message must be of a generated class.
+  // Returns the JsonType for the type of `message`, which must be an instance of a generated class.
   [[nodiscard]] static const JsonType& of(const google::protobuf::Message& message);
   explicit JsonType(const google::protobuf::Message& message);
   JsonType(const JsonType&) = delete;
   JsonType& operator=(const JsonType&) = delete;
 
   [[nodiscard]] const google::protobuf::Reflection& reflection() const { return *reflection_; }
-  // In the order of the schema, which must be that of their numbers. An entry of a map has its key
-  // and its value.
+  // Returns the fields in the order of the schema, which must also be the order of their numbers.
+  // The type of a map entry has two fields, the key and the value.
   [[nodiscard]] const std::vector<Field>& fields() const { return fields_; }
-  // Those that have a default and are not deprecated.
+  // Returns the fields that are written even if they are not set. These are the fields that have a
+  // default value and are not deprecated.
   [[nodiscard]] const std::vector<const Field*>& always_written() const { return always_written_; }
-  [[nodiscard]] const Field* find(std::string_view name) const;   // Null if it is unknown.
-  [[nodiscard]] const Field* find_tag(std::uint64_t tag) const {  // The same.
+  // Returns the field with this name, or null if there is none.
+  [[nodiscard]] const Field* find(std::string_view name) const;
+  // Returns the field with this wire-format tag, or null if there is none.
+  [[nodiscard]] const Field* find_tag(std::uint64_t tag) const {
     return tag < by_tag_.size() && by_tag_[tag] != 0 ? &fields_[by_tag_[tag] - 1U]
                                                      : search_tag(tag);
   }
@@ -71,7 +77,9 @@ class JsonType {
   const google::protobuf::Reflection* reflection_;
   std::vector<Field> fields_;
   std::vector<const Field*> always_written_;
-  std::array<std::uint8_t, 128> by_tag_{};  // For tags of one byte, the field's place from 1.
+  // Maps each one-byte tag to the field's index in `fields_` plus 1. Zero means that the table has
+  // no entry for the tag.
+  std::array<std::uint8_t, 128> by_tag_{};
 };
 
 }  // namespace meseta::api

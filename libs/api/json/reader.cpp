@@ -50,7 +50,8 @@ std::optional<Integer> integer_of(const element& value) {
     }
     case element_type::DOUBLE: {  // Some clients write 5.0 for 5.
       const double number = value.get_double().value_unsafe();
-      constexpr double kExact = 9007199254740992;  // 2^53
+      // 2^53. A double represents all integers up to this value exactly.
+      constexpr double kExact = 9007199254740992;
       if (number != std::floor(number) || std::abs(number) > kExact) return std::nullopt;
       const auto whole = static_cast<std::int64_t>(number);
       if (!std::in_range<Integer>(whole)) return std::nullopt;
@@ -89,15 +90,15 @@ std::optional<std::string> text_of(const element& value, bool base64) {
   return from_base64(text);
 }
 
-// Whether a text, or the path of a field, names a field of the type Secret. Errors are logged, so
-// they quote nothing of it.
+// Returns true if a JSON text or a field path may refer to a field of the type Secret. Error
+// messages must not quote the values in that case, because errors are logged.
 bool may_have_secret(std::string_view text) {
   return text.find("secret") != text.npos ||
          (text.find("config") != text.npos &&
           (text.find("docker") != text.npos || text.find("data") != text.npos));
 }
 
-// The beginning of a value, for an error.
+// Returns the beginning of `value` as text, for an error message.
 std::string excerpt(const element& value) {
   constexpr std::size_t kSizeMax = 64;
   std::string text = simdjson::minify(value);
@@ -105,8 +106,9 @@ std::string excerpt(const element& value) {
   return std::string(whole_characters(text, kSizeMax)) + "...";
 }
 
-// simdjson does not say where the error is. The engine's reader does, but it has limits on size and
-// depth that the API does not have.
+// Returns a description of the syntax error in `text`, with its position if possible. simdjson does
+// not report positions, so we ask the project's own JSON parser. That parser has size and depth
+// limits that the API does not have, so if it hits one, we return simdjson's `message`.
 std::string syntax_error(std::string_view text, const char* message) {
   const auto error = find_json_fault(text);
   if (!error || error->kind == JsonFault::Kind::Limit) return message;
@@ -122,8 +124,9 @@ std::string names_of(const google::protobuf::EnumDescriptor& type) {
   return names;
 }
 
-// Its functions return false for a mismatch. The path of the field is put together only then, from
-// the innermost part outwards.
+// Fills a protobuf message from JSON through reflection. The private functions return false if a
+// value does not match its field. Only then is the field's path built for the error, from the
+// innermost part outwards.
 class Reader {
  public:
   Result<void> read_document(const element& value, Message& message) {
@@ -133,7 +136,7 @@ class Reader {
   }
 
  private:
-  // A field of a message.
+  // The field of a message into which a value is read.
   struct Target {
     Message& message;
     const Reflection& reflection;
@@ -201,7 +204,7 @@ class Reader {
     }
   }
 
-  // Sets the field, or adds to it if it is a list.
+  // Sets the field to `value`, or appends `value` if the field is repeated.
   bool read_value(const element& value, const Target& to) {
     const FieldDescriptor& field = *to.field.descriptor;
     const auto take = [&](auto read, auto set, auto add, std::string_view expected) {
@@ -225,12 +228,13 @@ class Reader {
       case FieldDescriptor::CPPTYPE_DOUBLE:
         return take(double_of(value), &Reflection::SetDouble, &Reflection::AddDouble, "a number");
       case FieldDescriptor::CPPTYPE_FLOAT:
-        CHECK(false);  // The API has no such field.
+        CHECK(false);  // The API has no float fields.
       case FieldDescriptor::CPPTYPE_BOOL:
         return take(bool_of(value), &Reflection::SetBool, &Reflection::AddBool, "true or false");
       case FieldDescriptor::CPPTYPE_STRING: {
         const bool bytes = field.type() == FieldDescriptor::TYPE_BYTES;
-        // Newer releases of protobuf have overloads.
+        // Name the exact signature, because newer protobuf releases overload SetString() and
+        // AddString().
         using Put = void (Reflection::*)(Message*, const FieldDescriptor*, std::string) const;
         return take(text_of(value, bytes), Put{&Reflection::SetString}, Put{&Reflection::AddString},
                     bytes ? "bytes in base64" : "a string");
@@ -265,9 +269,11 @@ class Reader {
   std::string found_;
 };
 
-// Of a long message only those of its first incomplete part, as there can be millions.
+// Returns the paths of the required fields that `message` lacks. For a large message, only the
+// first incomplete submessage is reported, because millions of fields can be missing.
 std::string missing_fields(const Message& message) {
-  constexpr std::size_t kShortMessageMax = 4'096;  // Bytes.
+  // The size in bytes up to which all missing fields are listed.
+  constexpr std::size_t kShortMessageMax = 4'096;
   const Reflection& reflection = *message.GetReflection();
   std::vector<const FieldDescriptor*> fields;
   if (message.ByteSizeLong() > kShortMessageMax) reflection.ListFields(message, &fields);
@@ -289,7 +295,7 @@ std::string missing_fields(const Message& message) {
 
 Result<void> from_partial_json(std::string_view text, Message& message) {
   message.Clear();
-  // A parser keeps its memory, so only short texts share one.
+  // A parser never releases its memory, so only short texts use the shared, per-thread parser.
   constexpr std::size_t kShortTextMax = 64U << 10U;
   thread_local simdjson::dom::parser shared;
   simdjson::dom::parser own;

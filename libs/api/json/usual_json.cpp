@@ -15,7 +15,8 @@ namespace meseta::api {
 
 namespace {
 
-// Its functions return false for JSON that is not usual.
+// Translates JSON into the protobuf wire format. Its functions return false if the JSON needs the
+// general parser.
 class WireTranslator {
  public:
   explicit WireTranslator(std::vector<std::uint8_t>& buffer) : buffer_(buffer) {}
@@ -38,7 +39,8 @@ class WireTranslator {
   using Kind = google::protobuf::FieldDescriptor;
   static constexpr std::size_t kNumberBytesMax = 10;
 
-  // Errors name an entry of a map by its place, which the wire format does not keep.
+  // Translates a repeated field. Maps are left to the general parser, because errors name a map
+  // entry by its position, which the wire format does not preserve.
   bool put_list(const simdjson::dom::element& json, const JsonType::Field& field) {
     simdjson::dom::array list;
     if (field.is_map || json.get(list) != simdjson::SUCCESS) return false;
@@ -86,7 +88,8 @@ class WireTranslator {
     }
   }
 
-  // The length comes first, and mostly has one byte.
+  // Translates a nested message. Its length precedes it and usually fits into one byte, so we
+  // reserve one byte, and move the content if the length needs more.
   bool put_message(const simdjson::dom::element& json, const JsonType& type) {
     put_number(0);
     const std::size_t begin = size_;
@@ -135,7 +138,8 @@ class WireTranslator {
     size_ += static_cast<std::size_t>(Coded::WriteVarint64ToArray(number, begin) - begin);
   }
 
-  // Where the next bytes go.
+  // Makes sure that the buffer has space for `bytes` more bytes, and returns the position at which
+  // to write them.
   std::uint8_t* room(std::size_t bytes) {
     if (buffer_.size() - size_ < bytes) buffer_.resize(2 * (size_ + bytes));
     return buffer_.data() + size_;
@@ -152,7 +156,7 @@ bool read_usual_json(const simdjson::dom::element& json, google::protobuf::Messa
   WireTranslator translator(wire);
   if (!translator.put_members(json, JsonType::of(message))) return false;
   if (message.ParsePartialFromArray(wire.data(), static_cast<int>(translator.size()))) return true;
-  message.Clear();  // It is deeper than protobuf allows.
+  message.Clear();  // Parsing fails if the message is nested more deeply than protobuf allows.
   return false;
 }
 

@@ -1,8 +1,9 @@
-// Usual JSON is a message as to_json() writes it, without maps. Its members may have any order, and
-// may be unknown, null or repeated.
+// This file is a fast path for parsing "usual" JSON: a message without maps, in the form that
+// to_json() writes. Its members may be in any order, and may be unknown, null or repeated.
 //
-// It is translated to the wire format, which the generated code reads much faster than reflection
-// sets fields. The result is that of the general reader, which also has the errors.
+// The JSON is translated to the protobuf wire format, which the generated code parses much faster
+// than reflection can set fields. The result is the same as with the general parser, which handles
+// all other input and reports the errors.
 #pragma once
 
 #include <google/protobuf/message.h>
@@ -10,8 +11,9 @@
 
 namespace meseta::api {
 
-// `message` must be empty. For any other JSON it stays so, and the result is false. Only for short
-// texts: the thread keeps the buffer, and each level of a message can move the bytes inside it.
+// Parses `json` into `message`, which must be empty. Returns false and leaves `message` empty if
+// the JSON does not have the usual form. Use this only for short texts, because the thread keeps
+// the buffer, and each nesting level may have to move the bytes inside that level.
 [[nodiscard]] bool read_usual_json(const simdjson::dom::element& json,
                                    google::protobuf::Message& message);
 

@@ -28,11 +28,12 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using google::protobuf::internal::WireFormatLite;
 
-// A value in the wire format, which protobuf has just written, so that it needs no checks.
+// One field value in the protobuf wire format. The input needs no validation, because protobuf
+// itself has just serialized it.
 struct WireValue {
   std::uint64_t tag = 0;
-  std::uint64_t bits = 0;  // Of a number.
-  std::string_view bytes;  // Of a text or a message.
+  std::uint64_t bits = 0;  // The raw bits of a numeric value.
+  std::string_view bytes;  // The content of a string or of a nested message.
 };
 
 std::uint64_t take_wire_number(std::string_view& wire) {
@@ -68,7 +69,8 @@ void skip_wire_group(std::string_view& wire);
           reinterpret_cast<const std::uint8_t*>(wire.data()), &value.bits);
       wire.remove_prefix(sizeof(std::uint64_t));
       break;
-    case WireFormatLite::WIRETYPE_FIXED32:  // Only unknown fields have the remaining types.
+    // This and the following wire types occur only in unknown fields.
+    case WireFormatLite::WIRETYPE_FIXED32:
       wire.remove_prefix(sizeof(std::uint32_t));
       break;
     case WireFormatLite::WIRETYPE_START_GROUP:
@@ -109,13 +111,15 @@ WireValue default_wire_value(const FieldDescriptor& field) {
   }
 }
 
-// A message keeps a number of an enum that a newer client has sent, as an unknown field.
+// Returns true if `value` is a valid value of `field`. Enum numbers must be checked, because
+// protobuf keeps an unknown number from a newer client as an unknown field with the same tag.
 bool is_value_of(const JsonType::Field& field, const WireValue& value) {
   return value.tag == field.tag && (field.kind != FieldDescriptor::TYPE_ENUM ||
                                     field.find_value(static_cast<int>(value.bits)) != nullptr);
 }
 
-// Takes the next value only if it belongs to the field.
+// If the next value in `wire` belongs to `field`, moves it into `value` and returns true. Otherwise
+// leaves `wire` unchanged.
 bool take_further_value(std::string_view& wire, const JsonType::Field& field, WireValue& value) {
   if (wire.empty()) return false;
   std::string_view rest = wire;
@@ -125,7 +129,8 @@ bool take_further_value(std::string_view& wire, const JsonType::Field& field, Wi
   return true;
 }
 
-// Collects short texts for a string, each append() of which would be a call into the library.
+// Buffers short pieces of text before it appends them to a std::string, because each append() would
+// be a call into the standard library.
 class JsonOutput {
  public:
   JsonOutput& operator+=(char character) {
@@ -143,7 +148,7 @@ class JsonOutput {
     return *this;
   }
 
-  // The whole text so far.
+  // Appends the buffered bytes to the result string, and returns that string.
   std::string& flush() { return text_.append(part_.data(), std::exchange(used_, 0)); }
 
  private:
@@ -157,14 +162,15 @@ bool needs_escapes(std::string_view text) {
                      [](unsigned char c) { return c < ' ' || c == '"' || c == '\\'; });
 }
 
-// It translates the wire format, which has only the fields that are set. To ask the message for
-// each field of its type would take twice as long.
+// Writes JSON by translating the wire format, which contains only the fields that are set. Querying
+// the message for every field of its type would take twice as long.
 class Writer {
  public:
-  // `standard`: the text is standard JSON, see to_standard_json().
+  // If `standard` is true, infinity and NaN are written as strings. See to_standard_json().
   Writer(JsonOutput& out, bool standard) : out_(out), standard_(standard) {}
 
-  // Protobuf writes the known fields in the order of their numbers, and then the unknown ones.
+  // Writes one message as a JSON object. This relies on protobuf serializing the known fields in
+  // the order of their numbers, followed by the unknown fields.
   void write(std::string_view wire, const JsonType& type) {
     std::span<const JsonType::Field* const> defaults = type.always_written();
     const JsonType::Field* latest = nullptr;
@@ -199,7 +205,8 @@ class Writer {
   }
 
  private:
-  // It takes the other values of the list from `wire`.
+  // Writes a repeated field whose first element is `value`. The remaining elements are consumed
+  // from `wire`.
   void write_list(WireValue value, std::string_view& wire, const JsonType::Field& field) {
     char before = '[';
     do {
@@ -251,7 +258,7 @@ class Writer {
       case FieldDescriptor::TYPE_MESSAGE:
         return write(value.bytes, field.type());
       default:
-        CHECK(false);  // The API has no such field.
+        CHECK(false);  // The API has no fields of other types.
     }
   }
 
@@ -262,8 +269,8 @@ class Writer {
     out_ += std::string_view(text.data(), end);
   }
 
-  // The shortest number that reads back as the same. NaN and infinity are not JSON. In the API they
-  // are written as Mesos does.
+  // Writes the shortest text that parses back to the same number. JSON has no NaN or infinity, so
+  // these are written as bare words, as Mesos does, or as strings in standard mode.
   void write_double(double number) {
     if (std::isfinite(number)) return write_number(number);
     const char* const name = std::isnan(number) ? "NaN" : number > 0 ? "Infinity" : "-Infinity";

@@ -39,10 +39,11 @@ Result<MasterChange> weights_change(const OperatorCall::UpdateWeights& from) {
   return MasterChange{.message = std::move(call)};
 }
 
-// `from`: pairs of a name and a scalar.
+// Translates the amounts of a quota. `from` holds pairs of a resource name and a scalar.
 template <class Pairs>
 Result<QuotaAmounts> quota_amounts(const std::string& role, const Pairs& from) {
-  std::multimap<std::string, double> sorted;  // Protobuf maps have no order.
+  // Sort the entries by name, because protobuf maps are unordered.
+  std::multimap<std::string, double> sorted;
   for (const auto& [name, scalar] : from) sorted.emplace(name, scalar.value());
   QuotaAmounts amounts;
   for (const auto& [name, value] : sorted) {
@@ -72,7 +73,7 @@ Result<MasterChange> quota_change(const OperatorCall::UpdateQuota& from) {
   return MasterChange{.message = std::move(call)};
 }
 
-// In the older call the guarantee is the limit, too.
+// Translates the older SET_QUOTA call, in which the guarantee is also the limit.
 Result<MasterChange> quota_change(const wire::quota::QuotaRequest& from) {
   if (from.guarantee().empty()) return refuse("guarantee: missing; expected a list of resources");
   std::vector<std::pair<std::string, wire::Value::Scalar>> scalars;
@@ -96,7 +97,8 @@ MasterChange agent_change(const wire::AgentID& agent, Message message) {
   return {.message = std::move(message), .id = agent.value()};
 }
 
-// Writes the call as the operation of a framework. Returns its agent.
+// Writes the equivalent offer operation for `call` into `to`, and returns the id of the call's
+// agent.
 const wire::AgentID& as_operation(const OperatorCall& call, OfferOperation& to) {
   switch (call.type()) {
     case OperatorCall::RESERVE_RESOURCES:
@@ -180,7 +182,8 @@ Result<MasterChange> drain_change(const OperatorCall::DrainAgent& from) {
   return agent_change(from.agent_id(), call);
 }
 
-// The field with the arguments of a change has the name of its type.
+// Fails if the field with the call's arguments is missing. That field's name is the call's type in
+// lower case.
 Result<void> check_arguments(const OperatorCall& call) {
   std::string name = OperatorCall::Type_Name(call.type());
   for (char& letter : name) letter = static_cast<char>(std::tolower(letter));
@@ -232,7 +235,8 @@ Result<MasterChange> change_in(const OperatorCall& call) {
   }
 }
 
-// Parsers drop a type that the schema does not have.
+// Finds the type of a call that the schema does not know. The parsers leave `type` unset in that
+// case, so we look in the unknown protobuf fields or in the raw JSON.
 Result<MasterCall> unknown_call(const OperatorCall& call, std::string_view body) {
   if (call.has_type()) return UnknownCall{"UNKNOWN"};
   for (int i = 0; i < call.unknown_fields().field_count(); ++i) {
@@ -248,7 +252,7 @@ Result<MasterCall> unknown_call(const OperatorCall& call, std::string_view body)
   return refuse("type: missing; expected a call such as GET_STATE");
 }
 
-// Reads a JSON array as a field of `to`.
+// Parses the JSON array `json` into the repeated field `field` of `to`.
 Result<void> read_list(const std::string& field, const std::string& json,
                        google::protobuf::Message& to) {
   const auto list = parse_json(json);

@@ -1,7 +1,7 @@
 // MasterCall is a call of the master's operator API, translated for the engine.
 //
-// The older endpoints, such as POST /reserve, are other ways to write some of these calls. For the
-// calls that agents have, too, see daemon_call.hpp.
+// The older endpoints, such as POST /reserve, are alternative forms of some of these calls. The
+// calls that agents also serve are in daemon_call.hpp.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 
 namespace meseta::api {
 
-// A call whose answer grows with the cluster.
+// A read-only call whose response grows with the size of the cluster.
 enum class StateQuery : std::uint8_t {
   State,
   Agents,
@@ -28,7 +28,7 @@ enum class StateQuery : std::uint8_t {
   Tasks,
   Subscribe
 };
-// Any other call that changes nothing.
+// A read-only call whose response is about roles, quotas, maintenance or the master itself.
 enum class PolicyQuery : std::uint8_t {
   Roles,
   Weights,
@@ -38,7 +38,8 @@ enum class PolicyQuery : std::uint8_t {
   MaintenanceSchedule
 };
 
-// Each field is true if a change leaves that setting of a quota as it is.
+// Selects the settings of a quota that a partial update keeps. Each field is true if that setting
+// stays unchanged.
 struct KeptQuota {
   bool guarantees = true;
   bool limits = true;
@@ -48,15 +49,18 @@ struct KeptQuota {
 };
 
 struct MasterChange {
-  // Without its number and its principal.
+  // The message for the engine. Its request number and its principal are not filled in yet.
   std::variant<UpdateWeights, UpdateQuotas, UpdateRateLimits, UpdateWhitelist, OperateOnAgent,
                UpdateMaintenance, StartMaintenance, StopMaintenance, DrainAgent, DeactivateAgent,
                ReactivateAgent, MarkAgentGone, TeardownFramework, KillFrameworkTask>
       message;
-  std::string id;  // Of its agent or framework, as the client wrote it.
-  // Of SET_QUOTA and REMOVE_QUOTA: whether the role must have a quota before.
+  // The id of the agent or framework that the call refers to, exactly as the client wrote it.
+  std::string id;
+  // Whether the role must already have a quota: false for SET_QUOTA and true for REMOVE_QUOTA.
+  // Empty for other calls.
   std::optional<bool> has_quota;
-  std::optional<KeptQuota> kept_quota = {};  // Absent unless the call changes a part of one quota.
+  // The quota settings that stay unchanged. Set only if the call changes a part of one quota.
+  std::optional<KeptQuota> kept_quota = {};
 };
 
 struct UnknownCall {
@@ -65,15 +69,20 @@ struct UnknownCall {
 
 using MasterCall = std::variant<UnknownCall, StateQuery, PolicyQuery, MasterChange>;
 
-// Errors name the field.
+// Parses and validates a call of the master's operator API. An error message names the invalid
+// field.
 [[nodiscard]] Result<MasterCall> read_master_call(std::string_view body, Encoding encoding);
 
-// The call of an older endpoint.
+// A request to one of the older endpoints, such as POST /reserve.
 struct EndpointCall {
-  std::string_view type;  // As in the API, such as `RESERVE_RESOURCES`.
-  std::string id;         // The agent, framework or role, if the call has one.
-  std::string json;       // The list or object that the endpoint takes, if any.
-  std::string source;     // Of RESERVE_RESOURCES: a list, or empty.
+  // The name of the equivalent operator API call, such as `RESERVE_RESOURCES`.
+  std::string_view type;
+  // The agent id, framework id or role that the request refers to. Empty if there is none.
+  std::string id;
+  // The JSON array or object with the request's arguments. Empty if the endpoint takes none.
+  std::string json;
+  // For RESERVE_RESOURCES, the source resources as a JSON array. Empty if they are not given.
+  std::string source;
 };
 [[nodiscard]] Result<MasterChange> read_endpoint_call(const EndpointCall& from);
 

@@ -64,7 +64,8 @@ void LongMessage::close() {
 
 std::deque<std::string> LongMessage::finish(bool as_record) {
   while (!levels_.empty()) close();
-  // Some clients expect a record in one chunk, which is possible for a short one.
+  // Join small pieces, because some clients expect a record to arrive in one HTTP chunk. That is
+  // possible only for a short record.
   std::deque<std::string> joined{as_record ? size_line(size_) : ""};
   for (std::string& piece : pieces_) {
     if (joined.back().size() + piece.size() <= kPieceSize) {
@@ -88,7 +89,7 @@ const LongMessage::Field& LongMessage::begin_field(const char* name) {
 }
 
 void LongMessage::begin_value(const Field& field) {
-  constexpr std::uint64_t kHasLength = 2;  // The wire type.
+  constexpr std::uint64_t kHasLength = 2;  // The protobuf wire type for length-delimited values.
   if (encoding_ == Encoding::Json) return separate();
   append(varint_text(static_cast<std::uint64_t>(field.number()) << 3U | kHasLength));
 }

@@ -1,4 +1,5 @@
-// LongMessage is a message that is serialized entry by entry, as it is too large to build at once.
+// LongMessage serializes a message entry by entry, for messages that are too large to build in
+// memory at once. In this example, each call is shown with the text that it appends:
 //
 //     LongMessage text(response, encoding);    {"type":"GET_TASKS"
 //     text.open("get_tasks");                  ,"get_tasks":{
@@ -6,8 +7,8 @@
 //     text.add(task);                          {...}
 //     text.finish(false);                      ]}}
 //
-// The text is kept in pieces, so that no call copies all of it. None can be sent before the end,
-// because protobuf and RecordIO have the length before the content.
+// The text is stored in pieces, so that no call has to copy all of it. No piece can be sent before
+// the message is finished, because protobuf and RecordIO put the length before the content.
 #pragma once
 
 #include <cstddef>
@@ -29,27 +30,31 @@ namespace meseta::api {
 class LongMessage {
  public:
   using Message = google::protobuf::Message;
-  static constexpr std::size_t kPieceSize = 128U << 10U;  // Bytes. One entry can exceed it.
+  // The size of one piece in bytes. A piece with a single large entry can be larger.
+  static constexpr std::size_t kPieceSize = 128U << 10U;
 
-  // Each `head` has the fields that come before those that are added later.
+  // Starts the outermost message. Here and in open() and open_entry(), `head` holds the fields that
+  // are written first, before the fields that later calls add.
   LongMessage(const Message& head, Encoding encoding);
 
   void open(const char* field, const Message* head = nullptr);
   void begin_list(const char* field);
   void add(const Message& entry);
   void open_entry(const Message& head);
-  void close();  // Ends the latest open() or open_entry().
+  void close();  // Closes the message that the latest open() or open_entry() started.
 
-  // Closes all that is open. `as_record`: the text begins with its length, as in RecordIO.
+  // Closes all open messages and returns the pieces of the text. If `as_record` is true, the text
+  // is preceded by its length, as a RecordIO record.
   [[nodiscard]] std::deque<std::string> finish(bool as_record);
 
  private:
   using Field = google::protobuf::FieldDescriptor;
   struct Level {
     const google::protobuf::Descriptor* type = nullptr;
-    std::size_t length_piece = 0;  // Protobuf: the piece that ends with its length.
-    std::size_t begin = 0;         // The size of the text before its content.
-    const Field* list = nullptr;   // The list that is being written, if any.
+    // For protobuf, the index of the piece to which this message's length is appended.
+    std::size_t length_piece = 0;
+    std::size_t begin = 0;        // The total size of the text before this message's content.
+    const Field* list = nullptr;  // The repeated field that is currently being written, or null.
   };
 
   const Field& begin_field(const char* name);

@@ -1,4 +1,5 @@
-// A policy response is the answer to a PolicyQuery, or the JSON of the older endpoint for it.
+// This file writes the responses to a PolicyQuery, either for the operator API or as the JSON of
+// the equivalent older endpoint.
 #pragma once
 
 #include <cstdint>
@@ -12,22 +13,28 @@
 
 namespace meseta::api {
 
-// The encoding of a `Response`. Absent: only its content, as the older endpoint has it.
+// The form of a response. With an Encoding, a complete `Response` message is written. With
+// std::nullopt, only its content is written, as the JSON of the older endpoint.
 using ResponseForm = std::optional<Encoding>;
 
 struct RoleDescription {
   std::int64_t weight_milli = kWeightMilliDefault;
   std::vector<std::string> frameworks;
-  Quantities allocated;  // All three are without its child roles.
+  // `allocated`, `offered` and `reserved` do not include the resources of child roles.
+  Quantities allocated;
   Quantities offered;
   Quantities reserved;
-  bool listed = false;  // It has a weight, a quota or a framework that the client may see.
+  // True if the role is shown even when it has no allocated resources, for example because it has a
+  // weight, a quota, or a framework that the client may see.
+  bool listed = false;
 };
 
 struct DrainingMachine {
   struct Answer {
     std::string framework;
-    std::optional<bool> accepted;  // Absent if the framework has not answered.
+    // True if the framework accepted the inverse offer, false if it declined, and empty if it has
+    // not answered.
+    std::optional<bool> accepted;
     Time at;
   };
   Machine machine;

@@ -1,5 +1,5 @@
-// The state of a master is its tasks, executors, frameworks, agents and operations. These functions
-// write them as entries of the answer to a StateQuery, and as the events that follow SUBSCRIBED.
+// This file writes a master's state: its tasks, executors, frameworks, agents and operations. They
+// are written as entries of the response to a StateQuery, and as the events that follow SUBSCRIBED.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,8 @@
 
 namespace meseta::api {
 
-// Each is zero if it is unknown or has not happened.
+// When an agent or a framework first registered, last registered, and was removed. Each time is
+// zero if it is unknown or the event has not happened.
 struct RegistrationTimes {
   Time first;
   Time latest;
@@ -29,9 +30,11 @@ struct AgentDescription {
   bool deactivated = false;
   bool drained = false;
   std::optional<DrainTerms> drain;
-  Time draining_since;  // Zero if unknown.
+  Time draining_since;  // The time at which draining began. Zero if it is unknown.
   RegistrationTimes times;
-  Resources configured;  // Those of `info`. All four have only what the reader may see.
+  // The resources that the agent is configured with, from `info`. This field and the next three
+  // contain only the resources that the client may see.
+  Resources configured;
   Resources total;
   Resources allocated;
   Resources offered;
@@ -43,31 +46,37 @@ struct FrameworkDescription {
   bool connected = false;
   bool served = false;
   bool deactivated = false;
-  bool recovered = false;  // It has not subscribed to this master.
+  bool recovered = false;  // True if the framework has not subscribed to this master yet.
   RegistrationTimes times;
-  std::vector<std::pair<Text, Quantities>> allocated;  // By role.
+  // The framework's allocated resources for each role.
+  std::vector<std::pair<Text, Quantities>> allocated;
   Quantities offered;
 };
 
-// It is open at the message that has the fields `get_tasks`, `get_agents` and so on.
+// Starts the response to `query`. In the returned LongMessage, the open message is the one with the
+// fields `get_tasks`, `get_agents` and so on.
 [[nodiscard]] LongMessage begin_state(StateQuery query, Encoding encoding,
                                       Duration heartbeat_interval);
 
-// These add to the present list. `framework`: the id by which clients know it.
+// The following functions add one entry to the list that is currently open in `to`. `framework` is
+// the framework id in the form that clients use.
 void add_task(const TaskDescription& task, LongMessage& to);
 void add_executor(const std::string& framework, AgentId agent, const ExecutorInfo& executor,
                   LongMessage& to);
 void add_agent(const AgentDescription& agent, LongMessage& to);
 void add_recovered_agent(const AgentDescription& agent, LongMessage& to);
-void open_framework(const FrameworkDescription& framework, LongMessage& to);  // Offers can follow.
+// Adds a framework entry and leaves it open, so that the caller can add the framework's offers and
+// must then close the entry.
+void open_framework(const FrameworkDescription& framework, LongMessage& to);
 void add_offer(const std::string& framework, const Offer& offer, LongMessage& to);
 void add_inverse_offer(const std::string& framework, const InverseOffer& offer, LongMessage& to);
-// `framework` is empty for the operation of an operator. `operation` is null if it is unknown.
-// `role`: that of the offer. Empty if unknown.
+// Adds an operation. `framework` is empty if an operator requested the operation. `operation` is
+// null if only the status is known. `role` is the role of the offer that the operation used, or
+// empty if that is unknown.
 void add_operation(const std::string& framework, const Text& role, const Ref<Operation>& operation,
                    const OperationStatus& status, LongMessage& to);
 
-// Each is a record of RecordIO.
+// Each of the following functions returns one operator event as a RecordIO record.
 [[nodiscard]] std::string task_added(const TaskDescription& task, Encoding encoding);
 [[nodiscard]] std::string task_updated(const std::string& framework, const StatusUpdate& status,
                                        Encoding encoding);

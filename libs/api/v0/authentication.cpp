@@ -10,7 +10,7 @@ namespace meseta::api::v0 {
 
 namespace {
 
-// In the order of the enumerators.
+// The protobuf type names, in the order of the enum Authentication.
 constexpr std::array<std::string_view, 7> kAuthenticationNames{
     "mesos.internal.AuthenticateMessage",
     "mesos.internal.AuthenticationMechanismsMessage",
@@ -31,7 +31,7 @@ std::optional<Authentication> authentication_named(std::string_view name) {
 
 std::optional<std::string> authentication_value(std::string_view body) {
   mesos::internal::OneField read;
-  // Otherwise the library would log a missing field.
+  // Parse partially, because protobuf would otherwise log an error for a missing field.
   const bool parsed = read.ParsePartialFromArray(body.data(), static_cast<int>(body.size()));
   return parsed && read.has_value() ? std::optional(read.value()) : std::nullopt;
 }

@@ -1,4 +1,5 @@
-// An Authentication is a message by which a v0 driver and a master agree on a principal.
+// Authentication lists the messages that a v0 driver and a master exchange to authenticate a
+// principal.
 #pragma once
 
 #include <cstdint>
@@ -11,18 +12,20 @@
 namespace meseta::api::v0 {
 
 enum class Authentication : std::uint8_t {
-  Request,     // With the pid of the scheduler.
-  Mechanisms,  // With one of them.
-  Start,       // With the mechanism.
-  Step,        // With the challenge, or the response.
+  Request,     // Carries the scheduler's pid.
+  Mechanisms,  // Carries the one mechanism that the master offers.
+  Start,       // Carries the mechanism that the driver has chosen.
+  Step,        // Carries the challenge or the response.
   Completed,
-  Failed,  // The driver gives up.
-  Error,   // With a text. The driver tries again.
+  Failed,  // Authentication was refused, and the driver does not retry.
+  Error,   // Carries an error message. The driver retries.
 };
 
-// None: it is the name of another message.
+// Returns the kind of authentication message that has this protobuf type name, or std::nullopt for
+// any other message.
 [[nodiscard]] std::optional<Authentication> authentication_named(std::string_view name);
-// None: the body has none, or does not parse.
+// Returns the value that an authentication message carries, or std::nullopt if `body` has no value
+// or cannot be parsed.
 [[nodiscard]] std::optional<std::string> authentication_value(std::string_view body);
 [[nodiscard]] Message authentication(Authentication kind, const std::string& value = "");
 

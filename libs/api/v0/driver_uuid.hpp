@@ -1,8 +1,9 @@
-// driver_uuid() is the uuid of an agent's update as a scheduler driver gets it, and the way back.
+// driver_uuid() converts the uuid of an agent's status update into the uuid that a v0 scheduler
+// driver receives. Applying it again restores the original uuid.
 //
-// With verbose logs libmesos aborts for a uuid without a valid version. An agent's uuid has a hash
-// in that place. Those four bits change places with the highest of its counter, which are 0 and
-// become version 4.
+// With verbose logging, libmesos aborts if a uuid has no valid version. An agent's uuid has a hash
+// in the four version bits. The function swaps these bits with the highest four bits of the uuid's
+// counter, which are 0, and turns that 0 into version 4.
 #pragma once
 
 #include <cstdint>

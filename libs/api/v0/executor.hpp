@@ -1,6 +1,7 @@
-// FromExecutor is a message of a v0 executor, translated for the engine. Events go the other way.
+// FromExecutor is a message from a v0 executor, translated for the engine. ToExecutor translates
+// the engine's events into v0 messages.
 //
-// Both pass through the codec of the v1 executor API, so the same rules hold.
+// Both directions use the codec of the v1 executor API, so the rules of that API apply.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +16,7 @@
 
 namespace meseta::api::v0 {
 
-// As the executor has them from its environment.
+// The ids of an executor, as the executor received them in its environment variables.
 struct ExecutorIds {
   std::string agent;
   std::string framework;
@@ -26,11 +27,15 @@ struct FromExecutor {
   enum class Kind : std::uint8_t { Register, Reregister, Other };
   Kind kind = Kind::Other;
   ExecutorIds ids;
-  ExecutorCall call;    // A SubscribeExecutor, unless the kind is Other.
-  std::string refused;  // Why an update of a Reregister is left out, or empty.
+  // The translated call. It is a SubscribeExecutor if `kind` is Register or Reregister.
+  ExecutorCall call;
+  // The reason why an invalid update was dropped from a Reregister message. Empty if none was
+  // dropped.
+  std::string refused;
 };
 
-// `sender` has only the agent's id if no executor has registered with the sender's pid.
+// Translates the v0 message of type `name`. `sender` holds the ids of the executor that has
+// registered with the sender's pid. If there is no such executor, only the agent id is set.
 [[nodiscard]] Result<FromExecutor> read_from_executor(std::string_view name, std::string_view body,
                                                       const ExecutorIds& sender);
 
@@ -40,18 +45,23 @@ class ToExecutor {
   ToExecutor(ExecutorIds ids, Release release, bool reregisters)
       : ids_(std::move(ids)), release_(release), reregisters_(reregisters) {}
 
-  // None if the protocol has no message for the event, as for a group of tasks.
+  // Returns the v0 message for `event`, or std::nullopt if v0 has no such message, as for the
+  // launch of a task group.
   [[nodiscard]] std::optional<Message> write(const Body& event);
 
  private:
   ExecutorIds ids_;
   Release release_;
   bool reregisters_;
-  std::string framework_info_;  // From ExecutorSubscribed. Each RunTask repeats it.
+  // The serialized FrameworkInfo from the ExecutorSubscribed event. Each RunTask message must
+  // include it.
+  std::string framework_info_;
 };
 
 [[nodiscard]] Message reconnect_executor(const ExecutorIds& ids);
-// It repeats no ids: else a sender could have bytes of its choice sent to the port that it claims.
+// Returns the shutdown message for an unknown executor. It echoes none of the sender's ids, because
+// a sender could otherwise make the agent send arbitrary bytes to the port that the sender claims
+// as its own.
 [[nodiscard]] Message shutdown_stranger();
 
 }  // namespace meseta::api::v0

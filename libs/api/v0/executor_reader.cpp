@@ -12,7 +12,8 @@ namespace meseta::api::v0 {
 
 namespace {
 
-// Two bytes on the wire can become an object in memory.
+// The maximum number of fields in a message. The limit bounds memory use, because two bytes on the
+// wire can become a whole object in memory.
 constexpr std::size_t kEnvelopeFieldsMax = 100'000;
 
 template <class Envelope>
@@ -27,7 +28,8 @@ Result<Envelope> executor_envelope(std::string_view body) {
   return envelope;
 }
 
-// All types of ids have the same encoding.
+// Parses an id of any type. ExecutorID can be used for all of them, because all id messages have
+// the same encoding.
 Result<std::string> id_field(const std::string& field, const std::string& bytes) {
   mesos::v1::ExecutorID id;
   if (!parse(bytes, Encoding::Protobuf, id)) return refuse(field + ": expected an id");
@@ -41,7 +43,8 @@ Result<void> expect_id(const std::string& field, const std::string& bytes, const
   return refuse(field + ": expected '" + own + "', not '" + *id + "'");
 }
 
-// Old drivers leave it to the agent to complete the status.
+// Translates a v0 status update. Old drivers leave some fields of the status for the agent to fill
+// in, so this sets the uuid, the source and the timestamp.
 Result<ExecutorCall> executor_update(const mesos::internal::StatusUpdate& update,
                                      const ExecutorIds& sender) {
   TRY(expect_id("update.framework_id", update.framework_id(), sender.framework));
@@ -62,7 +65,8 @@ Result<ExecutorCall> executor_update(const mesos::internal::StatusUpdate& update
   return read_executor_call(call.SerializeAsString(), Encoding::Protobuf);
 }
 
-// An invalid update must not cost the executor its other tasks.
+// Translates a registration or a reregistration. An invalid update is dropped instead of failing
+// the whole message, so that the executor does not lose its other tasks.
 Result<FromExecutor> executor_registration(FromExecutor::Kind kind,
                                            const mesos::internal::ReregisterExecutor& message,
                                            const std::string& agent) {

@@ -9,7 +9,8 @@ namespace {
 
 using EventOfExecutor = mesos::v1::executor::Event;
 
-// All types of ids have the same encoding.
+// Serializes an id of any type. ExecutorID can be used for all of them, because all id messages
+// have the same encoding.
 std::string encoded_id(const std::string& value) {
   mesos::v1::ExecutorID id;
   id.set_value(value);
@@ -92,7 +93,8 @@ std::optional<Message> ToExecutor::write(const Body& event) {
       mesos::internal::RunTask message;
       message.set_framework_id(encoded_id(ids_.framework));
       message.set_framework(framework_info_);
-      message.set_pid("@0.0.0.0:0");  // Old parsers require the scheduler's pid, but none uses it.
+      // Old parsers require the field with the scheduler's pid, but no executor uses its value.
+      message.set_pid("@0.0.0.0:0");
       message.set_task(fitted_bytes(v1.launch().task(), release_));
       return for_executor("RunTask", message);
     }

@@ -1,4 +1,5 @@
-// A Message is what one process of the v0 protocol sends to another. It has no answer.
+// A Message is what one process sends to another in the v0 protocol. Messages are one-way and have
+// no response.
 #pragma once
 
 #include <string>
@@ -6,7 +7,7 @@
 namespace meseta::api::v0 {
 
 struct Message {
-  std::string name;  // Of its protobuf type, such as `mesos.internal.KillTaskMessage`.
+  std::string name;  // The name of the protobuf type, such as `mesos.internal.KillTaskMessage`.
   std::string body;
 };
 

@@ -14,7 +14,9 @@ bool is_later_disk(const mesos::v1::Resource& resource) {
   return type != DiskSource::PATH && type != DiskSource::MOUNT;
 }
 
-// mutable_x() makes a missing field present and empty, which means the same to the master.
+// Removes disks of types that old releases do not know, and adds fields that were once required. A
+// mutable_x() call adds a missing field with an empty value, which the master treats like a missing
+// field.
 void fit_resources(google::protobuf::RepeatedPtrField<mesos::v1::Resource>& all, Release release) {
   all.erase(std::remove_if(all.begin(), all.end(), is_later_disk), all.end());
   for (mesos::v1::Resource& resource : all) {

@@ -1,7 +1,7 @@
-// fit() is what a message of v1 needs before the parser of an old driver gets it.
+// fit() adapts a v1 message so that the protobuf parser of an old driver accepts it.
 //
-// Such a parser drops the whole message if a field is missing that was required in its release, or
-// if a required enum has a value of a later release. Unknown fields do no harm.
+// Such a parser drops the whole message if a field that was required in its release is missing, or
+// if a required enum field has a value from a later release. Unknown fields do no harm.
 #pragma once
 
 #include "api/v0/release.hpp"
@@ -10,7 +10,8 @@
 namespace meseta::api::v0 {
 
 void fit(mesos::v1::Offer& offer, Release release);
-// Not for states that depend on a capability of the framework: the master looks after those.
+// Replaces a task state that `release` does not know. States that depend on a framework capability
+// are not handled here, because the master already handles them.
 void fit(mesos::v1::TaskStatus& status, Release release);
 void fit(mesos::v1::TaskInfo& task, Release release);
 void fit(mesos::v1::ExecutorInfo& executor, Release release);

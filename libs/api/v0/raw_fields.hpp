@@ -1,4 +1,5 @@
-// RawField is a field of a protobuf message, read without its schema and without a copy.
+// RawField is one field of a serialized protobuf message, read without a schema and without
+// copying.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +12,17 @@ namespace meseta::api::v0 {
 
 struct RawField {
   int number = 0;
-  std::optional<std::string_view> bytes;  // Of a text or a message.
+  // The content of a string or of a nested message. Empty for other wire types.
+  std::optional<std::string_view> bytes;
   std::optional<std::uint64_t> integer;
 };
 
-// False if the rest of the message is not protobuf.
+// Calls `visit` for each field of `message`. Stops and returns false at the first malformed field.
 bool for_each_raw(std::string_view message, const std::function<void(const RawField&)>& visit);
 void for_each_bytes(std::string_view message, int number,
                     const std::function<void(std::string_view)>& visit);
-// The last one with this number. It has no value if there is none.
+// Returns the last field with this number. If there is none, the result has neither `bytes` nor
+// `integer`.
 [[nodiscard]] RawField raw_field(std::string_view message, int number);
 [[nodiscard]] inline std::string_view bytes_in(std::string_view message, int number) {
   return raw_field(message, number).bytes.value_or("");

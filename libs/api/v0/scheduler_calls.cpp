@@ -16,9 +16,12 @@ namespace {
 using V1Call = mesos::v1::scheduler::Call;
 using V1Operation = mesos::v1::Offer::Operation;
 
-constexpr std::size_t kUnreadTasksMax = 100'000;  // Of one call. Further ones get no update.
+// The maximum number of tasks in one unparsable ACCEPT call that get a status update. Further tasks
+// get none.
+constexpr std::size_t kUnreadTasksMax = 100'000;
 
-// The texts and messages with the first number of a pair, under the second.
+// Copies string and message fields of `message` under new field numbers. Each pair in `numbers` has
+// the old and the new number. All other fields are dropped.
 std::string renumbered(std::string_view message,
                        std::initializer_list<std::pair<int, int>> numbers) {
   std::string result;
@@ -35,7 +38,8 @@ std::string_view id_in(std::string_view message, int number) {
   return bytes_in(bytes_in(message, number), 1);
 }
 
-// `framework`: a FrameworkID. `field`: where `content` belongs, if the call has any.
+// Builds a v1 call. `framework` is a serialized FrameworkID. `content` is stored in the call's
+// field number `field`, unless `field` is 0.
 DriverCall v1_call(std::string_view framework, V1Call::Type type, int field = 0,
                    std::string_view content = {}) {
   DriverCall call;
@@ -61,14 +65,14 @@ Result<DriverCall> v1_subscription(std::string_view content, std::optional<std::
   return call;
 }
 
-// 1 framework
+// Translates a RegisterFrameworkMessage. Its field 1 is `framework`.
 Result<DriverCall> from_register(std::string_view body) {
   auto call = v1_subscription(renumbered(body, {{1, 1}}), std::nullopt);
   if (call && call->framework.valid()) call->fault = "Registering with 'id' already set";
   return call;
 }
 
-// 2 framework, 3 failover
+// Translates a ReregisterFrameworkMessage. Its field 2 is `framework`, and field 3 is `failover`.
 Result<DriverCall> from_reregister(std::string_view body) {
   const auto failover = raw_field(body, 3).integer;
   if (!failover) return refuse("failover: missing");
@@ -77,7 +81,8 @@ Result<DriverCall> from_reregister(std::string_view body) {
   return call;
 }
 
-// 1 framework_id, 3 tasks, 5 filters, 6 offer_ids
+// Translates a LaunchTasksMessage. Its field numbers are: 1 framework_id, 3 tasks, 5 filters, 6
+// offer_ids.
 DriverCall from_launch(std::string_view body) {
   const std::string_view framework = bytes_in(body, 1);
   const std::string tasks = renumbered(body, {{3, 1}});
@@ -93,7 +98,8 @@ DriverCall from_launch(std::string_view body) {
   return v1_call(framework, V1Call::ACCEPT, V1Call::kAcceptFieldNumber, accept);
 }
 
-// 1 framework_id, 2 statuses (1 task_id, 5 slave_id)
+// Translates a ReconcileTasksMessage. Its field numbers are: 1 framework_id, 2 statuses. Within a
+// status, 1 is task_id and 5 is slave_id.
 DriverCall from_reconcile(std::string_view body) {
   std::string tasks;
   for_each_bytes(body, 2, [&](std::string_view status) {
@@ -102,7 +108,8 @@ DriverCall from_reconcile(std::string_view body) {
   return v1_call(bytes_in(body, 1), V1Call::RECONCILE, V1Call::kReconcileFieldNumber, tasks);
 }
 
-// 1 slave_id, 2 framework_id, 3 task_id or executor_id, 4 uuid or data
+// Translates an acknowledgement or a message to an executor. Their field numbers are: 1 slave_id, 2
+// framework_id, 3 task_id or executor_id, 4 uuid or data.
 DriverCall from_addressed(std::string_view body, V1Call::Type type, int field) {
   return v1_call(bytes_in(body, 2), type, field, renumbered(body, {{1, 1}, {3, 2}, {4, 3}}));
 }
@@ -120,15 +127,15 @@ Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
     return from_addressed(body, V1Call::MESSAGE, V1Call::kMessageFieldNumber);
   }
   const std::string_view framework = bytes_in(body, 1);
-  if (name == "KillTaskMessage") {  // 2 task_id, 3 kill_policy
+  if (name == "KillTaskMessage") {  // Field 2 is task_id, and 3 is kill_policy.
     return v1_call(framework, V1Call::KILL, V1Call::kKillFieldNumber,
                    renumbered(body, {{2, 1}, {3, 3}}));
   }
-  if (name == "ReviveOffersMessage") {  // 2 roles
+  if (name == "ReviveOffersMessage") {  // Field 2 is roles.
     return v1_call(framework, V1Call::REVIVE, V1Call::kReviveFieldNumber,
                    renumbered(body, {{2, 1}}));
   }
-  if (name == "ResourceRequestMessage") {  // 2 requests
+  if (name == "ResourceRequestMessage") {  // Field 2 is requests.
     return v1_call(framework, V1Call::REQUEST, V1Call::kRequestFieldNumber,
                    renumbered(body, {{2, 1}}));
   }
@@ -144,13 +151,16 @@ Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
 Result<DriverCall> from_call(std::string_view body) {
   DriverCall call;
   switch (raw_field(body, V1Call::kTypeFieldNumber).integer.value_or(V1Call::UNKNOWN)) {
-    case V1Call::SUBSCRIBE: {  // 1 framework_info, 2 force, 3 suppressed_roles, 4 offer_constraints
+    // The v0 field numbers of Subscribe are: 1 framework_info, 2 force, 3 suppressed_roles, 4
+    // offer_constraints.
+    case V1Call::SUBSCRIBE: {
       const std::string_view from = bytes_in(body, V1Call::kSubscribeFieldNumber);
       return v1_subscription(renumbered(from, {{1, 1}, {3, 2}, {4, 3}}),
                              raw_field(from, 2).integer);
     }
     case V1Call::SUPPRESS:
-      // In 0.22 this is ACCEPT, the only call of that driver: 1 framework_info, 10 accept.
+      // In Mesos 0.22, this type number means ACCEPT, which is the only Call that the 0.22 driver
+      // sends. Its field 1 is framework_info, and field 10 is accept.
       if (const auto accept = raw_field(body, 10).bytes) {
         return v1_call(bytes_in(bytes_in(body, 1), mesos::v1::FrameworkInfo::kIdFieldNumber),
                        V1Call::ACCEPT, V1Call::kAcceptFieldNumber, *accept);
@@ -197,7 +207,8 @@ Operation::Launch unread_tasks(std::string_view accept, const Text& why) {
   return launch;
 }
 
-// The same call without its operations is read for the offers and the filters.
+// Turns an ACCEPT call that cannot be parsed into a call that launches invalid tasks with the error
+// `why`. The offers and the filters are obtained by parsing the call again without its operations.
 Result<SchedulerCall> unread_accept(std::string_view bytes, const Text& why,
                                     const DefaultsOf& defaults_of) {
   const std::string_view accept = bytes_in(bytes, V1Call::kAcceptFieldNumber);
@@ -214,7 +225,9 @@ Result<SchedulerCall> unread_accept(std::string_view bytes, const Text& why,
   return call;
 }
 
-// NetworkInfo of 0.25: 1 protocol, 2 ip_address. Frameworks for several releases set both forms.
+// Returns true if a NetworkInfo in `container` uses only the removed fields of Mesos 0.25: 1
+// protocol and 2 ip_address. Frameworks that support several releases also set `ip_addresses`, and
+// are not affected.
 bool has_only_retired_address(std::string_view container) {
   bool found = false;
   const auto check = [&](std::string_view network) {
@@ -225,14 +238,16 @@ bool has_only_retired_address(std::string_view container) {
   return found;
 }
 
-// v1 skips these fields, as Mesos does since 1.0. Task groups are younger than that.
+// Makes tasks invalid that request an address only in the removed NetworkInfo fields. v1 would
+// ignore these fields, as Mesos has done since 1.0. Task groups need no check, because they were
+// introduced after 1.0.
 void refuse_retired_addresses(Accept& accept) {
   using V1Task = mesos::v1::TaskInfo;
   for (Operation& operation : accept.operations) {
     auto* const launch = std::get_if<Operation::Launch>(&operation.content);
     if (launch == nullptr) continue;
     for (Ref<TaskInfo>& task : launch->tasks) {
-      if (!task->resources) continue;  // It is refused already.
+      if (!task->resources) continue;  // A task without resources has already been refused.
       const bool own =
           has_only_retired_address(bytes_in(task->payload.view(), V1Task::kContainerFieldNumber));
       const bool of_executor =
@@ -248,7 +263,9 @@ void refuse_retired_addresses(Accept& accept) {
   }
 }
 
-// Without an id a refusal is logged. The master itself refuses launches with an id.
+// Refuses operations that have an id, because v0 has no operation status updates. The ids of
+// refusals are cleared, so that the refusals are logged. Launches with an id are left for the
+// master to refuse.
 void refuse_feedback(Accept& accept, std::vector<OperationStatus>& refused) {
   for (OperationStatus& status : refused) status.operation = {};
   const std::size_t removed = std::erase_if(accept.operations, [](const Operation& one) {
@@ -278,7 +295,8 @@ Result<SchedulerCall> read_call(const DriverCall& call, const TaskDefaults& defa
     read = unread_accept(call.bytes, Text(read.error().message), defaults_of);
   }
   TRY(read);
-  // The two steps can differ about a field that occurs twice, and a Subscribe has its own checks.
+  // Check that translate_call() and the full parser agree. They can disagree if a field occurs
+  // twice, and a Subscribe must not bypass the checks that apply only to subscriptions.
   const bool updates = call.kind == DriverCall::Kind::Update;
   const bool subscribes = updates || call.kind == DriverCall::Kind::Subscribe;
   if (read->framework != call.framework || read->is_update != updates ||

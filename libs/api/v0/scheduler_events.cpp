@@ -56,7 +56,8 @@ class DriverWriter {
                  to);
   }
 
-  // 1 offers, as in v1; 2 pids
+  // Returns a ResourceOffersMessage. Its field 1 has the offers, as in v1, and field 2 has one
+  // agent pid per offer.
   [[nodiscard]] Message offers(V1Event::Offers& from) const {
     for (mesos::v1::Offer& offer : *from.mutable_offers()) fit(offer, form_.release);
     Message to = named("mesos.internal.ResourceOffersMessage", from);
@@ -64,8 +65,9 @@ class DriverWriter {
     return to;
   }
 
-  // Drivers acknowledge if there is a pid or a uuid. Up to 0.22 they need the field `uuid` anyway.
-  // From 1.0 on they abort if they log an empty one.
+  // Returns a StatusUpdateMessage. A driver acknowledges the update if it has a pid or a uuid.
+  // Drivers up to 0.22 require the field `uuid` even if it is empty, but drivers from 1.0 on abort
+  // when they log an empty uuid.
   [[nodiscard]] Message update(mesos::v1::TaskStatus& status) const {
     fit(status, form_.release);
     mesos::internal::StatusUpdateMessage message;
@@ -107,7 +109,7 @@ class DriverWriter {
   }
 
   const DriverForm& form_;
-  std::string framework_;  // A FrameworkID.
+  std::string framework_;  // The framework's id as a serialized FrameworkID.
 };
 
 }  // namespace
