@@ -1,8 +1,9 @@
-// The generators are how rapidcheck draws clusters, faults and whole scenarios, and shrinks them.
+// The generators let rapidcheck draw random clusters, faults and whole scenarios, and shrink them.
 //
 //     const Scenario scenario = *scenarios({.goals = {"tasks.running == 5"}});
 //
-// They ignore the size of rapidcheck, so the first cases have as many faults as the last.
+// The generators ignore rapidcheck's size parameter, so the first test cases have as many faults as
+// the last.
 #pragma once
 
 #include <rapidcheck.h>
@@ -26,7 +27,8 @@ namespace meseta::test {
 
 namespace internal {
 
-// `draw` makes a value from a seed, and `simplify` lists the values to which a value can shrink.
+// Returns a rapidcheck generator. `draw` makes a value from a seed, and `simplify` lists the values
+// to which a value can shrink.
 template <class Value, class Draw, class Simplify>
 rc::Gen<Value> generator(Draw draw, Simplify simplify) {
   return [=](rc::Random random, int /*size*/) {
@@ -36,7 +38,8 @@ rc::Gen<Value> generator(Draw draw, Simplify simplify) {
   };
 }
 
-// A property that has seen no fault must not pass, so rapidcheck gives up instead.
+// Throws GenerationFailure if no fault was drawn, so that a property does not pass without having
+// been tested under faults.
 inline void require_fault(bool drawn) {
   if (drawn) return;
   throw rc::GenerationFailure(
@@ -46,16 +49,18 @@ inline void require_fault(bool drawn) {
 
 }  // namespace internal
 
-// Draws clusters with up to three agents and two masters more than `smallest`, and with a latency
-// of up to 500 ms. They shrink to `smallest`, which must have room for the policy's tasks.
+// Generates clusters with up to three more agents and two more masters than `smallest`, and with a
+// latency of up to 500 ms. They shrink toward `smallest`, which must have enough resources for the
+// policy's tasks.
 inline rc::Gen<Cluster> clusters(const Cluster& smallest = {}) {
   return internal::generator<Cluster>(
       [=](auto seed) { return internal::draw_cluster(smallest, seed); },
       [=](const Cluster& cluster) { return internal::smaller_clusters(smallest, cluster); });
 }
 
-// Draws at least one fault for the cluster and the framework of `scenario`. All faults have healed
-// at the end of its duration. The default kinds hit machines, processes, the network and tasks.
+// Generates a list of at least one fault for the cluster and the framework of `scenario`. All
+// faults heal by the end of the scenario's duration. The default kinds hit machines, processes, the
+// network and tasks.
 inline rc::Gen<std::vector<Fault>> faults(
     const Scenario& scenario, const std::vector<Fault::Kind>& kinds = internal::default_kinds()) {
   const auto draw = [=](auto seed) {
@@ -66,8 +71,8 @@ inline rc::Gen<std::vector<Fault>> faults(
   return internal::generator<std::vector<Fault>>(draw, &internal::simpler_faults);
 }
 
-// Draws `base` with another seed, one of clusters(base.cluster), and additional faults(). The
-// cluster and the faults shrink together.
+// Generates variants of `base` with a different seed, a cluster from clusters(base.cluster), and
+// additional faults from faults(). The cluster and the faults shrink together.
 inline rc::Gen<Scenario> scenarios(
     const Scenario& base = {}, const std::vector<Fault::Kind>& kinds = internal::default_kinds()) {
   const auto draw = [=](auto seed) {

@@ -14,8 +14,9 @@ namespace {
 
 constexpr std::uint32_t kWakingsMax = 100'000;
 
-// This class must override every callback of SchedulerPolicy, or a replay would differ from its
-// test. Only prefetch() is left out, because it has no effect.
+// This class must override every callback of SchedulerPolicy. Otherwise a replay, which calls the
+// policy directly, would differ from the test. Only prefetch() is omitted, because it does not
+// affect results.
 class GuardedPolicy final : public SchedulerPolicy, public Invariants {
  public:
   GuardedPolicy(SchedulerPolicy& policy, StoryWriter& story, std::optional<std::string>& exception)
@@ -116,11 +117,12 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
   }
 
   SchedulerPolicy& policy_;
-  const Invariants* invariants_;  // Null if the policy has no invariants.
+  // The policy's invariants, or null if it does not derive from Invariants.
+  const Invariants* invariants_;
   StoryWriter& story_;
   std::optional<std::string>& exception_;
   Time woken_at_;
-  std::uint32_t wakings_ = 0;  // The number of repeated calls of woken() at that time.
+  std::uint32_t wakings_ = 0;  // The number of repeated calls of woken() at the time `woken_at_`.
 };
 
 }  // namespace

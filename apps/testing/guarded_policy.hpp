@@ -1,7 +1,8 @@
-// A guarded policy is the object through which a run calls the policy that a test still owns.
+// A guarded policy is a wrapper through which the simulator calls a policy that the test still
+// owns.
 //
-// It tells the story what the policy is told, and catches the policy's exceptions, which must not
-// pass through the simulator.
+// The wrapper records the policy's callbacks in the test's story. It also catches the policy's
+// exceptions, which must not propagate through the simulator.
 #pragma once
 
 #include <memory>
@@ -14,8 +15,9 @@ namespace meseta::test {
 
 class StoryWriter;
 
-// All three arguments must outlive the result. `exception` gets the message of the first exception,
-// after which the policy is not called again.
+// Returns a wrapper that forwards all callbacks to `policy`. If the policy throws, the message is
+// stored in `exception`, and the policy is not called again. All three arguments must outlive the
+// result.
 [[nodiscard]] std::unique_ptr<SchedulerPolicy> guard_policy(SchedulerPolicy& policy,
                                                             StoryWriter& story,
                                                             std::optional<std::string>& exception);

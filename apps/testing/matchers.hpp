@@ -1,9 +1,9 @@
-// The matchers are what GoogleTest can expect of an Outcome.
+// These are GoogleTest matchers for an Outcome.
 //
 //     EXPECT_THAT(run(scenario, policy), Passes());
 //
-// In a property of rapidcheck write RC_ASSERT(run(scenario, policy)), because rapidcheck does not
-// see a failure of EXPECT_THAT, and so does not shrink its scenario.
+// In a rapidcheck property, write RC_ASSERT(run(scenario, policy)) instead. rapidcheck does not
+// notice a failure of EXPECT_THAT, and so would not shrink the scenario.
 #pragma once
 
 #include <gmock/gmock.h>

@@ -11,7 +11,7 @@ namespace {
 constexpr std::ptrdiff_t kEntriesBeforeFault = 15;
 constexpr std::ptrdiff_t kEntriesPrintedMax = 60;
 
-// Returns a text such as `   12.050s`.
+// Formats the time in seconds and aligns it to the right, as in `   12.050s`.
 std::string story_time(Duration at) {
   const std::int64_t millis = at / milliseconds(1);
   const std::string text =
@@ -19,8 +19,9 @@ std::string story_time(Duration at) {
   return std::string(10 - std::min<std::size_t>(text.size(), 10), ' ') + text;
 }
 
-// A policy whose tasks end all the time has a long story, in which the cause of a failure is near
-// the first fault.
+// Prints up to kEntriesPrintedMax entries of the story, starting shortly before the first fault.
+// The story can be long if tasks end frequently, and the cause of a failure is usually near the
+// first fault.
 void print_story(std::ostream& out, const Outcome& outcome) {
   const std::vector<StoryEntry>& story = outcome.story;
   const std::vector<Fault>& faults = outcome.scenario.faults;

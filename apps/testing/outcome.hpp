@@ -14,9 +14,11 @@ namespace meseta::test {
 enum class Rule : std::uint8_t {
   // Every invariant holds at all times, including Invariants::violated() of the policy.
   Invariants,
-  // After the faults, claims() names exactly the tasks that run, and unsettled() is empty.
+  // After the faults have healed, the policy's claims() lists exactly the running tasks, and its
+  // unsettled() is empty.
   Agreement,
-  // No function of the policy throws or stops the clock. After that the policy is not called again.
+  // No function of the policy throws, and woken() does not keep the clock from advancing. Once this
+  // rule is broken, the policy is not called again.
   NoException,
 };
 
@@ -30,7 +32,8 @@ struct GoalOutcome {
 
   std::string goal;
   Status status = Status::NotJudged;
-  std::string value;  // The value of the goal's figure. Empty if the goal was not judged.
+  // The measured value that the goal compares. Empty if the goal was not judged.
+  std::string value;
 };
 
 struct StoryEntry {
@@ -42,12 +45,13 @@ struct StoryEntry {
 struct Outcome {
   Scenario scenario;
   std::vector<BrokenRule> broken_rules;
-  std::vector<GoalOutcome> goals;  // In the order of the scenario.
-  // The reasons why the run cannot count as a pass although it may have broken no rule, such as an
-  // invalid scenario, a goal that was not judged, or a policy that started no task.
+  std::vector<GoalOutcome> goals;  // The result of each goal, in the order of Scenario::goals.
+  // The reasons why the run does not pass even if it broke no rule, such as an invalid scenario, a
+  // goal that was not judged, or a policy that started no task.
   std::vector<std::string> untested;
-  std::vector<StoryEntry> story;  // The first 10,000 entries, in the order of time.
-  std::string digest;  // The digest of all events. If the test failed, its replay has it too.
+  std::vector<StoryEntry> story;  // The first 10,000 events of the run, in chronological order.
+  // The digest of all events. If the test failed, a replay of its scenario has the same digest.
+  std::string digest;
 
   // Returns true if no rule is broken, all goals are met, and nothing is untested.
   [[nodiscard]] bool passed() const;
@@ -55,10 +59,10 @@ struct Outcome {
   explicit operator bool() const { return passed(); }
 };
 
-// Runs the policy as the framework of the scenario, in this process and on this thread. After the
-// faults it waits until the cluster has recovered, for at most about 50 simulated minutes, and
-// then watches it for 11 more. The policy must be new, and keeps its last state. Only one run can
-// be in progress in a process.
+// Runs the policy as the scenario's framework, in this process and on this thread. After the
+// faults, the run waits up to about 50 simulated minutes for the cluster to recover, and then
+// watches the cluster for 11 more minutes. `policy` must be a new object, and keeps its final state
+// afterwards. Only one run can be in progress in a process.
 [[nodiscard]] Outcome run(const Scenario& scenario, SchedulerPolicy& policy);
 
 std::ostream& operator<<(std::ostream& out, Rule rule);

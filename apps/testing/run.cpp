@@ -1,4 +1,4 @@
-// run() builds the same world as `meseta run --all-checks`, from the same text.
+// run() builds the same simulated world as `meseta run --all-checks`, from the same scenario text.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -20,8 +20,9 @@ namespace meseta::test {
 
 namespace {
 
-// The simulator finds custom policies by name. This name stands for the policy of the present run,
-// and leaves the framework's own name free for add_policy().
+// The name under which the policy of the current run is registered, because the simulator finds
+// custom policies by name. Using a fixed name leaves the framework's own name available for
+// add_policy().
 constexpr const char* kLentPolicy = "lent-by-a-test";
 
 class NoFiles final : public FileReader {
@@ -37,7 +38,7 @@ GoalOutcome::Status status_of_goal(Recovery::JudgedGoal::Status status) {
   return GoalOutcome::Status::NotJudged;
 }
 
-// Records when the tasks of the only framework run.
+// Records how many tasks of the framework under test are running over time.
 class RunningTasks final : public Checker {
  public:
   void launched(const Run& run, Time /*now*/) override {
@@ -47,7 +48,8 @@ class RunningTasks final : public Checker {
     if (run.starts) headcount_.down(std::max(now, run.started));
   }
 
-  // Returns the outages so far, which exist only for a policy with WantsTasks.
+  // Returns the outages so far. The result is empty unless the policy derives from WantsTasks and
+  // wants tasks.
   [[nodiscard]] Outage outage(const World& world, const SchedulerPolicy& policy) const {
     const auto* const wants = dynamic_cast<const WantsTasks*>(&policy);
     if (wants == nullptr || wants->wanted_tasks() == 0) return {};
@@ -63,7 +65,8 @@ class RunningTasks final : public Checker {
 // Returns true for an outage goal without `from` or `to`, which is judged over the whole run.
 bool is_about_all_outages(const Goal& goal) { return is_about_outages(goal) && !goal.partial(); }
 
-// Returns the reason why no policy could pass in this state, or an empty string.
+// Returns a message if a permanent fault makes it impossible for any policy to pass, and otherwise
+// an empty string.
 std::string lasting_fault(const World& world) {
   if (world.faults().active() == 0) return "";
   if (world.leader() == nullptr) return "a fault that never heals leaves no master";
@@ -99,19 +102,23 @@ class TestRun {
     world.add_checker(running_);
     world.assemble();
     world.run_until(world.start() + first_look(scenario_));
-    // A policy that the faults have kept from launching would agree with the cluster at once.
+    // Wait for the first task. If the faults have kept the policy from launching anything, it would
+    // trivially agree with the cluster.
     while (!story_.any_task_started() && !world.over()) {
       world.run_until(world.now() + kRecoveryLookInterval);
     }
     Recovery recovery(world, census, views_, goals_);
     recovery.wait(world.start() + *parsed->duration);
     recovery.hold(world.start() + *parsed->duration);
-    // The end of the run can fall between a launch and its update, so it only decides on outages.
+    // Check agreement and goals now. The end of the run can fall between a launch and its update,
+    // so it is used only for outage goals.
     const Look look{views_.disagreement(world), recovery.goals()};
     if (std::ranges::any_of(goals_, is_about_all_outages)) world.run();
     Outcome outcome = judge(world, census, look);
     if (!outcome.passed() && !world.over()) {
-      world.run();  // The replay of a failure cannot end early, and must have the same result.
+      // A replay of the failure always runs to the end, and must have the same result. So run to
+      // the end here too, and judge again.
+      world.run();
       outcome = judge(world, census, {views_.disagreement(world), recovery.goals()});
     }
     outcome.story = story_.story_with(scenario_.faults);
@@ -168,7 +175,7 @@ class TestRun {
   [[nodiscard]] Outcome judge(const World& world, const Census& census, const Look& look) const {
     Outcome outcome = unjudged();
     outcome.digest = world.dispatcher().digest().hex();
-    // All that follows an exception would only be its consequence.
+    // After an exception, any other failure would only be a consequence, so report nothing else.
     if (exception_) {
       outcome.broken_rules.push_back({Rule::NoException, *exception_});
       return outcome;
@@ -193,7 +200,8 @@ class TestRun {
     if (!story_.any_task_started()) {
       outcome.untested.emplace_back("no task of the policy has started");
     }
-    // A fault can restart a framework that has ended itself, and the master then refuses it.
+    // After a deliberate teardown, removals are expected. A fault can restart the framework
+    // afterwards, and the master then refuses it.
     if (story_.has_torn_down()) return outcome;
     for (const Census::Removal& removal : census.removals()) {
       outcome.untested.push_back("the master has ended the framework: " + removal.reason.str());

@@ -13,9 +13,9 @@
 
 namespace meseta::test {
 
-// A fault names one target: `.agents = "agent-0002"` or "agent" for all agents, `.master =
-// "leader"`, or `.framework` with the name of the framework. docs/reference/faults.md has the
-// kinds.
+// A fault has exactly one target: `.agents = "agent-0002"` (or "agent" for all agents), `.master =
+// "leader"`, or `.framework` with the framework's name. docs/reference/faults.md lists the kinds of
+// faults.
 using Fault = FaultSpec;
 
 struct Cluster {
@@ -43,7 +43,7 @@ struct Scenario {
   std::vector<Fault> faults = {};
   // Conditions such as "tasks.running == 5", which must hold after the faults have healed.
   std::vector<std::string> goals = {};
-  // The time in which generators place faults. A run lasts at least this long.
+  // The period within which the generators place faults. A run lasts at least this long.
   Duration duration = minutes(5);
   std::uint64_t seed = 1;
 

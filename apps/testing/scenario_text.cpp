@@ -16,7 +16,7 @@ namespace meseta::test {
 
 namespace {
 
-// Returns the time that a cluster with the default timeouts can need to recover.
+// Returns the longest time that a cluster with the default timeouts can take to recover.
 Duration recovery_time() {
   meseta::Scenario defaults;
   defaults.frameworks.emplace_back();
@@ -63,7 +63,8 @@ AgentClass agent_class_of(const Cluster& cluster) {
 Duration first_look(const Scenario& scenario) {
   Duration time = scenario.duration;
   for (const Fault& fault : scenario.faults) {
-    // The cluster notices a fault that never heals only when its timeouts have passed.
+    // For a fault that never heals, add the recovery time, because the cluster notices the fault
+    // only after its timeouts have expired.
     const bool at_once = fault_kind(fault.kind).heals == FaultKind::Heals::AtOnce;
     time = std::max(time, fault.at + fault.heal.value_or(at_once ? Duration{} : recovery_time()));
   }

@@ -1,4 +1,5 @@
-// The text of a scenario is the only input of a test's run, so that a replay reads the same input.
+// These functions write a test's Scenario as the text of a scenario file. The run reads only that
+// text, so a replay gets exactly the same input.
 #pragma once
 
 #include <string>
@@ -8,17 +9,18 @@
 
 namespace meseta::test {
 
-// Returns the one class of agents that the cluster has.
+// Returns the agent class that describes all agents of the cluster.
 [[nodiscard]] AgentClass agent_class_of(const Cluster& cluster);
 
-// Returns the time from which the recovery is examined: the end of the scenario's duration, or a
-// later time if a fault or its consequences need that.
+// Returns the time at which the run starts to check whether the cluster has recovered. This is the
+// end of the scenario's duration, or later if a fault or its effects last longer.
 [[nodiscard]] Duration first_look(const Scenario& scenario);
 
-// Returns the scenario file without comments, with this name for the framework's policy.
+// Returns the text of the scenario file, without comments. `policy` is the name to write for the
+// framework's policy.
 [[nodiscard]] std::string scenario_text(const Scenario& scenario, const std::string& policy);
 
-// Returns the fault as in a scenario file, on one line.
+// Returns the fault in the syntax of a scenario file, on one line.
 [[nodiscard]] std::string fault_line(const Fault& fault);
 
 }  // namespace meseta::test

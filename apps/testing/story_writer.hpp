@@ -1,5 +1,5 @@
-// StoryWriter is the observer that writes the story of a test: the faults, what the policy asks for
-// and is told, and what really happens to its tasks.
+// StoryWriter is an observer that records the story of a test: the faults, the policy's calls and
+// updates, and what really happens to its tasks.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,8 @@ class StoryWriter final : public Checker {
  public:
   static constexpr std::size_t kEntriesMax = 10'000;
 
-  // Must be called before the first event. The world must outlive all later calls.
+  // Sets the world whose events are recorded. Call this before the first event. The world must
+  // exist during all later calls.
   void watch(const World& world) { world_ = &world; }
 
   void add(std::string text, const Text& task = {});
@@ -28,10 +29,11 @@ class StoryWriter final : public Checker {
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
-  // Returns true if an agent has accepted a task and has not failed to launch it.
+  // Returns true if an agent has accepted at least one task whose launch did not fail.
   [[nodiscard]] bool any_task_started() const { return any_task_started_; }
   [[nodiscard]] bool has_torn_down() const { return has_torn_down_; }
-  // Returns the story, with the beginning and the end of each of these faults.
+  // Returns the recorded story, with added entries for the beginning and the healing of each of
+  // `faults`.
   [[nodiscard]] std::vector<StoryEntry> story_with(const std::vector<Fault>& faults) const;
 
  private:
@@ -39,7 +41,7 @@ class StoryWriter final : public Checker {
 
   const World* world_ = nullptr;
   std::vector<StoryEntry> entries_;
-  std::map<Text, TaskState> last_states_;  // By task, as the policy was told.
+  std::map<Text, TaskState> last_states_;  // The last state that the policy received for each task.
   bool any_task_started_ = false;
   bool has_torn_down_ = false;
 };

@@ -26,12 +26,14 @@ constexpr Site kAimDelay{"test.aim_delay"};
 
 constexpr std::array kLatencies{milliseconds(1), milliseconds(20), milliseconds(100),
                                 milliseconds(500)};
-constexpr std::uint64_t kRunSeedMax = 1'000'000;  // A short seed is easier to read.
+// The largest seed of a drawn scenario. It is small, because short seeds are easier to read.
+constexpr std::uint64_t kRunSeedMax = 1'000'000;
 
 Duration round_down(Duration time, Duration unit) { return unit * (time / unit); }
 
-// A policy learns of most faults only if they outlast a timeout of the master, and few drawn faults
-// do. So half of the faults get a length that is uniform over the whole duration.
+// Lengthens half of the faults to a random time of up to the whole duration. A policy notices most
+// faults only if they outlast one of the master's timeouts, and few faults would otherwise last
+// that long.
 void lengthen_faults(Duration duration, const Choices& choices, std::vector<Fault>& faults) {
   for (std::size_t i = 0; i < faults.size(); ++i) {
     Fault& fault = faults[i];
@@ -41,9 +43,9 @@ void lengthen_faults(Duration duration, const Choices& choices, std::vector<Faul
   }
 }
 
-// Many mistakes of a policy need a fault while a launch is on its way, which a random time hardly
-// ever hits. Policies launch at the start and in reaction to faults, so half of the faults are
-// moved to just after one of these moments.
+// Moves half of the faults to just after the start of the run, or just after another fault begins
+// or heals, because policies launch tasks at those moments. Many bugs appear only if a fault occurs
+// while a launch is in transit, which a purely random time almost never achieves.
 void aim_faults(const Scenario& scenario, const Choices& choices, std::vector<Fault>& faults) {
   // A subscription, an offer and a launch take about this long.
   const Duration window = scenario.cluster.latency * 8 + milliseconds(50);
@@ -61,7 +63,8 @@ void aim_faults(const Scenario& scenario, const Choices& choices, std::vector<Fa
   }
 }
 
-// Returns times below `time` and not below `least`, which are rounder or much shorter.
+// Returns rounder or much shorter alternatives to `time`. Each is less than `time` and at least
+// `least`.
 std::vector<Duration> simpler_times(Duration time, Duration least) {
   std::vector<Duration> times;
   const auto add = [&](Duration one) {
@@ -78,7 +81,8 @@ std::vector<Duration> simpler_times(Duration time, Duration least) {
 std::vector<Fault> simpler_versions(const Fault& fault) {
   std::vector<Fault> versions;
   const FaultKind& kind = fault_kind(fault.kind);
-  // A failure that needs luck can depend on every other fault, so a probability only grows.
+  // A probability shrinks to its maximum, not its minimum. A failure that depends on chance can be
+  // affected by every other fault, which would keep those faults from being removed.
   const bool is_odds = kind.unit == FaultKind::Unit::Odds;
   if (is_odds ? fault.size != kind.size_max : fault.size != kind.size_min) {
     versions.emplace_back(fault).size = is_odds ? kind.size_max : kind.size_min;
@@ -93,7 +97,8 @@ std::vector<Fault> simpler_versions(const Fault& fault) {
   return versions;
 }
 
-// Moves the fault to an agent or a master that the cluster has, if its target is gone.
+// If the cluster lacks the fault's target, moves the fault to an agent or a master that the cluster
+// has.
 void retarget(const Cluster& cluster, Fault& fault) {
   const AgentClass agents = agent_class_of(cluster);
   if (!fault.agents.empty() && fault.agents != agents.name && !find_agent(agents, fault.agents)) {
@@ -179,7 +184,8 @@ std::vector<std::vector<Fault>> simpler_faults(const std::vector<Fault>& faults)
       fewer.erase(fewer.begin() + first, fewer.begin() + std::min(first + chunk, count));
     }
   }
-  // One fault alone can fail although no list with several of the others does.
+  // Also try each fault alone, because a single fault can cause a failure even if no longer list
+  // above does.
   for (std::size_t i = 0; faults.size() > 2 && i < faults.size(); ++i) lists.push_back({faults[i]});
   for (std::size_t i = 0; i < faults.size(); ++i) {
     for (Fault& version : simpler_versions(faults[i])) {

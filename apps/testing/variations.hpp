@@ -1,7 +1,8 @@
-// The variations are the part of generators.hpp that does not need rapidcheck. They are internal.
+// These internal functions are the part of generators.hpp that does not depend on rapidcheck. They
+// draw and shrink values.
 //
-// Each list of smaller or simpler values begins with the largest step. No chain of steps is
-// endless.
+// Each list of smaller or simpler values begins with the largest simplification. Repeated shrinking
+// always terminates.
 #pragma once
 
 #include <cstdint>
@@ -16,18 +17,21 @@ namespace meseta::test::internal {
 [[nodiscard]] std::string fault_text(const Fault& fault);
 
 [[nodiscard]] Cluster draw_cluster(const Cluster& smallest, std::uint64_t seed);
-// Returns no faults if none of these kinds can hit the scenario.
+// Draws random faults of these kinds. The result is empty if none of the kinds can hit the
+// scenario.
 [[nodiscard]] std::vector<Fault> draw_faults(const Scenario& scenario,
                                              const std::vector<Fault::Kind>& kinds,
                                              std::uint64_t seed);
-// The drawn faults follow the faults of `base`.
+// Returns `base` with a random seed, a random cluster and random faults, which are appended after
+// the faults of `base`.
 [[nodiscard]] Scenario draw_scenario(const Scenario& base, const std::vector<Fault::Kind>& kinds,
                                      std::uint64_t seed);
 
 [[nodiscard]] std::vector<Cluster> smaller_clusters(const Cluster& smallest,
                                                     const Cluster& cluster);
 [[nodiscard]] std::vector<std::vector<Fault>> simpler_faults(const std::vector<Fault>& faults);
-// `scenario` must have been drawn from `base`.
+// Returns the scenarios to which `scenario` can shrink. `scenario` must have been drawn from
+// `base`.
 [[nodiscard]] std::vector<Scenario> simpler_scenarios(const Scenario& base,
                                                       const Scenario& scenario);
 
