@@ -10,7 +10,8 @@ namespace meseta::libmesos {
 
 namespace {
 
-constexpr std::size_t kCallbackBytes = 128;  // What each one costs besides its content.
+// The memory that is counted for each queued callback in addition to its content.
+constexpr std::size_t kCallbackBytes = 128;
 constexpr std::size_t kCallbackRoomBytes = 256U << 20U;
 constexpr std::size_t kLogLineBytesMax = 2'000;
 constexpr std::chrono::seconds kLateJoinWait(5);
@@ -49,7 +50,8 @@ DriverStatus DriverLife::stop(const Work& finish) {
   const DriverStatus before = status_;
   if (before == DriverStatus::NotStarted) return before;
   if (before != DriverStatus::Stopped) end(lock, DriverStatus::Stopped, finish);
-  // The process may exit next, while another thread is still stopping the driver.
+  // Another thread may still be stopping the driver. Wait for that thread, because the caller may
+  // exit the process as soon as we return.
   changed_.wait(lock, [this] { return finishing_ == 0; });
   return before == DriverStatus::Aborted ? before : DriverStatus::Stopped;
 }
@@ -68,7 +70,9 @@ DriverStatus DriverLife::join() {
   };
   if (status_ == DriverStatus::Running) {
     changed_.wait(lock, is_quiet);
-  } else {  // The last callback may wait for this thread, as System.exit() does for its hooks.
+  } else {
+    // Wait only for a limited time, because the last callback may be waiting for this thread. For
+    // example, System.exit() waits for its shutdown hooks.
     changed_.wait_for(lock, kLateJoinWait, is_quiet);
   }
   changed_.wait(lock, [this] { return status_ != DriverStatus::Running && finishing_ == 0; });
@@ -133,7 +137,8 @@ void DriverLife::run_callbacks() {
     lock.unlock();
     next.callback();
   }
-  std::deque<Posted> dropped = std::exchange(callbacks_, {});  // They can own the driver.
+  // The remaining callbacks may own the driver, so they are destroyed after the lock is released.
+  std::deque<Posted> dropped = std::exchange(callbacks_, {});
   calls_back_ = false;
   changed_.notify_all();
   lock.unlock();

@@ -1,13 +1,13 @@
-// DriverLife is what the drivers of schedulers and executors share: their status, and the thread
-// of their callbacks.
+// DriverLife is the life cycle that scheduler drivers and executor drivers share. It holds the
+// driver's status and owns the thread that runs the callbacks.
 //
 //     NotStarted --start--> Running --abort, fail--> Aborted
 //                              +--------stop--------> Stopped <--stop--+
 //
-//   1. Callbacks run in order, on one thread, without a lock. They may call any function.
-//   2. No callback begins after stop() or abort(). Neither waits for one that runs.
+//   1. Callbacks run in order on one thread, with no lock held. They may call any function.
+//   2. No callback begins after stop() or abort(). These two do not wait for a running callback.
 //
-// All functions are thread-safe. It must be owned by a shared_ptr.
+// All functions are thread-safe. A DriverLife must be owned by a shared_ptr.
 #pragma once
 
 #include <condition_variable>
@@ -23,10 +23,11 @@
 
 namespace meseta::libmesos {
 
-// The numbers are those of `mesos.Status`.
+// The status of a driver. The numbers equal those of the protobuf enum `mesos.Status`.
 enum class DriverStatus : std::uint8_t { NotStarted = 1, Running = 2, Aborted = 3, Stopped = 4 };
 
-// Any thread may destroy it, but none between thread_began() and the return of thread_ends().
+// The callbacks that scheduler drivers and executor drivers have in common. Any thread may destroy
+// the listener, but it is never destroyed between thread_began() and the return of thread_ends().
 class DriverListener {
  public:
   DriverListener() = default;
@@ -34,12 +35,13 @@ class DriverListener {
   DriverListener& operator=(const DriverListener&) = delete;
   virtual ~DriverListener() = default;
 
-  // The first and the last thing on the thread of callbacks, which ends with stop or abort.
+  // thread_began() is the first call on the callback thread, and thread_ends() is the last. The
+  // thread ends when the driver is stopped or aborted.
   virtual void thread_began() {}
   virtual void thread_ends() {}
-  // On that thread, when no callback has come for 20 ms.
+  // Called on the callback thread when that thread has been idle for 20 ms.
   virtual void thread_rests() {}
-  // The last callback. The driver is aborted already.
+  // Reports a fatal error. This is the last callback, and the driver has already been aborted.
   virtual void error(const std::string& message) = 0;
 };
 
@@ -49,22 +51,25 @@ class DriverLife : public std::enable_shared_from_this<DriverLife> {
 
   explicit DriverLife(std::shared_ptr<DriverListener> listener);
 
-  // These return what the drivers of Mesos do. The work is done only if the status changes: after
-  // that, without a lock, and before join() returns. `connect` gets a thread of its own.
+  // start(), stop(), abort() and join() return the same status as in the Mesos drivers. `connect`
+  // and `finish` run only if the call changes the status. They run after the change, with no lock
+  // held. `connect` runs on its own thread, and `finish` completes before join() returns.
   DriverStatus start(Work connect);
   DriverStatus stop(const Work& finish);
   DriverStatus abort(const Work& finish);
   DriverStatus join();
   [[nodiscard]] DriverStatus status() const;
 
-  // Adds a callback that holds about `bytes`. It does not block, but fails the driver if 512 MiB
-  // wait.
+  // Queues a callback that holds about `bytes` bytes of memory. Never blocks, but fails the driver
+  // if the queued callbacks reach 512 MiB.
   void post(Work callback, std::size_t bytes = 0);
-  // Blocks while 256 MiB of callbacks wait. Only for a thread on which no callback can depend.
+  // Blocks while the queued callbacks hold 256 MiB or more. To avoid a deadlock, call this only
+  // from a thread that no callback can wait for.
   void wait_for_room();
-  // After the callbacks that wait: abort(finish), a line on stderr, and error(message).
+  // Fails the driver. After the callbacks that are already queued have run, the callback thread
+  // calls abort(finish), logs `message` to stderr, and passes it to the listener's error().
   void fail(std::string message, Work finish = {});
-  // False, and at once, if the driver does not run any more.
+  // Sleeps for `span` and returns true. Returns false as soon as the driver is not running.
   bool sleep(Duration span);
 
  private:
@@ -84,9 +89,9 @@ class DriverLife : public std::enable_shared_from_this<DriverLife> {
   std::deque<Posted> callbacks_;
   std::size_t bytes_ = 0;
   std::thread::id callback_thread_;
-  bool calls_back_ = false;  // That thread runs.
+  bool calls_back_ = false;  // True while the callback thread runs.
   bool failed_ = false;
-  std::size_t finishing_ = 0;  // Calls of stop() and abort() that are at work.
+  std::size_t finishing_ = 0;  // The number of stop() and abort() calls in progress.
 };
 
 // Writes `libmesos: TEXT` as one line on stderr.

@@ -13,7 +13,8 @@ namespace meseta::libmesos {
 
 namespace {
 
-// Includes an estimate of the objects around the fields.
+// Returns the memory that `call` takes in the backlog: its serialized size, plus an estimate for
+// the overhead of the protobuf objects.
 std::size_t backlog_bytes(const mesos::v1::executor::Call& call) {
   return call.ByteSizeLong() + 1'024;
 }
@@ -25,7 +26,8 @@ auto update_with(const std::string& uuid) {
 }  // namespace
 
 bool ends_task(const mesos::v1::TaskStatus& status) {
-  return is_terminal(static_cast<TaskState>(status.state()));  // The numbers are the same.
+  // The engine's TaskState has the same numeric values as the protobuf enum.
+  return is_terminal(static_cast<TaskState>(status.state()));
 }
 
 ExecutorBacklog::ExecutorBacklog(const ExecutorEnvironment& environment)
@@ -34,7 +36,8 @@ ExecutorBacklog::ExecutorBacklog(const ExecutorEnvironment& environment)
   blank_.mutable_executor_id()->set_value(environment.executor);
 }
 
-// An agent reads only the id, and the data can be large.
+// Keeps only the required fields of the task, because the agent reads only the id, and a task's
+// data can be large.
 void ExecutorBacklog::add_task(const mesos::v1::TaskInfo& task) {
   mesos::v1::TaskInfo& brief = tasks_[task.task_id().value()];
   brief.set_name("");
@@ -77,7 +80,8 @@ Result<void> ExecutorBacklog::add(Call call) {
   return {};
 }
 
-// Earlier updates of the task go, too: the agent has skipped them, and they would set it back.
+// Also removes the earlier updates of the same task. The agent has skipped those updates, and
+// resending them would return the task to an older state.
 void ExecutorBacklog::acknowledge(const std::string& uuid) {
   const auto found = std::find_if(sent_.begin(), sent_.end(), update_with(uuid));
   if (found == sent_.end()) return;

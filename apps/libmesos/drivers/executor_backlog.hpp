@@ -1,7 +1,7 @@
-// An ExecutorBacklog is what an executor still has to tell its agent, perhaps once more.
+// An ExecutorBacklog holds what an executor still has to send, or may have to resend, to its agent.
 //
-// An update stays until it is acknowledged, a message until it is sent, and a task until one of
-// its updates is acknowledged. It is not thread-safe.
+// A status update is kept until it is acknowledged, a message until it is sent, and a task until
+// one of its updates is acknowledged. The class is not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -17,18 +17,21 @@ namespace meseta::libmesos {
 
 class ExecutorBacklog {
  public:
-  static constexpr std::size_t kCallBytesMax = 60U << 20U;  // An agent takes 64 MiB.
+  // The maximum size of one call. It leaves a margin below the 64 MiB that an agent accepts.
+  static constexpr std::size_t kCallBytesMax = 60U << 20U;
   static constexpr std::size_t kBytesMax = 256U << 20U;
 
   explicit ExecutorBacklog(const ExecutorEnvironment& environment);
 
   void add_task(const mesos::v1::TaskInfo& task);
-  // Completes the status, and returns its uuid.
+  // Fills in the uuid, timestamp, source and ids of `status`, queues the update, and returns its
+  // uuid.
   [[nodiscard]] Result<std::string> add_update(mesos::v1::TaskStatus status);
   [[nodiscard]] Result<void> add_message(const std::string& data);
   void acknowledge(const std::string& uuid);
 
-  // The call that begins a subscription. Updates that do not fit into it are unsent again.
+  // Returns the serialized SUBSCRIBE call, which lists the unacknowledged tasks and updates.
+  // Updates that do not fit into the call are queued to be sent again.
   [[nodiscard]] std::string subscribe();
   [[nodiscard]] std::vector<std::string> take_unsent();
 
@@ -40,7 +43,7 @@ class ExecutorBacklog {
 
   [[nodiscard]] Result<void> add(Call call);
 
-  Call blank_;  // With the ids.
+  Call blank_;  // A template for calls, in which only the framework id and the executor id are set.
   std::string agent_;
   std::map<std::string, mesos::v1::TaskInfo> tasks_;
   std::deque<Call> sent_;

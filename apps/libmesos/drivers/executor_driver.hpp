@@ -1,8 +1,9 @@
 // An ExecutorDriver is the v0 driver of a custom executor, on top of the v1 executor API.
 //
-// It finds its agent by the variables of the environment, and subscribes again after a restart of
-// the agent. Protobufs cross as bytes. DriverLife has the rules for the status and for callbacks.
-// Missing variables and bytes that do not parse end the driver with error().
+// The driver finds its agent through environment variables, and resubscribes after the agent
+// restarts. Protobuf messages are passed as serialized bytes. See DriverLife for the rules on the
+// status and on callbacks. If a variable is missing or a message cannot be parsed, the driver
+// aborts and calls error().
 #pragma once
 
 #include <memory>
@@ -12,7 +13,7 @@
 
 namespace meseta::libmesos {
 
-// All arguments but `data` are protobufs.
+// The callbacks of an executor. All arguments except `data` are serialized protobuf messages.
 class ExecutorListener : public DriverListener {
  public:
   virtual void registered(const std::string& executor_info, const std::string& framework_info,
@@ -22,7 +23,8 @@ class ExecutorListener : public DriverListener {
   virtual void launch_task(const std::string& task_info) = 0;
   virtual void kill_task(const std::string& task_id) = 0;
   virtual void framework_message(const std::string& data) = 0;
-  // The driver still sends updates. After the grace period it kills the process group.
+  // Asks the executor to shut down. The driver continues to send status updates, and kills the
+  // process group when the grace period has passed.
   virtual void shutdown() = 0;
 };
 
@@ -31,23 +33,25 @@ class ExecutorSession;
 class ExecutorDriver {
  public:
   explicit ExecutorDriver(std::shared_ptr<ExecutorListener> listener);
-  ~ExecutorDriver();  // As stop().
+  ~ExecutorDriver();  // Calls stop().
   ExecutorDriver(const ExecutorDriver&) = delete;
   ExecutorDriver& operator=(const ExecutorDriver&) = delete;
 
   DriverStatus start();
-  // Both wait some seconds at most for the agent to take the last updates. stop() also waits for
-  // an agent that restarts.
+  // stop() and abort() wait at most a few seconds for the agent to receive the last updates. If the
+  // agent is restarting, stop() first waits for the agent to return.
   DriverStatus stop();
   DriverStatus abort();
   DriverStatus join();
 
-  // The end of a task waits for a connected agent, too, so the process can exit at once after it.
+  // Sends a status update. For a terminal update, this waits up to 5 seconds for a connected agent
+  // to acknowledge it, so that the process can exit right after the call.
   DriverStatus send_status_update(const std::string& task_status);
   DriverStatus send_framework_message(const std::string& data);
 
  private:
-  std::shared_ptr<ExecutorSession> session_;  // Its threads can outlive the driver.
+  // The session is shared with its threads, which can outlive the driver.
+  std::shared_ptr<ExecutorSession> session_;
 };
 
 }  // namespace meseta::libmesos

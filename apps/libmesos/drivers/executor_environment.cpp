@@ -11,7 +11,8 @@ namespace meseta::libmesos {
 
 namespace {
 
-constexpr Duration kExecutorSpanMax = days(3'650);  // A clock can add this.
+// Longer durations are cut to this value, so that adding one to the current time cannot overflow.
+constexpr Duration kExecutorSpanMax = days(3'650);
 
 std::string agent_variable(const char* name) {
   const char* const value = std::getenv(name);
@@ -24,7 +25,8 @@ Result<void> require_variable(const char* name, std::string& to) {
   return refuse(std::string(name) + " is not set: an executor must be started by an agent");
 }
 
-// `to` has the default.
+// Reads the duration in the environment variable `name` into `to`. Leaves `to` unchanged if the
+// variable is unset or empty.
 Result<void> read_span_variable(const char* name, Duration& to) {
   const std::string text = agent_variable(name);
   if (text.empty()) return {};
@@ -40,7 +42,8 @@ Result<ExecutorEnvironment> ExecutorEnvironment::read() {
   ExecutorEnvironment all{.endpoint = agent_variable("MESOS_AGENT_ENDPOINT"),
                           .shutdown_grace = seconds(5),
                           .local = std::getenv("MESOS_LOCAL") != nullptr};
-  // A wrapper of an old executor may pass on only the variables of its time.
+  // Fall back to MESOS_SLAVE_PID, because the wrapper script of an old executor may pass on only
+  // the variables that older Mesos versions had.
   if (all.endpoint.empty()) {
     TRY(require_variable("MESOS_SLAVE_PID", all.endpoint));
     all.endpoint.erase(0, all.endpoint.find('@') + 1);

@@ -1,4 +1,5 @@
-// ExecutorEnvironment is what an agent tells its executor by environment variables.
+// ExecutorEnvironment holds the settings that an agent passes to an executor in environment
+// variables.
 #pragma once
 
 #include <string>
@@ -10,16 +11,20 @@
 namespace meseta::libmesos {
 
 struct ExecutorEnvironment {
-  std::string endpoint;  // HOST:PORT
+  std::string endpoint;  // The agent's address, as HOST:PORT.
   Caller caller;
   std::string agent;
   std::string framework;
   std::string executor;
-  Duration recovery_timeout;  // 0: the framework does not checkpoint.
+  // How long the executor tries to resubscribe after it loses the agent. Zero if the framework does
+  // not checkpoint.
+  Duration recovery_timeout;
   Duration shutdown_grace;
-  bool local = false;  // The process is not the executor's own, so it is never killed.
+  // True if MESOS_LOCAL is set. The executor then shares its process with other code, so the driver
+  // never kills the process.
+  bool local = false;
 
-  // Errors name the variable.
+  // Reads the settings from the environment. An error names the missing or invalid variable.
   [[nodiscard]] static Result<ExecutorEnvironment> read();
 };
 

@@ -17,7 +17,9 @@ namespace {
 
 constexpr Duration kAgentPatience = seconds(5);
 constexpr Duration kAgentRetry = milliseconds(250);
-constexpr Duration kAgentSilenceMax = hours(2);  // It sends a heartbeat every 30 minutes.
+// How long the agent may be silent before the subscription counts as lost. The agent sends a
+// heartbeat every 30 minutes.
+constexpr Duration kAgentSilenceMax = hours(2);
 
 std::chrono::nanoseconds wait_of(Duration span) { return std::chrono::nanoseconds(span.ns); }
 
@@ -25,11 +27,14 @@ void kill_group_after(Duration grace) {
   std::thread([grace] {
     std::this_thread::sleep_for(wait_of(grace));
     kill(0, SIGKILL);
-    std::_Exit(EXIT_FAILURE);  // The first process of a container does not get its own signal.
+    // Exit explicitly, because PID 1 of a container does not receive a SIGKILL that it sends to
+    // itself.
+    std::_Exit(EXIT_FAILURE);
   }).detach();
 }
 
-// Asio throws if the process has no descriptor left, which must not end the JVM.
+// Opens the agent's event stream, and turns exceptions into errors. Asio throws if the process has
+// run out of file descriptors, and that must not terminate the JVM.
 Result<std::unique_ptr<RecordStream>> open_events(const HttpClient& agent,
                                                   const HttpRequest& request) try {
   return agent.open(request);
@@ -37,7 +42,9 @@ Result<std::unique_ptr<RecordStream>> open_events(const HttpClient& agent,
   return refuse(exception.what());
 }
 
-// An agent knows a repeated update by its uuid, but would deliver a message twice.
+// Returns the calls to resend if the call in `bytes` may not have arrived. An update is resent,
+// because the agent detects duplicates by their uuid. A message is not resent, because the agent
+// would deliver it twice.
 std::vector<std::string> repeated_if_update(const std::string& bytes) {
   mesos::v1::executor::Call call;
   if (call.ParsePartialFromString(bytes) && call.has_update()) return {bytes};
@@ -110,7 +117,8 @@ ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
     const std::lock_guard lock(mutex_);
     handle(event);
   };
-  // The next subscription would repeat an invalid call.
+  // Fail the driver if the agent rejects a call as invalid, because the next subscription would
+  // only send the same call again.
   const auto refused = [this](const std::string&, const HttpResponse& answer) {
     if (answer.status == 400) fail("The agent has refused a call: " + answer.body);
     return answer.status == 400;
@@ -251,7 +259,8 @@ void ExecutorSession::finish() {
   const auto stream = stream_;
   const bool drains = in_time && connected_;
   lock.unlock();
-  if (drains) static_cast<void>(stream->drained(kAgentPatience));  // For messages.
+  // Messages are not acknowledged, so also wait until the stream has delivered all its calls.
+  if (drains) static_cast<void>(stream->drained(kAgentPatience));
   if (stream) stream->close();
 }
 

@@ -1,9 +1,10 @@
-// An ExecutorSession is the subscriptions of an ExecutorDriver to its agent, one after the other.
+// An ExecutorSession keeps an ExecutorDriver subscribed to its agent.
 //
-// After a loss it tries until the recovery timeout; once if the framework does not checkpoint.
-// Then it shuts the executor down. If it has never been subscribed, it fails the driver instead.
+// When the subscription is lost, the session tries to resubscribe until the recovery timeout
+// expires, or only once if the framework does not checkpoint. If that fails, the session shuts the
+// executor down, or fails the driver if no subscription has ever succeeded.
 //
-// All functions are thread-safe. It must be owned by a shared_ptr.
+// All functions are thread-safe. The session must be owned by a shared_ptr.
 #pragma once
 
 #include <condition_variable>
@@ -23,11 +24,14 @@ class ExecutorSession : public std::enable_shared_from_this<ExecutorSession> {
 
   [[nodiscard]] DriverLife& life() const { return *life_; }
 
-  // Blocks until the last subscription has ended.
+  // Subscribes to the agent, and again after each disconnection. Blocks until the last subscription
+  // has ended.
   void run();
-  // Blocks while there are updates, and the agent is expected back.
+  // Blocks while the backlog is not empty and the session is still trying to reconnect to the
+  // agent.
   void await_agent();
-  // Waits some seconds at most for the agent to take what is left, and ends run().
+  // Waits at most a few seconds for the agent to receive the remaining updates and messages, and
+  // then makes run() return.
   void finish();
 
   void update(const std::string& task_status);
@@ -35,9 +39,10 @@ class ExecutorSession : public std::enable_shared_from_this<ExecutorSession> {
 
  private:
   struct Attempt {
-    std::string why;  // It has ended.
+    std::string why;  // The reason why the attempt ended.
     bool subscribed = false;
-    bool refused = false;  // Another one would be, too.
+    // True if the agent refused the subscription, so that a retry would also fail.
+    bool refused = false;
   };
 
   void keep_subscribed(const HttpClient& agent);
@@ -45,7 +50,7 @@ class ExecutorSession : public std::enable_shared_from_this<ExecutorSession> {
   void wait_for_room();
   void fail(const std::string& why);
 
-  // These need the lock.
+  // The caller of the following functions must hold `mutex_`.
   void handle(const mesos::v1::executor::Event& event);
   void subscribed(const mesos::v1::executor::Event::Subscribed& event);
   void refuse_group(const mesos::v1::TaskGroupInfo& group);
@@ -64,7 +69,7 @@ class ExecutorSession : public std::enable_shared_from_this<ExecutorSession> {
   bool connected_ = false;
   bool registered_ = false;
   bool shutting_down_ = false;
-  bool over_ = false;  // No subscription follows.
+  bool over_ = false;  // True once the session has ended and will not subscribe again.
 };
 
 }  // namespace meseta::libmesos

@@ -41,7 +41,8 @@ Result<void> FrameworkTerms::suppress(const Call& call) {
   }
   const bool revives = call.type() == Call::REVIVE;
   const auto& named = revives ? call.revive().roles() : call.suppress().roles();
-  // The master would ignore the call, but refuse the next subscription.
+  // Reject a role that the framework does not have. The master would ignore this call, but it would
+  // refuse the next subscription if that listed the role as suppressed.
   for (const std::string& role : named) {
     if (!roles.contains(role)) return refuse("the framework does not have the role '" + role + "'");
   }
@@ -93,7 +94,8 @@ std::vector<FrameworkTerms::Call> FrameworkTerms::subscribed(const mesos::v1::Fr
     write(*add(Call::UPDATE_FRAMEWORK).mutable_update_framework());
     return calls;
   }
-  // An update would be refused for a new user, which a subscription ignores.
+  // Use SUPPRESS and REVIVE instead of UPDATE_FRAMEWORK. If the framework's user has changed, the
+  // master ignores the change in a subscription, but would refuse it in an update.
   for (const std::string& role : suppressed_) {
     if (!suppressed_at_subscribe_.contains(role))
       add(Call::SUPPRESS).mutable_suppress()->add_roles(role);

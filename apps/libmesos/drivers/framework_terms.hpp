@@ -1,5 +1,5 @@
-// FrameworkTerms are what a framework has asked for, and each subscription repeats: its info, its
-// suppressed roles, and its constraints.
+// FrameworkTerms holds the settings that a framework has requested and that the driver sends with
+// each subscription: the FrameworkInfo, the suppressed roles and the offer constraints.
 #pragma once
 
 #include <set>
@@ -15,19 +15,22 @@ class FrameworkTerms {
  public:
   using Call = mesos::v1::scheduler::Call;
 
-  // An empty user and hostname become those of this process.
+  // If the user or the hostname in `info` is empty, it is set to this process's user or hostname.
   FrameworkTerms(mesos::v1::FrameworkInfo info, const std::vector<std::string>& suppressed);
 
   [[nodiscard]] const mesos::v1::FrameworkInfo& info() const { return info_; }
   [[nodiscard]] bool has(mesos::v1::FrameworkInfo::Capability::Type capability) const;
 
-  // For SUPPRESS and REVIVE.
+  // Applies a SUPPRESS or REVIVE call to the set of suppressed roles. Fails if the call names a
+  // role that the framework does not have.
   [[nodiscard]] Result<void> suppress(const Call& call);
-  // It completes the info in `update`, too.
+  // Replaces the settings with the ones in `update`. Also fills in an empty user or hostname in the
+  // FrameworkInfo of `update`.
   [[nodiscard]] Result<void> update(Call::UpdateFramework& update);
 
   [[nodiscard]] Call subscribe();
-  // Returns the calls that tell the master what has changed since subscribe().
+  // Records the framework id that the master has confirmed. Returns the calls that report to the
+  // master what has changed since subscribe().
   [[nodiscard]] std::vector<Call> subscribed(const mesos::v1::FrameworkID& id);
 
  private:
@@ -38,7 +41,7 @@ class FrameworkTerms {
   std::set<std::string> suppressed_;
   mesos::v1::scheduler::OfferConstraints constraints_;
   std::set<std::string> suppressed_at_subscribe_;
-  bool updated_ = false;  // Since subscribe().
+  bool updated_ = false;  // True if update() has changed the settings since the last subscribe().
 };
 
 }  // namespace meseta::libmesos

@@ -68,7 +68,9 @@ Result<MasterFinder::Options> master_access(const std::string& master,
   const auto tls = tls_of_environment();
   TRY(tls);
   access->caller = {.authorization = *authorization, .tls = *tls};
-  access->timeout = seconds(75);  // As for five heartbeats: to give up can end the framework.
+  // Wait for as long as five heartbeats, because giving up on a master too early can cause the
+  // framework to be removed.
+  access->timeout = seconds(75);
   return access;
 }
 

@@ -1,5 +1,5 @@
-// The access to masters is what a driver's arguments and variables say: where they are, and how it
-// logs in.
+// master_access() determines from a driver's arguments and environment variables where the masters
+// are and how the driver authenticates.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,8 @@
 
 namespace meseta::libmesos {
 
-// `credential` is a protobuf. Errors repeat no part of `master` that can be a password.
+// Returns the options for finding and contacting the masters. `credential` is a serialized
+// Credential message. Error messages never quote a part of `master` that could be a password.
 [[nodiscard]] Result<MasterFinder::Options> master_access(
     const std::string& master, const std::optional<std::string>& credential);
 

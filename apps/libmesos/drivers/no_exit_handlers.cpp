@@ -1,7 +1,9 @@
-// A JVM calls exit() while the threads of drivers run. So nothing that they use is destroyed then.
+// This file disables the library's exit handlers. A JVM calls exit() while driver threads are still
+// running, so nothing that these threads use may be destroyed at exit.
 #include <openssl/crypto.h>
 
-// The linker's --wrap sends the registrations of this library's static destructors here.
+// Ignores the registration of a static destructor. The linker option --wrap redirects this
+// library's calls of __cxa_atexit to this function.
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" int __wrap___cxa_atexit(void (* /*handler*/)(void*), void* /*object*/,
                                    void* /*library*/) {
@@ -10,7 +12,8 @@ extern "C" int __wrap___cxa_atexit(void (* /*handler*/)(void*), void* /*object*/
 
 namespace {
 
-// Only the first use of OpenSSL can choose this, so it comes before the other constructors.
+// Stops OpenSSL from cleaning up at exit. Only the first call into OpenSSL can set this option, so
+// this constructor runs before all other static constructors.
 [[gnu::constructor(101)]] void keep_openssl() {
   OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 }

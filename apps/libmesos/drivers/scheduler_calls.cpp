@@ -1,4 +1,5 @@
-// What becomes of a call: it is sent, repeated, lost for want of a master, or refused.
+// This file has the part of SchedulerSession that handles calls. A call is sent, resent, dropped
+// because no master is connected, or refused by the master.
 #include <utility>
 
 #include "libmesos/drivers/scheduler_session.hpp"
@@ -34,7 +35,8 @@ void give_executors_to(const mesos::v1::FrameworkID& id,
   }
 }
 
-// With the default filter, or a framework would repeat a mistake at once.
+// Returns a DECLINE call for the offers in `accept`. The call uses the default filter, because
+// otherwise the framework would get the same resources again and repeat its mistake at once.
 SchedulerSession::Call decline_instead_of(const SchedulerSession::Call& accept) {
   SchedulerSession::Call decline;
   decline.set_type(SchedulerSession::Call::DECLINE);
@@ -65,7 +67,8 @@ DriverStatus SchedulerSession::submit(Call& call) {
   return DriverStatus::Running;
 }
 
-// Completes the call, and notes what it changes. False: it is invalid, which has been reported.
+// Fills in missing fields of `call`, and applies the call to the session's state. Returns false if
+// the call is invalid, after reporting the error.
 bool SchedulerSession::prepare(Call& call) {
   Result<void> valid;
   switch (call.type()) {
@@ -96,7 +99,9 @@ bool SchedulerSession::send(Call& call) {
   return connected_ && stream_->send(call.SerializePartialAsString());
 }
 
-// The next subscription makes up for the other calls.
+// Handles a call that could not be delivered to a master. Logs a warning for ACCEPT, KILL, MESSAGE
+// and RECONCILE, and reports the tasks of an ACCEPT as dropped or lost. Other calls need no
+// handling, because the next subscription restores their effect.
 void SchedulerSession::lose(Call& call) {
   const Call::Type type = call.type();
   if (type != Call::ACCEPT && type != Call::KILL && type != Call::MESSAGE &&
@@ -123,8 +128,10 @@ void SchedulerSession::end_tasks(Call& call, TaskStatus status) {
   });
 }
 
-// A second ACCEPT would report tasks as lost that the first has launched. But once its offers are
-// declined, the first cannot launch any more, and the master can tell whether it has.
+// Returns the calls to send in place of a call that may not have reached the master. Most calls are
+// resent, but a MESSAGE is dropped. An ACCEPT is replaced by DECLINE and RECONCILE, because a
+// second ACCEPT would report tasks as lost that the first one has launched. After the DECLINE, the
+// first ACCEPT cannot launch anything, and RECONCILE shows whether it already did.
 std::vector<std::string> SchedulerSession::substitutes_for(const std::string& bytes) {
   Call call;
   if (!call.ParsePartialFromString(bytes)) return {};
@@ -146,7 +153,10 @@ std::vector<std::string> SchedulerSession::substitutes_for(const std::string& by
   return substitutes;
 }
 
-// A v0 framework sees no answers, so it would wait for its tasks and keep the offers for ever.
+// Handles an error response to the call in `bytes`, and returns true if the call itself caused the
+// error. For a refused ACCEPT, declines the offers and reports the tasks as TASK_ERROR. A v0
+// framework does not see responses, so it would otherwise wait for its tasks and keep the offers
+// forever.
 bool SchedulerSession::hear_refusal(const std::string& bytes, const HttpResponse& answer) {
   Call call;
   if (!blames_call(answer) || !call.ParsePartialFromString(bytes)) return false;

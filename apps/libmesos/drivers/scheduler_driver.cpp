@@ -10,7 +10,8 @@ namespace {
 
 using SchedulerCall = mesos::v1::scheduler::Call;
 
-// A call that is being put together from the bytes of a method's arguments.
+// Builds a scheduler call from the serialized arguments of a driver method. If an argument cannot
+// be parsed, submit() fails the driver.
 class CallDraft {
  public:
   explicit CallDraft(SchedulerCall::Type type) { call_->set_type(type); }
@@ -25,7 +26,7 @@ class CallDraft {
   void read(const SchedulerDriver::List& list, google::protobuf::RepeatedPtrField<Message>* to) {
     for (const std::string& bytes : list) read(bytes, to->Add());
   }
-  // For ACCEPT and DECLINE.
+  // Parses the offer ids and the filters into `to`, which is the body of an ACCEPT or DECLINE call.
   template <class Answer>
   Answer& answer(const SchedulerDriver::List& offer_ids, const std::string& filters, Answer* to) {
     read(offer_ids, to->mutable_offer_ids());

@@ -1,8 +1,9 @@
 // A SchedulerDriver is the v0 driver of a framework, on top of the v1 scheduler API.
 //
-// It finds the leader, subscribes, and does so again after each loss. Protobufs cross as bytes,
-// which are the same in v0 and v1. DriverLife has the rules for the status and for callbacks.
-// Invalid options and bytes that do not parse end the driver with error().
+// The driver finds the leading master and subscribes, and does so again after each disconnection.
+// Protobuf messages are passed as serialized bytes, which are identical in v0 and v1. See
+// DriverLife for the rules on the status and on callbacks. If an option is invalid or a message
+// cannot be parsed, the driver aborts and calls error().
 #pragma once
 
 #include <memory>
@@ -21,7 +22,8 @@ class SchedulerListener : public DriverListener {
   virtual void disconnected() = 0;
   virtual void resource_offers(const std::vector<std::string>& offers) = 0;
   virtual void offer_rescinded(const std::string& offer_id) = 0;
-  // It is not acknowledged if the callback aborts or stops the driver.
+  // Delivers a status update. The driver does not acknowledge the update if this callback aborts or
+  // stops the driver.
   virtual void status_update(const std::string& task_status) = 0;
   virtual void framework_message(const std::string& executor_id, const std::string& agent_id,
                                  const std::string& data) = 0;
@@ -32,27 +34,30 @@ class SchedulerListener : public DriverListener {
 
 class SchedulerSession;
 
-// Ids are protobufs, too. Only `master`, roles and `data` are not.
+// The driver of a scheduler. All strings, including ids, are serialized protobuf messages, except
+// for `master`, role names and `data`.
 class SchedulerDriver {
  public:
   using List = std::vector<std::string>;
   struct Options {
-    std::string framework;  // FrameworkInfo
+    std::string framework;  // A serialized FrameworkInfo.
     std::string master;
     std::optional<std::string> credential;
     bool implicit_acknowledgements = true;
     List suppressed_roles;
-    // The highest TaskState that the listener can parse. It gets an older one for a higher one.
+    // The highest TaskState value that the listener can parse. The driver reports a higher state as
+    // TASK_LOST, or as TASK_RUNNING in the case of TASK_KILLING.
     int task_state_max = 13;
   };
 
   SchedulerDriver(Options options, std::shared_ptr<SchedulerListener> listener);
-  ~SchedulerDriver();  // As stop(true).
+  ~SchedulerDriver();  // Calls stop(true), which leaves the framework's tasks running.
   SchedulerDriver(const SchedulerDriver&) = delete;
   SchedulerDriver& operator=(const SchedulerDriver&) = delete;
 
   DriverStatus start();
-  // Waits some seconds at most for the master to take the last calls, and the teardown.
+  // Stops the driver, and tears down the framework unless `failover` is true. Waits at most a few
+  // seconds for the master to receive the last calls and the teardown.
   DriverStatus stop(bool failover);
   DriverStatus abort();
   DriverStatus join();
@@ -63,19 +68,22 @@ class SchedulerDriver {
                              const std::string& filters);
   DriverStatus decline_offer(const std::string& offer_id, const std::string& filters);
   DriverStatus kill_task(const std::string& task_id);
-  // No list: all roles. An empty list: none.
+  // In revive_offers() and suppress_offers(), std::nullopt means all roles of the framework. With
+  // an empty list, the call does nothing.
   DriverStatus revive_offers(const std::optional<List>& roles);
   DriverStatus suppress_offers(const std::optional<List>& roles);
   DriverStatus acknowledge_status_update(const std::string& task_status);
   DriverStatus send_framework_message(const std::string& executor_id, const std::string& agent_id,
                                       const std::string& data);
   DriverStatus reconcile_tasks(const List& task_statuses);
-  // `offer_constraints` can be empty.
+  // Replaces the framework's FrameworkInfo, suppressed roles and offer constraints.
+  // `offer_constraints` may be empty.
   DriverStatus update_framework(const std::string& framework, const List& suppressed_roles,
                                 const std::string& offer_constraints);
 
  private:
-  std::shared_ptr<SchedulerSession> session_;  // Its threads can outlive the driver.
+  // The session is shared with its threads, which can outlive the driver.
+  std::shared_ptr<SchedulerSession> session_;
 };
 
 }  // namespace meseta::libmesos

@@ -1,4 +1,4 @@
-// How the events of a subscription become callbacks.
+// This file has the part of SchedulerSession that turns the master's events into callbacks.
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -10,7 +10,8 @@ namespace meseta::libmesos {
 
 namespace {
 
-// Five heartbeats, as the loss of its subscription can end a framework.
+// Returns how long the master may be silent before the subscription counts as lost. The limit is as
+// long as five heartbeats, because losing the subscription can cause the framework to be removed.
 Duration silence_max(double heartbeat_seconds) {
   return seconds(static_cast<std::int64_t>(std::clamp(5 * heartbeat_seconds, 5.0, 86'400.0)));
 }
@@ -57,11 +58,12 @@ void SchedulerSession::receive(const std::string& record, Subscriber& subscriber
       stream_->close();
       fail(event.error().message());
       break;
-    default:  // v0 has no heartbeats, inverse offers, or updates of operations.
+    default:  // v0 has no callbacks for heartbeats, inverse offers or operation status updates.
       break;
   }
   lock.unlock();
-  if (status() == DriverStatus::Aborted) deactivate();  // Offers may have been on their way.
+  // Offers that were in flight can still arrive after the driver was aborted, and must be declined.
+  if (status() == DriverStatus::Aborted) deactivate();
 }
 
 void SchedulerSession::hear_subscribed(const Event::Subscribed& event, Subscriber& subscriber) {

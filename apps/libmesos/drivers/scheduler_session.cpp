@@ -13,13 +13,15 @@ namespace {
 
 constexpr Duration kSubscribePauseMin = milliseconds(100);
 constexpr Duration kSubscribePauseMax = seconds(2);
-constexpr std::chrono::seconds kLastingSubscription(10);  // After it, pauses are short again.
+// After a subscription that lasted this long, the pause between attempts is reset to its minimum.
+constexpr std::chrono::seconds kLastingSubscription(10);
 constexpr std::chrono::seconds kTeardownWait(10);
 constexpr Duration kLastSchedulerCallsWait = seconds(5);
 constexpr std::chrono::seconds kStreamCloseWait(1);
 constexpr std::size_t kWarningsPerMinuteMax = 20;
 
-// If it does not parse, the master refuses it for its missing name.
+// Parses a FrameworkInfo. Invalid bytes give an empty FrameworkInfo, which the master then refuses
+// because it has no name.
 mesos::v1::FrameworkInfo framework_info_in(const std::string& bytes) {
   mesos::v1::FrameworkInfo info;
   if (!info.ParsePartialFromString(bytes)) info.Clear();
@@ -57,7 +59,8 @@ void SchedulerSession::keep_subscribed() {
   auto access = master_access(options_.master, options_.credential);
   if (!access) return life_->fail(access.error().message);
   Subscriber subscriber(*std::move(access), *life_);
-  // All drivers lose their leader at the same moment, and must not come back at the same.
+  // Randomize the pauses. All drivers lose the leader at the same moment, and they must not all
+  // resubscribe at once.
   std::minstd_rand random(static_cast<unsigned>(Clock::now().time_since_epoch().count()));
   for (Duration pause = kSubscribePauseMin;; pause = std::min(pause * 2, pause_max())) {
     const auto begin = Clock::now();
@@ -67,7 +70,8 @@ void SchedulerSession::keep_subscribed() {
   }
 }
 
-// Ten attempts fit into the failover timeout.
+// Returns the longest pause between two attempts to subscribe. The pause is shortened if necessary,
+// so that ten attempts fit into the framework's failover timeout.
 Duration SchedulerSession::pause_max() {
   const std::lock_guard lock(mutex_);
   const double tenth_ns = terms_.info().failover_timeout() * 1e8;
@@ -119,7 +123,8 @@ void SchedulerSession::finish(bool failover) {
   if (!failover && terms_.info().has_id() && !dismissed_) {
     Call teardown;
     teardown.set_type(Call::TEARDOWN);
-    // The master ends the stream when it has served the call, which a rate limit can delay.
+    // The master closes the stream once it has processed the TEARDOWN call. A rate limit can delay
+    // that.
     if (!send(teardown) || !stream_ended_.wait_for(lock, kTeardownWait, has_ended) || calls_left_) {
       log_line("no master has confirmed the teardown; tasks can stay for the failover timeout");
     }
@@ -128,7 +133,8 @@ void SchedulerSession::finish(bool failover) {
   if (connected_) stream_ended_.wait_for(lock, kStreamCloseWait, has_ended);
 }
 
-// v1 has no call for this. To close the stream would begin the failover timeout.
+// Deactivates the framework by suppressing offers and declining the offers that it holds. The v1
+// API has no call for deactivation, and closing the stream would start the failover timeout.
 void SchedulerSession::deactivate() {
   const std::lock_guard lock(mutex_);
   if (!connected_) return;
@@ -137,7 +143,8 @@ void SchedulerSession::deactivate() {
   if (!std::exchange(deactivated_, true)) send(call);
   if (offers_.empty()) return;
   call.set_type(Call::DECLINE);
-  call.mutable_decline()->mutable_filters()->set_refuse_seconds(0);  // For a successor.
+  // Set no filter, so that a scheduler that takes over is offered these resources at once.
+  call.mutable_decline()->mutable_filters()->set_refuse_seconds(0);
   for (const std::string& id : std::exchange(offers_, {})) {
     call.mutable_decline()->add_offer_ids()->set_value(id);
   }

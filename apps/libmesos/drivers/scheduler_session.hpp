@@ -1,10 +1,11 @@
-// A SchedulerSession is the state of a SchedulerDriver, which its threads share.
+// A SchedulerSession is the state that the threads of a SchedulerDriver share. Its functions are in
+// three files:
 //
-//     scheduler_session.cpp    one subscription after the other, and the end
-//     scheduler_events.cpp     events become callbacks
-//     scheduler_calls.cpp      calls are sent, or are lost or refused
+//     scheduler_session.cpp    subscribes, resubscribes and stops
+//     scheduler_events.cpp     turns events into callbacks
+//     scheduler_calls.cpp      sends calls, and handles lost and refused calls
 //
-// Nothing waits while it holds the mutex. So a slow callback delays neither events nor calls.
+// No thread blocks while it holds the mutex, so a slow callback delays neither events nor calls.
 #pragma once
 
 #include <chrono>
@@ -38,19 +39,23 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
   DriverStatus abort();
   DriverStatus join() { return life_->join(); }
   [[nodiscard]] DriverStatus status() const { return life_->status(); }
-  // Aborts the driver after the callbacks that wait, and calls error().
+  // Aborts the driver after the queued callbacks have run, and then passes `message` to the
+  // listener's error(). Returns the status that the driver had before this call.
   DriverStatus fail(std::string message);
 
-  // `call` needs no framework id.
+  // Sends `call` to the master, and returns the driver's status. The session fills in the framework
+  // id.
   DriverStatus submit(Call& call);
-  // It has no type if the status needs no acknowledgement.
+  // Returns the ACKNOWLEDGE call for `status`, or a call without a type if the status needs no
+  // acknowledgement.
   [[nodiscard]] static Call acknowledgement_of(const TaskStatus& status);
 
  private:
   using Clock = std::chrono::steady_clock;
 
   void keep_subscribed();
-  bool subscribe_once(Subscriber& subscriber);  // False: for the last time.
+  // Runs one subscription until it ends. Returns false if the driver must not subscribe again.
+  bool subscribe_once(Subscriber& subscriber);
   [[nodiscard]] Duration pause_max();
   void finish(bool failover);
   void deactivate();
@@ -58,7 +63,7 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
   bool hear_refusal(const std::string& bytes, const HttpResponse& answer);
   [[nodiscard]] std::vector<std::string> substitutes_for(const std::string& bytes);
 
-  // These need the mutex.
+  // The caller of the following functions must hold `mutex_`.
   void hear_subscribed(const Event::Subscribed& event, Subscriber& subscriber);
   void hear_offers(const Event::Offers& event);
   void hear_failure(const Event::Failure& event);
@@ -72,19 +77,21 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
 
   const SchedulerDriver::Options options_;
   const std::shared_ptr<DriverLife> life_;
-  SchedulerListener& listener_;  // life_ owns it.
+  SchedulerListener& listener_;  // The listener is owned by `life_`.
 
   std::mutex mutex_;
   std::condition_variable stream_ended_;
   FrameworkTerms terms_;
-  std::shared_ptr<ApiStream> stream_;  // Null between two subscriptions.
-  std::set<std::string> offers_;       // The ids of those that the framework holds.
-  bool connected_ = false;             // stream_ has brought SUBSCRIBED.
-  bool registered_ = false;            // Any stream has.
-  bool dismissed_ = false;             // The master has sent an error.
-  bool calls_left_ = false;  // The latest stream has ended before all its calls were delivered.
+  // The stream of the current subscription. Null between two subscriptions.
+  std::shared_ptr<ApiStream> stream_;
+  std::set<std::string> offers_;  // The ids of the offers that the framework currently holds.
+  bool connected_ = false;        // True if `stream_` has delivered the SUBSCRIBED event.
+  bool registered_ = false;  // True if any subscription so far has delivered the SUBSCRIBED event.
+  bool dismissed_ = false;   // True if the master has sent an ERROR event.
+  bool calls_left_ = false;  // True if the latest stream ended before all its calls were delivered.
   bool deactivated_ = false;
-  std::set<std::string> warnings_;  // Those written since warnings_begin_.
+  // The warnings that have been logged since `warnings_begin_`, kept to suppress duplicates.
+  std::set<std::string> warnings_;
   Clock::time_point warnings_begin_;
 };
 

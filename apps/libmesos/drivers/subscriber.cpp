@@ -16,7 +16,8 @@ bool names_another_stream(const HttpResponse& answer) {
   return answer.status == 400 && api::classify_error(answer.body) == ErrorKind::Replaced;
 }
 
-// Daemons and the HTTP client give advice for commands.
+// Adapts an error message for users of a driver. Daemons and the HTTP client suggest a command-line
+// flag, but a driver is configured by an environment variable.
 std::string for_drivers(const std::string& text) {
   return boost::replace_all_copy(text, "--ssl-enabled", "LIBPROCESS_SSL_ENABLED=true");
 }
@@ -43,7 +44,8 @@ void Subscriber::confirm(const std::string& framework_id) {
   confirmed_ = true;
 }
 
-// Asio throws if the process has no descriptor or thread left, which must not end the JVM.
+// Turns exceptions into errors. Asio throws if the process has run out of file descriptors or
+// threads, and that must not terminate the JVM.
 Result<ApiStream::Opened> Subscriber::open(const HttpRequest& subscribe) try {
   const auto leader = finder_->leader(finder_->options().timeout);
   if (!leader) return refuse(for_drivers(leader.error().message));
@@ -61,7 +63,8 @@ Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
   if (confirmed_) TRY(check_succession(master, subscribe));
   if (finder_->has_choice())
     master.give_up_if(std::bind_front(&Subscriber::is_replaced, this, subscribe));
-  // The search can take long, and another driver may have followed this one.
+  // Check the status again. Finding the leader can take a long time, and meanwhile this driver may
+  // have been stopped and replaced by another driver.
   if (life_.status() != DriverStatus::Running) return refuse("the driver has ended");
   auto events = master.open(subscribe);
   if (!events || (*events)->head().status == 200) confirmed_ = false;
@@ -82,7 +85,9 @@ Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
   return refuse(address_ + ": " + reason_in(answer));
 }
 
-// After one lost probe, the same master can win under another address. Then it knows the stream.
+// Returns true if a different master has replaced the master at `address` as the leader. After a
+// single lost probe, the same master can be found under another of its addresses. We detect that
+// case because the master still knows our stream.
 bool Subscriber::is_replaced(const HttpRequest& subscribe, const std::string& address) try {
   const std::string rival = finder_->rival_of(address);
   if (rival.empty()) return false;

@@ -1,8 +1,9 @@
-// A Subscriber is how a driver gets its next subscription from the leader.
+// A Subscriber finds the leading master and opens the next subscription for a scheduler driver.
 //
-// A v1 SUBSCRIBE always replaces the present scheduler of a framework, but a v0 driver that comes
-// back must yield to its successor. So it first sends a call without effect in the name of its last
-// stream. If the leader knows another stream, there is a successor.
+// A v1 SUBSCRIBE call always replaces the framework's current scheduler, but a v0 driver that
+// reconnects must not replace a scheduler that has taken over from it. So the Subscriber first
+// sends a call that has no effect, with the id of its last stream. If the leader has a different
+// stream for the framework, another scheduler has taken over.
 #pragma once
 
 #include <memory>
@@ -20,12 +21,12 @@ class Subscriber {
   Subscriber(MasterFinder::Options access, const DriverLife& life);
 
   [[nodiscard]] Result<ApiStream::Opened> open(const HttpRequest& subscribe);
-  // The latest stream has brought SUBSCRIBED.
+  // Records that the latest stream has delivered the SUBSCRIBED event with this framework id.
   void confirm(const std::string& framework_id);
 
-  // Set if open() has failed for good.
+  // Returns the reason if open() has failed permanently, and std::nullopt if it may be retried.
   [[nodiscard]] const std::optional<std::string>& refusal() const { return refusal_; }
-  // Of the latest stream.
+  // Returns the address of the master that the latest stream was opened to.
   [[nodiscard]] const std::string& address() const { return address_; }
 
  private:
@@ -42,12 +43,15 @@ class Subscriber {
   std::string address_;
   std::string stream_id_;
   std::string framework_id_;
-  bool confirmed_ = false;  // No master can have a later stream of this driver than stream_id_.
+  // True if `stream_id_` is known to be this driver's latest stream, so that no master can have a
+  // newer stream from this driver.
+  bool confirmed_ = false;
 };
 
-// The first line of the body, or the status.
+// Returns the first line of the response body, or the HTTP status if that line is empty.
 [[nodiscard]] std::string reason_in(const HttpResponse& answer);
-// Whether the master has found fault with a call itself, and not with its subscription.
+// Returns true if the error in `answer` was caused by the call itself, and not by the subscription
+// that the call belongs to.
 [[nodiscard]] bool blames_call(const HttpResponse& answer);
 
 }  // namespace meseta::libmesos

@@ -51,7 +51,8 @@ class TlsVariables {
 }  // namespace
 
 Result<std::shared_ptr<const Tls>> tls_of_environment() {
-  // To ignore the name of Mesos 0.x would send the secret in plain text.
+  // SSL_ENABLED is the name that Mesos 0.x used. Refuse it, because ignoring it would send the
+  // secret in plain text.
   const char* const old = std::getenv("SSL_ENABLED");
   if (old != nullptr && TlsVariables::is_on(old) &&
       std::getenv("LIBPROCESS_SSL_ENABLED") == nullptr) {

@@ -1,4 +1,5 @@
-// The TLS variables are `LIBPROCESS_SSL_*`, by which a driver is told how to reach daemons.
+// This file reads the `LIBPROCESS_SSL_*` environment variables, which configure TLS for a driver's
+// connections to masters and agents.
 #pragma once
 
 #include <memory>
@@ -7,7 +8,7 @@
 
 namespace meseta::libmesos {
 
-// Null if TLS is not enabled.
+// Returns the TLS configuration from the environment variables, or null if TLS is not enabled.
 [[nodiscard]] Result<std::shared_ptr<const Tls>> tls_of_environment();
 
 }  // namespace meseta::libmesos

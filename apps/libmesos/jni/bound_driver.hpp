@@ -1,5 +1,6 @@
-// A BoundDriver is what the field `__driver` of a driver in Java owns: the driver in C++, and the
-// classes of the jar. These are found once for each driver, so no class loader is held for ever.
+// A BoundDriver is the native object behind the `__driver` field of a Java driver. It holds the C++
+// driver and references to the classes of the Mesos jar. Each driver looks up these classes itself,
+// so that no class loader is kept alive forever.
 #pragma once
 
 #include <array>
@@ -13,11 +14,13 @@
 
 namespace meseta::libmesos {
 
-// `Listener` names the class in Java, and has the classes of messages.
+// `Driver` is the C++ driver. `Listener` provides the name of the Java driver class (kDriverClass)
+// and the Java classes of the protobuf messages (classes()).
 template <class Driver, class Listener>
 class BoundDriver {
  public:
-  // `options` precede the listener in the constructor of the driver.
+  // Creates the native driver for the Java object `self`. The driver's constructor receives
+  // `options`, followed by the listener.
   template <class... Options>
   static void initialize(Java java, jobject self, const Options&... options) {
     const auto bound = std::make_shared<BoundDriver>();
@@ -37,7 +40,8 @@ class BoundDriver {
     });
   }
 
-  // `body(java, driver, classes)` gives a DriverStatus, which becomes a Protos.Status.
+  // Calls `body(java, driver, classes)` for the driver of `self`, and converts the DriverStatus
+  // that `body` returns into a Java Protos.Status.
   template <class Body>
   static jobject call(JNIEnv* env, jobject self, const Body& body) {
     return native_method(env, [&](Java java) {
@@ -62,7 +66,8 @@ class BoundDriver {
   static jfieldID find_field(Java java) {
     return java.field(Listener::kDriverClass, "__driver", "J");
   }
-  // One serves all drivers: the JVM gives a library to only one class loader at a time.
+  // Returns the cached id of the `__driver` field. One id is enough for all drivers, because the
+  // JVM loads a native library for only one class loader at a time.
   static std::atomic<jfieldID>& known_field() {
     static std::atomic<jfieldID> field;
     return field;

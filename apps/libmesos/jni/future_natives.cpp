@@ -1,4 +1,4 @@
-// The native methods of the four futures of AbstractState.
+// This file implements the native methods of the four Future classes of AbstractState.
 #include <algorithm>
 
 #include "libmesos/jni/handles.hpp"
@@ -9,10 +9,12 @@ namespace meseta::libmesos {
 
 namespace {
 
-// An interrupt does not wake a thread in native code.
+// How often a waiting thread checks whether it was interrupted. A Java interrupt does not wake a
+// thread that is in native code.
 constexpr std::chrono::nanoseconds kInterruptPoll = std::chrono::milliseconds(50);
 
-// Jars before 0.22.1 pass the handle. Later ones have it in a field of the future.
+// Returns the handle of a future. Jars before Mesos 0.22.1 pass the handle as an argument, and
+// later jars keep it in a field of the Java future.
 jlong future_handle(Java /*java*/, jlong handle) { return handle; }
 jlong future_handle(Java java, jobject future) {
   const LocalRef type = java.own(java->GetObjectClass(future));
@@ -28,7 +30,8 @@ void raise_if_interrupted(Java java) {
   }
 }
 
-// With a cause, since that is what callers of a Future rethrow, as Marathon does.
+// Throws a Java ExecutionException. The exception gets an IOException as its cause, because callers
+// of a Future, such as Marathon, rethrow the cause.
 [[noreturn]] void raise_failure(Java java, const std::string& message) {
   const LocalRef text = java.string(message);
   const LocalRef cause = java.construct("java/io/IOException", "(Ljava/lang/String;)V", text.get());

@@ -1,7 +1,8 @@
-// Handles are the numbers by which Java objects own C++ objects of one type.
+// Handles is a table of the C++ objects of one type that are owned by Java objects. A Java object
+// stores a number, the handle, that identifies its C++ object.
 //
-// They are not addresses, as a finalizer can run twice, or while another thread uses the object.
-// All functions are thread-safe.
+// A handle is not a pointer, because a finalizer can run twice, or while another thread uses the
+// object. All functions are thread-safe.
 #pragma once
 
 #include <map>
@@ -16,7 +17,8 @@ namespace meseta::libmesos {
 template <class T>
 class Handles {
  public:
-  // Never 0, which a Java object has whose constructor has failed.
+  // Adds `object` to the table and returns its handle. A handle is never 0, because 0 is the value
+  // in a Java object whose constructor has failed.
   [[nodiscard]] static jlong add(std::shared_ptr<T> object) {
     Handles& all = instance();
     const std::lock_guard lock(all.mutex_);
@@ -38,14 +40,17 @@ class Handles {
   }
 
   static void remove(jlong handle) {
-    const auto object = find(handle);  // Its destructor can block, so it runs after the lock.
+    // Hold a reference, so that the object's destructor, which can block, runs after the lock is
+    // released.
+    const auto object = find(handle);
     Handles& all = instance();
     const std::lock_guard lock(all.mutex_);
     all.objects_.erase(handle);
   }
 
  private:
-  // It is never destroyed: threads still run while the process exits.
+  // Returns the table. The table is never destroyed, because threads still run while the process
+  // exits.
   static Handles& instance() {
     static auto* const kAll = new Handles;
     return *kAll;

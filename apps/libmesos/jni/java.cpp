@@ -130,7 +130,7 @@ std::chrono::nanoseconds Java::duration_of(jlong count, jobject time_unit) const
   return std::chrono::nanoseconds(checked(env_->CallLongMethod(time_unit, to_nanos, count)));
 }
 
-// The classes of java.util are never unloaded, so their ids stay valid.
+// The method id can be cached, because the classes of java.util are never unloaded.
 LocalRef Java::array_of(jobject collection) const {
   static auto* const kToArray = method("java/util/Collection", "toArray", "()[Ljava/lang/Object;");
   require(collection, "Collection");

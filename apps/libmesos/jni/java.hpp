@@ -1,8 +1,9 @@
-// Java is the JVM as one attached thread sees it.
+// The class Java wraps the JNI interface of one thread that is attached to the JVM.
 //
-//   1. After a Java exception each function throws JavaThrew, and leaves the exception pending.
-//   2. native_method() ends each C++ exception, as none may reach the JVM.
-//   3. Each reference has an owner, so a thread that never returns to Java leaks none.
+//   1. If a Java exception occurs, a function throws JavaThrew and leaves the exception pending.
+//   2. native_method() catches all C++ exceptions, because they must not reach the JVM.
+//   3. Every JNI reference is owned by a LocalRef or GlobalRef, so even a thread that never returns
+//      to Java leaks no references.
 #pragma once
 
 #include <jni.h>
@@ -15,8 +16,8 @@
 #include <string_view>
 #include <vector>
 
-// Begins the definition of a native method of the package org.apache.mesos. The JVM tries the name
-// without a signature first, so overloads must not have that one.
+// Begins the definition of a native method of the package org.apache.mesos. The JVM first looks up
+// the symbol without the argument signature, so an overloaded method must not define that symbol.
 #define MESOS_NATIVE(type, name) extern "C" JNIEXPORT type JNICALL Java_org_apache_mesos_##name
 
 namespace meseta::libmesos {
@@ -32,7 +33,7 @@ struct DeleteLocal {
 struct DeleteGlobal {
   JavaVM* vm = nullptr;
   bool weak = false;
-  void operator()(jobject object) const;  // On any thread.
+  void operator()(jobject object) const;  // May be called on any thread, attached or not.
 };
 using LocalRef = std::unique_ptr<_jobject, DeleteLocal>;
 using GlobalRef = std::unique_ptr<_jobject, DeleteGlobal>;
@@ -58,24 +59,29 @@ class Java {
     return result;
   }
   [[noreturn]] void raise(const char* type, std::string_view message) const;
-  // Raises NullPointerException for null.
+  // Raises NullPointerException if `object` is null. `what` names the object in the message.
   void require(jobject object, std::string_view what) const;
-  // Also raises ClassCastException, as the JVM does not check the elements of collections.
+  // Raises NullPointerException if `object` is null, and ClassCastException if it is not an
+  // instance of `type`. The check is needed because the JVM does not check the element types of
+  // collections.
   void require(jobject object, jclass type, std::string_view what) const;
-  // As check(), but an exception of this class is cleared.
+  // Clears the pending Java exception if it is an instance of `exception_type`. Throws JavaThrew if
+  // any other exception is pending.
   void forgive(const char* exception_type) const;
-  // Turns the C++ exception that is being handled into a pending one of Java.
+  // Turns the C++ exception that is being handled into a pending Java exception.
   void pass_exception() const noexcept;
 
   [[nodiscard]] LocalRef own(jobject result) const { return checked(LocalRef(result, {env_})); }
   [[nodiscard]] GlobalRef keep(jobject object) const;
   [[nodiscard]] GlobalRef keep_weakly(jobject object) const;
 
-  // Finds the classes of the jar only within a native method: other threads lack its class loader.
+  // Looks up a Java class. The classes of the Mesos jar can be found only from within a native
+  // method, because other threads do not have the jar's class loader.
   [[nodiscard]] LocalRef find_class(const char* name) const;
   [[nodiscard]] jmethodID method(const char* type, const char* name, const char* signature) const;
   [[nodiscard]] jfieldID field(const char* type, const char* name, const char* signature) const;
-  // Both give null if the jar is too old for it.
+  // class_if_present() and field_if_present() return null if the jar is too old to have the class
+  // or the field.
   [[nodiscard]] LocalRef class_if_present(const char* name) const;
   [[nodiscard]] jfieldID field_if_present(const char* type, const char* name,
                                           const char* signature) const;
@@ -95,12 +101,14 @@ class Java {
 
   [[nodiscard]] std::string bytes_of(jobject array, std::string_view what) const;
   [[nodiscard]] LocalRef byte_array(std::string_view bytes) const;
-  // Texts are real UTF-8. That of JNI's own functions differs for U+0000 and beyond U+FFFF.
+  // text_of() and string() convert between Java strings and standard UTF-8. JNI's own functions use
+  // modified UTF-8, which differs for U+0000 and for characters above U+FFFF.
   [[nodiscard]] std::string text_of(jobject string, std::string_view what) const;
   [[nodiscard]] LocalRef string(std::string_view text) const;
   [[nodiscard]] std::chrono::nanoseconds duration_of(jlong count, jobject time_unit) const;
 
-  // `convert` gives the bytes of an element.
+  // Returns the elements of a Java collection. `convert` turns each Java element into a
+  // std::string.
   template <class Convert>
   std::vector<std::string> elements_of(jobject collection, const Convert& convert) const {
     const LocalRef owner = array_of(collection);
@@ -112,7 +120,8 @@ class Java {
     }
     return elements;
   }
-  // An ArrayList, which its receiver may change. `convert` gives the object of an element.
+  // Returns a new ArrayList, which the receiver may modify. `convert` turns each of `elements` into
+  // a Java object.
   template <class Convert>
   LocalRef list(std::span<const std::string> elements, const Convert& convert) const {
     LocalRef result = empty_list();

@@ -8,6 +8,8 @@ namespace meseta::libmesos {
 
 namespace {
 
+// The callback thread detaches after a callback if it has been attached for longer than this, so
+// that a busy thread does not keep the JVM from exiting.
 constexpr std::chrono::milliseconds kAttachedMax{250};
 constexpr const char* kThreadClass = "java/lang/Thread";
 

@@ -1,9 +1,10 @@
-// JavaCallbacks is the way from a driver to its Scheduler or Executor in Java.
+// JavaCallbacks delivers a driver's callbacks to its Java Scheduler or Executor.
 //
-//   1. It keeps no driver from being collected.
-//   2. An exception in a callback is printed, and aborts the driver.
-//   3. The thread of callbacks is no daemon, since the threads that they start would be daemons,
-//      too. So it leaves the JVM when it rests, and now and then: otherwise the JVM could not end.
+//   1. It holds only a weak reference to the Java driver, which can thus be garbage-collected.
+//   2. If a callback throws an exception, the exception is printed and the driver is aborted.
+//   3. The callback thread is not a daemon thread, because threads that a callback starts would
+//      then be daemon threads too. A JVM does not exit while such a thread is attached, so the
+//      callback thread detaches when it is idle, and at intervals while it is busy.
 #pragma once
 
 #include <chrono>
@@ -18,11 +19,13 @@ class JavaCallbacks {
  public:
   struct Options {
     jobject driver = nullptr;
-    std::string kind;             // Scheduler or Executor
-    const char* field = nullptr;  // Where the driver has it.
+    std::string kind;  // "Scheduler" or "Executor".
+    // The name of the field in which the Java driver holds its Scheduler or Executor.
+    const char* field = nullptr;
     std::function<void()> abort;
   };
-  // Calls a method of the receiver, with the driver as its first argument.
+  // Calls a method of `receiver`, the Java Scheduler or Executor, and passes the driver as the
+  // first argument.
   struct Call {
     Java java;
     LocalRef driver;
@@ -35,11 +38,12 @@ class JavaCallbacks {
     }
   };
 
-  // These two only within a native method. `parameters` are those after the driver.
+  // The constructor and method() may be called only from within a native method. `parameters` is
+  // the JNI signature of the parameters that follow the driver parameter.
   JavaCallbacks(Java java, Options options);
   [[nodiscard]] jmethodID method(Java java, const char* name, const std::string& parameters) const;
 
-  // These two only on the thread of callbacks.
+  // run() and detach() may be called only on the callback thread.
   void run(const std::function<void(Java, const Call&)>& callback);
   void detach();
 
@@ -50,9 +54,12 @@ class JavaCallbacks {
   const std::string kind_;
   const std::function<void()> abort_;
   const GlobalRef driver_;
-  GlobalRef class_loader_;  // The context of the thread that has made the driver.
+  // The context class loader of the thread that created the driver. The callback thread uses it
+  // too.
+  GlobalRef class_loader_;
   jfieldID receiver_ = nullptr;
-  JNIEnv* env_ = nullptr;  // Null while it is detached.
+  // The callback thread's JNI interface. Null while that thread is detached from the JVM.
+  JNIEnv* env_ = nullptr;
   std::chrono::steady_clock::time_point attached_at_;
 };
 

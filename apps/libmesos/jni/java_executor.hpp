@@ -1,4 +1,5 @@
-// A JavaExecutor is the listener of a driver that calls an org.apache.mesos.Executor.
+// A JavaExecutor is an ExecutorListener that forwards each callback to a Java object of type
+// org.apache.mesos.Executor.
 #pragma once
 
 #include <functional>

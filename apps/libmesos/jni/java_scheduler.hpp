@@ -1,4 +1,5 @@
-// A JavaScheduler is the listener of a driver that calls an org.apache.mesos.Scheduler.
+// A JavaScheduler is a SchedulerListener that forwards each callback to a Java object of type
+// org.apache.mesos.Scheduler.
 #pragma once
 
 #include <functional>
@@ -25,7 +26,9 @@ struct SchedulerClasses {
   MessageClass task_id;
   MessageClass task_info;
   MessageClass task_status;
-  std::optional<MessageClass> operation;  // Each jar with acceptOffers has it.
+  // The class Offer.Operation. Empty for old jars that lack the class. Every jar that has
+  // acceptOffers() also has this class.
+  std::optional<MessageClass> operation;
 };
 
 class JavaScheduler final : public SchedulerListener {

@@ -1,4 +1,5 @@
-// A Java variable is an org.apache.mesos.state.Variable, which owns a StateVariable.
+// This file converts between a StateVariable and the Java object that owns it, an
+// org.apache.mesos.state.Variable.
 #pragma once
 
 #include <memory>

@@ -1,9 +1,11 @@
-// What MesosNativeLibrary expects of the library that it loads.
+// This file implements the functions that the Java class MesosNativeLibrary expects from the native
+// library.
 #include "libmesos/jni/java.hpp"
 
 namespace meseta::libmesos {
 
-// The jar leaves `loaded` to the library, as a framework can also call System.load() itself.
+// Called by the JVM when it loads the library. Sets MesosNativeLibrary.loaded. The jar leaves this
+// to the library, because a framework can also call System.load() directly.
 // NOLINTNEXTLINE(readability-identifier-naming): the JVM's name.
 extern "C" JNIEXPORT jint JNICALL JNI_OnLoad(JavaVM* vm, void* /*reserved*/) {
   void* env = nullptr;
@@ -16,7 +18,8 @@ extern "C" JNIEXPORT jint JNICALL JNI_OnLoad(JavaVM* vm, void* /*reserved*/) {
   return kJniVersion;
 }
 
-// The version of Mesos whose interface this is. Marathon exits if it is below 1.5.0.
+// Returns 1.11.0, the Mesos version whose interface this library implements. Marathon exits if the
+// version is below 1.5.0.
 MESOS_NATIVE(jobject, MesosNativeLibrary__1version)(JNIEnv* env, jclass) {
   return native_method(env, [](Java java) {
     const char* const type = "org/apache/mesos/MesosNativeLibrary$Version";

@@ -18,7 +18,9 @@ std::string fitted_as(const std::string& bytes, Release release) {
   return message.SerializePartialAsString();
 }
 
-// The driver itself fits the states of tasks.
+// Converts the serialized message of type `name` to the format of an older Mesos release.
+// TaskStatus is not handled here, because the driver already maps task states that the jar does not
+// know.
 std::string fitted_message(const std::string& name, const std::string& bytes, Release release) {
   if (name == "Offer") return fitted_as<mesos::v1::Offer>(bytes, release);
   if (name == "TaskInfo") return fitted_as<mesos::v1::TaskInfo>(bytes, release);
@@ -59,7 +61,8 @@ LocalRef MessageClass::parse(Java java, const std::string& bytes) const {
   jobject message = attempt(bytes);
   for (const Release release : {Release::From028, Release::From022, Release::From020}) {
     if (java->ExceptionCheck() == JNI_FALSE) break;
-    java.forgive("java/io/IOException");  // The base of InvalidProtocolBufferException.
+    // IOException is the base class of InvalidProtocolBufferException.
+    java.forgive("java/io/IOException");
     message = attempt(fitted_message(name_, bytes, release));
   }
   return java.own(message);

@@ -1,6 +1,8 @@
-// A MessageClass is a protobuf class of the jar. It turns objects into bytes and back.
+// A MessageClass wraps one protobuf message class of the Mesos jar. It serializes and parses Java
+// objects of that class.
 //
-// It names no class of protobuf itself, as shaded jars have these in another package.
+// The code refers to no class of the protobuf runtime, because shaded jars move these classes to
+// another package.
 #pragma once
 
 #include <string>
@@ -10,17 +12,19 @@
 
 namespace meseta::libmesos {
 
-// The type of `Protos.NAME` in a signature.
+// Returns the JNI type signature of the Java class `Protos.<name>`.
 [[nodiscard]] std::string protos_type(const std::string& name);
 
 class MessageClass {
  public:
-  // Only within a native method.
+  // Looks up the class `name`, which is nested in `outer`. May be called only from within a native
+  // method.
   MessageClass(Java java, std::string name, const std::string& outer = "org/apache/mesos/Protos");
 
   [[nodiscard]] std::string bytes_of(Java java, jobject message) const;
   [[nodiscard]] std::vector<std::string> bytes_of_each(Java java, jobject collection) const;
-  // What an old jar refuses is fitted to ever older releases, until it parses.
+  // Parses `bytes` into a Java object. If an old jar cannot parse the message, this converts the
+  // message to the format of successively older Mesos releases and tries again.
   [[nodiscard]] LocalRef parse(Java java, const std::string& bytes) const;
 
  private:

@@ -1,5 +1,6 @@
-// The native methods of the classes that this library does not offer. Each says so, which a missing
-// symbol would not. They read no argument, so one symbol serves all overloads.
+// This file defines the native methods of the Java classes that this library does not support. Each
+// method throws an exception that explains this, which is clearer than a missing symbol. The
+// methods read no arguments, so one symbol serves all overloads.
 #include "libmesos/jni/java.hpp"
 
 namespace meseta::libmesos {
@@ -35,7 +36,8 @@ MESOS_NATIVE(void, v1_scheduler_V1Mesos_initialize)(JNIEnv* env, jobject) {
   refuse_class(env, kNoV1Classes);
 }
 
-// No constructor succeeds, so of the other methods only these can be called.
+// The constructors of these classes always throw, so finalize() is the only other method that can
+// be called.
 MESOS_NATIVE(void, Log_finalize)(JNIEnv*, jobject) {}
 MESOS_NATIVE(void, Log_00024Reader_finalize)(JNIEnv*, jobject) {}
 MESOS_NATIVE(void, Log_00024Writer_finalize)(JNIEnv*, jobject) {}

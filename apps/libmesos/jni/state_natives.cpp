@@ -1,4 +1,5 @@
-// The native methods of ZooKeeperState, and those of AbstractState that begin an operation.
+// This file implements the native methods of ZooKeeperState, and the methods of AbstractState that
+// start an operation.
 #include "libmesos/jni/handles.hpp"
 #include "libmesos/jni/java_variable.hpp"
 #include "libmesos/state/zookeeper_state.hpp"

@@ -1,7 +1,7 @@
-// A StateFuture is the answer to one operation of ZooKeeperState, once it has come.
+// A StateFuture delivers the result of one asynchronous ZooKeeperState operation.
 //
-// A cancelled operation has changed nothing: cancel() fails after begin_write(), and the other way
-// round. All functions are thread-safe.
+// A cancelled operation has changed nothing: cancel() fails after begin_write(), and begin_write()
+// fails after cancel(). All functions are thread-safe.
 #pragma once
 
 #include <chrono>
@@ -16,14 +16,15 @@
 
 namespace meseta::libmesos {
 
-// A variable (null: a conflict), whether one was removed, or names.
+// The result of an operation. fetch and store give a variable, which is null if the store met a
+// conflict. expunge gives whether the variable was removed, and names gives the list of names.
 using StateAnswer = std::variant<SharedVariable, bool, std::vector<std::string>>;
 
 class StateFuture {
  public:
   bool cancel();
   [[nodiscard]] bool cancelled() const;
-  [[nodiscard]] bool done() const;  // Also if it is cancelled.
+  [[nodiscard]] bool done() const;  // Returns true if the operation has finished or was cancelled.
   void wait(std::chrono::nanoseconds patience) const;
   [[nodiscard]] Result<StateAnswer> answer() const;
 

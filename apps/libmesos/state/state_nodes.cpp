@@ -10,10 +10,12 @@ namespace meseta::libmesos {
 
 namespace {
 
-// ZooKeeper does not refuse a longer request, but closes the connection.
+// The maximum size of a request. We check the size ourselves, because ZooKeeper closes the
+// connection instead of rejecting a larger request.
 constexpr std::size_t kStateRequestBytesMax = 1U << 20U;
 constexpr std::size_t kStateRequestHeadBytes = 128;
-// Only those on a connection count. Without a bound, one request could hold up all others.
+// The maximum number of attempts for one request. Only attempts that were made while connected
+// count. Without a limit, one request could block all others.
 constexpr int kStateAttemptsMax = 8;
 constexpr std::chrono::milliseconds kStateRetryPause{200};
 
@@ -42,7 +44,8 @@ auto StateNodes::until_answered(const StateFuture& future, const Ask& ask) -> de
                (connected ? "connected" : connected.error().message + "; operations wait"));
     }
     if (connected) {
-      // Otherwise a server that lags could hide a write, or show a conflict where none is.
+      // Let the server catch up with ZooKeeper's leader first. A server that lags behind could hide
+      // a write, or show a conflict that does not exist.
       session_->catch_up("/");
       auto answer = ask();
       if (answer || ZooKeeperSession::is_final(answer.error()) || ++attempts == kStateAttemptsMax) {
@@ -73,8 +76,10 @@ Result<StateNodes::Outcome::Kind> StateNodes::write(const Step& step, StateFutur
   return outcome.kind;
 }
 
-// It looks first, since ZooKeeper refuses even a folder that exists if its parent belongs to
-// others. After a lost connection the caller's next attempt comes here again.
+// Creates the missing nodes on the path to the variables. Checks first whether each node exists,
+// because ZooKeeper answers with a permission error, even for an existing node, if the parent
+// belongs to another user. Connection errors are ignored, because the caller's next attempt calls
+// this function again.
 Result<void> StateNodes::make_folders() {
   const std::string& path = access_.url.path;
   for (std::size_t end = 0; end < path.size();) {
@@ -89,7 +94,8 @@ Result<void> StateNodes::make_folders() {
   return {};
 }
 
-// It is not created, as names() would then list a node that is no variable.
+// Fails if the node `parent` does not exist. The parent is not created automatically, because
+// names() would then list a node that is not a variable.
 Result<void> StateNodes::check_parent(const std::string& parent) {
   const auto found = session_->nodes(access_.url.path, {&parent, 1});
   if (!found || found->front().exists) return {};
@@ -110,7 +116,8 @@ Result<StateAnswer> StateNodes::store(const StateVariable& variable, StateFuture
     return refuse("the value has " + std::to_string(variable.value.size()) +
                   " bytes; with its name and path it must be below 1 MiB");
   }
-  std::optional<Found> doubted;  // What was there before a write whose answer was lost.
+  // The state of the node before a write whose response was lost. Empty if no response was lost.
+  std::optional<Found> doubted;
   for (int attempt = 0;; ++attempt) {
     const auto found = read(variable.name, future);
     TRY(found);

@@ -1,8 +1,11 @@
-// StateNodes are the variables in one folder of ZooKeeper, read and written by blocking calls.
+// StateNodes reads and writes the variables that are stored under one ZooKeeper path. All calls
+// block.
 //
-//   1. A call waits for a server, also through the end of a session, until its future is cancelled.
-//   2. A write whose answer was lost is no conflict: the node shows what has become of it. If
-//      other writers have hidden that meanwhile, the call fails and says so.
+//   1. A call waits until a server answers or the call's future is cancelled. It keeps waiting even
+//      if the ZooKeeper session expires.
+//   2. If the response to a write is lost, the call does not report a conflict, but reads the node
+//      to learn whether the write succeeded. If other writers have changed the node so that this
+//      cannot be determined, the call fails with an error that says so.
 //
 // Only give_up_waiting() is thread-safe.
 #pragma once
@@ -25,14 +28,14 @@ class StateNodes {
   [[nodiscard]] Result<StateAnswer> store(const StateVariable& variable, StateFuture& future);
   [[nodiscard]] Result<StateAnswer> expunge(const StateVariable& variable, StateFuture& future);
   [[nodiscard]] Result<StateAnswer> names(const StateFuture& future);
-  // From now on calls fail if no server answers.
+  // Makes current and future calls fail, instead of waiting, when no server is reachable.
   void give_up_waiting() { patient_ = false; }
 
  private:
   using Step = ZooKeeperSession::Step;
   using Outcome = Coordinator::Outcome;
   struct Found {
-    SharedVariable variable;  // Null: there is no node.
+    SharedVariable variable;  // The variable in the node. Null if the node does not exist.
     std::int32_t version = -1;
     std::int64_t created_by = 0;
   };

@@ -22,7 +22,8 @@ bool zookeeper_allows(char32_t c) {
 
 }  // namespace
 
-// Mesos aborts at 16 bytes that are no UUID of a known version, and a site may go back to it.
+// The uuid must be a valid UUID, not just 16 random bytes. Mesos aborts if it reads a UUID of an
+// unknown version, and users may switch back to Mesos.
 SharedVariable new_variable(const std::string& name, const std::string& value) {
   const boost::uuids::uuid uuid = boost::uuids::random_generator()();
   return std::make_shared<StateVariable>(

@@ -14,13 +14,16 @@ namespace meseta::libmesos {
 namespace {
 
 constexpr std::size_t kStateQueueBytesMax = 256U << 20U;
-constexpr std::size_t kStateOperationBytes = 1024;  // Besides its name and value.
+// The memory that is counted for each queued operation in addition to its name and value.
+constexpr std::size_t kStateOperationBytes = 1024;
 constexpr std::size_t kStatePathBytesMax = 4096;
-// A server bounds the timeout, too, so frameworks do not expect a refusal.
+// A session timeout outside these bounds is clamped, not refused. ZooKeeper servers clamp the
+// timeout too, so frameworks do not expect an error.
 constexpr std::chrono::nanoseconds kStateTimeoutMin = std::chrono::seconds(1);
 constexpr std::chrono::nanoseconds kStateTimeoutMax = std::chrono::minutes(10);
 
-// Without a slash at its end, so the root is empty.
+// Validates `path` and returns it without a trailing slash, so the root becomes the empty string.
+// `option` names the option in the error message.
 Result<std::string> state_path(const std::string& option, std::string path) {
   if (path.ends_with('/')) path.pop_back();
   if (path.empty()) return path;
@@ -93,7 +96,8 @@ struct ZooKeeperState::Queue {
         } else {
           fail_operation(future, operation->what, answer.error().message);
         }
-      } catch (const std::exception& exception) {  // It would end the framework's process.
+        // An uncaught exception would terminate the framework's process.
+      } catch (const std::exception& exception) {
         fail_operation(future, operation->what, exception.what());
       }
     }

@@ -1,7 +1,9 @@
-// ZooKeeperState is where a framework keeps variables that outlive it, as Chronos does its jobs.
+// ZooKeeperState stores a framework's variables in ZooKeeper, so that they survive a restart of the
+// framework. For example, Chronos stores its jobs this way.
 //
-// Operations run in order, on a thread of its own. Those that wait at its destruction still run if
-// a server answers. All functions are thread-safe, and none blocks.
+// Operations run in order on a dedicated thread. Operations that are still queued when the object
+// is destroyed run as long as a server answers. All functions are thread-safe, and none of them
+// blocks.
 #pragma once
 
 #include <chrono>
@@ -20,22 +22,25 @@ class ZooKeeperState {
  public:
   using Future = std::shared_ptr<StateFuture>;
   struct Options {
-    std::string servers;                 // HOST:PORT,...[/ROOT]
-    std::chrono::nanoseconds timeout{};  // Of a session.
+    std::string servers;                 // The ZooKeeper servers, as HOST:PORT,...[/ROOT].
+    std::chrono::nanoseconds timeout{};  // The ZooKeeper session timeout.
     std::string znode;
     std::string scheme;
-    std::optional<std::string> credentials;  // USER:PASSWORD
+    // The credentials as USER:PASSWORD. Empty for no authentication.
+    std::optional<std::string> credentials;
   };
 
-  // Does not connect yet. Errors repeat no option, as one can have a password.
+  // Validates the options and creates the object, but does not connect yet. Error messages do not
+  // quote the options, because an option can contain a password.
   [[nodiscard]] static Result<std::shared_ptr<ZooKeeperState>> open(const Options& options);
   ~ZooKeeperState();
   ZooKeeperState(const ZooKeeperState&) = delete;
   ZooKeeperState& operator=(const ZooKeeperState&) = delete;
 
-  // A missing variable is empty.
+  // Reads the variable `name`. If the variable does not exist, the result has an empty value.
   [[nodiscard]] Future fetch(const std::string& name);
-  // These two change nothing if the node has another uuid than the variable.
+  // store() and expunge() change nothing if the uuid in ZooKeeper differs from the uuid of
+  // `variable`.
   [[nodiscard]] Future store(const SharedVariable& variable);
   [[nodiscard]] Future expunge(const SharedVariable& variable);
   [[nodiscard]] Future names();
