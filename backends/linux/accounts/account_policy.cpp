@@ -45,7 +45,8 @@ bool permits(const Accounts& accounts, const AccessRequest& request) {
   const std::string_view principal = request.principal.value_or("");
   const std::string_view object = request.object.value_or("");
   if (principal == kAuthorityPrincipal) return true;
-  // Each client has a principal. A namespace from before the accounts can have none.
+  // This branch is for the frameworks of namespaces. Every client has a principal, so an empty
+  // principal can only belong to a namespace that was created before the cluster had accounts.
   if (principal.empty() || principal.starts_with(kNamespacePrefix)) {
     return action == Action::RunTasks || is_on_role(*action) ||
            (object_kind(*action) == ObjectKind::Principal && object == principal);
@@ -61,18 +62,21 @@ bool permits(const Accounts& accounts, const AccessRequest& request) {
     case Role::Team:
       return team_permits(*account, *action, object);
     case Role::Agent:
-    case Role::Master:  // An agent can have reserved resources.
+    // A machine needs ReserveResources, because its agent can register with reserved resources.
+    case Role::Master:
       return action == Action::RegisterAgents || action == Action::ReserveResources;
   }
   return false;
 }
 
 void leave_to_policy(Acls& acls) {
-  if (!acls.permissive) return;  // These rules would undo a denial by default.
+  // If the ACLs deny by default, these rules would permit what the operator meant to deny.
+  if (!acls.permissive) return;
   const Entity any{.type = Entity::Type::Any};
   for (const Action action : {Action::ViewNamespaces, Action::ChangeNamespaces,
                               Action::TeardownFrameworks, Action::DestroyVolumes}) {
-    // ACLs that an operator has read from the master have it already.
+    // Do not add the rule twice. ACLs that an operator has read back from the master already
+    // contain it.
     const Acl rule{action, any, any};
     if (std::ranges::count(acls.list, rule) == 0) acls.list.push_back(rule);
   }

@@ -1,8 +1,9 @@
-// AccountPolicy is the rights of accounts, as the authorizer of a master asks for them.
+// AccountPolicy answers the questions of a master's authorizer according to the rights of accounts.
 //
-// The framework of a namespace has a principal of its own, so it outlasts the accounts that change
-// it. That principal may do all that a services file can ask for: the caller of each change is
-// checked instead. Which users a task may have depends on its image, so task_limits.hpp decides it.
+// The framework of a namespace has its own principal, so that it keeps working when the accounts
+// that changed the namespace are removed. That principal may do everything that a services file can
+// ask for. Instead of the framework, the caller who makes each change is checked. The users that a
+// task may run as depend on the task's image, so task_limits.hpp checks the user.
 #pragma once
 
 #include <memory>
@@ -16,21 +17,24 @@ namespace meseta::accounts {
 
 [[nodiscard]] bool permits(const Accounts& accounts, const AccessRequest& request);
 
-// The principals of the frameworks whose tasks a team may read and enter.
+// Returns the principals of the frameworks whose tasks the team `account` may read and enter.
 [[nodiscard]] Names owners_of(const Account& account);
 
-// Returns true if the framework is one of the team's. `space` is the name of the namespace that it
-// runs, or empty if it runs none.
+// Returns true if `team` owns the framework that has the given principal. `space` is the name of
+// the namespace that the framework runs, or empty if it runs no namespace.
 [[nodiscard]] bool owns_framework(const Account& team, std::string_view principal,
                                   std::string_view space);
 
-// Some actions need an ACL that matches. This adds one for all, so that the policy decides.
+// Some actions are denied unless an ACL matches them. This function adds ACLs that permit these
+// actions to everyone, so that the policy alone decides.
 void leave_to_policy(Acls& acls);
 
-// Thread-safe. After set(), the ACLs must be set again, as authorizers keep answers until then.
+// An authorization policy that is based on the current accounts. It is thread-safe. After set(),
+// the caller must set the ACLs again, because authorizers cache their answers until the ACLs are
+// set.
 class AccountPolicy final : public AuthorizationPolicy {
  public:
-  // `also`, if there is one, must permit as well.
+  // If `also` is not null, a request is permitted only if that policy permits it too.
   explicit AccountPolicy(std::shared_ptr<const AuthorizationPolicy> also)
       : also_(std::move(also)) {}
 

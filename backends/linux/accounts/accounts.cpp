@@ -20,7 +20,8 @@ constexpr std::size_t kRemovedDigits = 20;
 constexpr std::size_t kNameBytesMax = 64;
 constexpr std::size_t kSecretBytesMin = 32;
 constexpr std::size_t kFromBytesMax = 128;
-// So long the holder of a token is told that it has expired, and not that it is unknown.
+// How long an expired token is kept. During this time, its holder gets the error that the token has
+// expired, instead of the error that it is unknown.
 constexpr std::int64_t kExpiredTokenSeconds = 7 * 86'400;
 
 bool is_word(const std::string& name, std::string_view others) {
@@ -139,7 +140,8 @@ ErrorOr<void> Accounts::set(const std::string& name, const Rights& rights) {
     return invalid("a cluster has at most " + std::to_string(kAccountsMax) + " accounts");
   const Account* const known = find(name);
   if (known != nullptr && known->rights == rights) return {};
-  // Agents have seen the secrets of the role `metrics`.
+  // The role of an existing account cannot change. Otherwise a `metrics` account, whose secrets the
+  // agents have seen, could gain more rights.
   if (known != nullptr && known->rights.role != rights.role) {
     return invalid("the account " + name + " exists as " + described(known->rights) +
                    "; remove it first, or choose another name");
@@ -253,7 +255,8 @@ ErrorOr<std::string> Accounts::log_in(const Redemption& asked) {
   if (login_of(account.principal, asked.secret) != nullptr) return account.principal;
   const Login login = new_login(asked, invitation);
   if (account.logins.size() >= kLoginsMax) {
-    // A token for many uses is for jobs, which do not log out.
+    // Replace the oldest login that came from the same token. Multi-use tokens are meant for
+    // automated jobs, which do not log out.
     const auto oldest = std::ranges::find(account.logins, login.token, &Login::token);
     if (oldest == account.logins.end()) {
       return invalid("the account has " + std::to_string(kLoginsMax) +

@@ -1,14 +1,17 @@
-// Accounts are the people, programs and machines that may use a cluster, with the hashes of their
-// secrets. It has no I/O, and copies share the accounts that they have not changed.
+// Accounts holds the people, programs and machines that may use a cluster, with the hashes of their
+// secrets. It does no I/O. A copy of an Accounts object shares the unchanged accounts with the
+// original.
 //
-//     admin: invite --> a token --> holder: log_in or join, with a new secret of its own
+// An admin creates a token with invite(). Whoever holds the token generates a new secret, and
+// registers that secret with log_in() for a person or program, or with join() for a machine.
 //
-//   1. A secret is kept only as its hash.
-//   2. To repeat log_in() or join() with the same secret changes nothing, and uses up no token.
-//   3. No two teams have the same user of the machines.
-//   4. No two machines have the same name, address or id of an agent.
-//   5. A machine counts as removed only if its removal is on record. It is not enough that it is
-//      unknown, as it would be after the restore of an older backup.
+//   1. Only the hash of a secret is stored.
+//   2. Repeating log_in() or join() with the same secret changes nothing, and does not count as
+//      another use of the token.
+//   3. Two teams can have the same Unix user only if they have the same namespaces and roles.
+//   4. No two machines have the same name, address or agent id.
+//   5. A machine counts as removed only if its removal was recorded. Being unknown is not enough,
+//      because a machine is also unknown after an older backup has been restored.
 #pragma once
 
 #include <cstdint>
@@ -24,28 +27,32 @@
 
 namespace meseta::accounts {
 
-// The principals of the authority and of namespaces have a slash. No account can have one.
+// The principals of the certificate authority, of namespaces and of machines contain a slash. An
+// account name cannot contain a slash, so the names never collide.
 inline constexpr std::string_view kAuthorityPrincipal = "cluster/authority";
 inline constexpr std::string_view kNamespacePrefix = "namespace/";
 inline constexpr std::string_view kMachinePrefix = "machine/";
 
 [[nodiscard]] std::string namespace_principal(std::string_view space);
 [[nodiscard]] std::string machine_principal(std::string_view name);
-// Secrets are random, so a slow hash would add nothing.
+// Returns the SHA-256 of `secret` in hexadecimal. Secrets are random, so a slow password hash would
+// add no security.
 [[nodiscard]] std::string hash_of(std::string_view secret);
 [[nodiscard]] std::string id_of(const std::string& hash);
 [[nodiscard]] Result<void> check_machine_name(const std::string& name);
 
 struct Login {
   std::string hash;
-  std::string from;   // As the holder has described itself.
+  // Where the login was made from, as the client itself has described it. It is not verified.
+  std::string from;
   std::string token;  // The id of the token that was exchanged for this login.
   std::int64_t since = 0;
 
   friend bool operator==(const Login&, const Login&) = default;
 };
 
-// It listens on four ports, from `port` on: master, agent, etcd for clients, etcd for members.
+// The address and the agent of one machine in the cluster. A machine listens on four consecutive
+// ports, starting at `port`: the master, the agent, etcd's client port and etcd's peer port.
 struct Machine {
   static constexpr std::uint16_t kPorts = 4;
 
@@ -68,50 +75,61 @@ struct Account {
   std::string principal;
   Rights rights;
   std::vector<Login> logins;
-  Machine machine;       // Only with such a role.
-  TeamLimit limit = {};  // Only a team can have one. A change of its rights keeps it.
+  // Set only if this is the account of a machine, which has the role Agent or Master.
+  Machine machine;
+  // The resource limit of a team. Empty for other accounts. Changing the team's rights keeps the
+  // limit.
+  TeamLimit limit = {};
 
   [[nodiscard]] std::string machine_name() const { return principal.substr(kMachinePrefix.size()); }
   friend bool operator==(const Account&, const Account&) = default;
 };
 
-// What the cluster knows of a token.
+// The cluster's record of a token that it has issued.
 struct Invitation {
   std::string hash;
-  Role role = Role::Agent;  // Of the machine or the account.
-  std::string account;      // Empty for machines.
+  // The role of the machine that joins, or of the account that is logged in to.
+  Role role = Role::Agent;
+  // The account that the token logs in to. Empty if the token is for joining a machine.
+  std::string account;
   std::int64_t ends = 0;
-  std::uint32_t uses = 1;  // That are left.
+  std::uint32_t uses = 1;  // How many more times the token can be used.
 
   friend bool operator==(const Invitation&, const Invitation&) = default;
 };
 
-// Times are Unix seconds.
+// All accounts, machines and tokens of a cluster. Times are in Unix seconds, except `revision`.
 struct Accounts {
-  static constexpr std::size_t kAccountsMax = 1'000;  // Without machines.
+  // The maximum number of accounts, not counting machines.
+  static constexpr std::size_t kAccountsMax = 1'000;
   static constexpr std::size_t kMachinesMax = 50'000;
   static constexpr std::size_t kMastersMax = 7;
-  static constexpr std::size_t kLoginsMax = 256;  // Of one account.
+  static constexpr std::size_t kLoginsMax = 256;  // The maximum number of logins per account.
   static constexpr std::size_t kInvitationsMax = 1'000;
   static constexpr std::size_t kRevokedMax = 256;
   static constexpr std::size_t kRemovedMax = 1'000;
 
   struct Redemption {
-    std::string token;   // The secret in it.
-    std::string secret;  // Of the new login.
+    std::string token;   // The secret part of the token.
+    std::string secret;  // The secret that the client has generated for its new login.
     std::string from;
     std::int64_t now = 0;
   };
 
-  // Microseconds of the latest change. So of two copies the later one wins, also after a restore.
+  // The time of the latest change, in microseconds. Because it is a time and not a counter, the
+  // newer of two copies has the higher revision even after a backup was restored.
   std::int64_t revision = 0;
-  std::map<std::string, std::shared_ptr<const Account>, std::less<>> all;  // By principal.
+  // All accounts and machines, keyed by principal.
+  std::map<std::string, std::shared_ptr<const Account>, std::less<>> all;
   std::vector<Invitation> invitations;
-  Names revoked;  // The latest logins of people, as login_key() has them.
-  Names removed;  // Has the first digits of the hash of each recently removed machine's secret.
+  // The most recently revoked logins, in the format of login_key(). Machines are listed in
+  // `removed` instead.
+  Names revoked;
+  // The recently removed machines, each identified by the first digits of the hash of its secret.
+  Names removed;
 
   [[nodiscard]] const Account* find(std::string_view principal) const;
-  // Null if the credential is not valid.
+  // Returns the login that matches the principal and the secret, or null if there is none.
   [[nodiscard]] const Login* login_of(std::string_view principal, std::string_view secret) const;
   [[nodiscard]] static std::string login_key(const std::string& principal, const Login& login);
   [[nodiscard]] bool has_login(const std::string& key) const;
@@ -119,25 +137,27 @@ struct Accounts {
   // Returns true if this is the secret of a machine that was removed.
   [[nodiscard]] bool was_removed(std::string_view secret) const;
 
-  // Adds an account, or replaces its rights.
+  // Adds the account `name`, or replaces its rights if the account exists.
   [[nodiscard]] ErrorOr<void> set(const std::string& name, const Rights& rights);
-  // Changes the limit of a team by a text of changed_limit().
+  // Changes the resource limit of the team `name`. See changed_limit() for the format of `text`.
   [[nodiscard]] ErrorOr<void> change_limit(const std::string& name, const std::string& text);
-  // With its logins and tokens.
+  // Removes an account or a machine, together with its logins and tokens.
   [[nodiscard]] ErrorOr<void> remove(const std::string& principal);
-  // Gives the machine of an agent another address.
+  // Changes the IP address of the machine `principal`.
   [[nodiscard]] ErrorOr<void> move(const std::string& principal, const std::string& ip);
-  // Exchanges the addresses of two machines. So machines can follow when DHCP has swapped them.
+  // Exchanges the IP addresses of two machines. This is needed when DHCP has given each machine the
+  // other one's address.
   [[nodiscard]] ErrorOr<void> swap_addresses(const std::string& first, const std::string& second);
-  // Of a login or a token.
+  // Revokes the login or the token that has this id. Revoking a token also ends the logins that
+  // were created with it, but removes no machine.
   [[nodiscard]] ErrorOr<void> revoke(const std::string& id);
   [[nodiscard]] ErrorOr<void> end_login(const std::string& key);
   [[nodiscard]] ErrorOr<void> invite(Invitation invitation, std::int64_t now);
-  // Returns the principal.
+  // Exchanges a token for a new login, and returns the principal of the account.
   [[nodiscard]] ErrorOr<std::string> log_in(const Redemption& asked);
   [[nodiscard]] ErrorOr<std::string> join(const Redemption& asked, const std::string& name,
                                           const Machine& machine);
-  // Refused: the agent's id belongs to another machine.
+  // Fails if the agent id `id` belongs to a machine other than `principal`.
   [[nodiscard]] Result<void> check_agent(const std::string& principal, const std::string& id) const;
   void set_agent(const std::string& principal, const std::string& id);
 

@@ -14,8 +14,10 @@ namespace meseta::accounts {
 
 namespace {
 
-constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;  // RFC 5280 reads it as "never ends".
-constexpr std::int64_t kBackdatedSeconds = 3'600;         // For clocks that differ.
+// RFC 5280 defines this time to mean that a certificate never expires.
+constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
+// A certificate is valid from this long before it was issued, to tolerate clock skew.
+constexpr std::int64_t kBackdatedSeconds = 3'600;
 constexpr int kSerialBits = 127;
 
 template <auto Free>
@@ -34,10 +36,12 @@ const unsigned char* as_bytes(std::string_view text) {
 template <class Handle, class Read>
 Handle from_pem(const std::string& text, Read read) {
   const BioHandle in(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
-  // OpenSSL would ask the terminal for a password.
+  // Pass a password callback that returns nothing. Without a callback, OpenSSL would prompt for a
+  // password on the terminal.
   Handle object(read(
       in.get(), nullptr, [](char*, int, int, void*) { return 0; }, nullptr));
-  ERR_clear_error();  // Else the next operation of TLS in this thread would fail.
+  // An error that stays in OpenSSL's queue would make the next TLS operation on this thread fail.
+  ERR_clear_error();
   return object;
 }
 
@@ -58,7 +62,8 @@ KeyHandle read_private_key(const std::string& text) {
   return from_pem<KeyHandle>(text, PEM_read_bio_PrivateKey);
 }
 
-// It has no CommonName, which the gateway of etcd refuses once that has passwords.
+// Creates a certificate that is not signed yet. The subject has no CommonName, because etcd's
+// gateway refuses such certificates when etcd's password authentication is enabled.
 CertificateHandle unsigned_certificate(EVP_PKEY* key, const std::string& unit, std::int64_t begin,
                                        std::int64_t end) {
   CertificateHandle made(X509_new());
@@ -117,7 +122,8 @@ Result<Authority> Authority::with_key(const std::string& purpose, const std::str
   Authority made{.key = private_key};
   const KeyHandle key = read_private_key(made.key);
   if (!key) return refuse("the key of the authority is damaged");
-  // Clients that trust several clusters find an authority by its name.
+  // Put a hash of the key into the name to make the name unique. A client that trusts several
+  // clusters looks up each CA by name.
   const std::string unit = purpose + " " + id_of(hash_of(*public_key_of(made.key)));
   const CertificateHandle own = unsigned_certificate(key.get(), unit, 0, kEndOfYear9999);
   made.certificate = *signed_certificate(own.get(), own.get(), key.get(),

@@ -1,4 +1,5 @@
-// An Authority is a certificate authority of a cluster: a certificate with its key, both in PEM.
+// An Authority is a certificate authority (CA) of a cluster. It consists of a certificate and its
+// private key, both in PEM format.
 //
 // All keys are P-256. Times are Unix seconds.
 #pragma once
@@ -11,7 +12,8 @@
 
 namespace meseta::accounts {
 
-// Only the certificates of masters have this name, and clients ask for it in place of a host.
+// The DNS name that only the certificates of masters contain. Clients verify this name instead of
+// the hostname that they connect to.
 inline constexpr const char* kMasterCertificateName = "master.meseta.internal";
 inline constexpr std::int64_t kCertificateSeconds = 30 * 86'400;
 
@@ -24,14 +26,18 @@ struct Authority {
   std::string certificate;
   std::string key;
 
-  // `purpose` becomes a part of its name. Its certificate is valid at all times, so it does not
-  // depend on the clock of the first machine, and needs no renewal.
+  // Creates a CA with a new key. `purpose` becomes part of the CA's name. The CA's certificate is
+  // valid at all times, so it does not depend on the clock of the first machine and never needs
+  // renewal.
   [[nodiscard]] static Authority make(const std::string& purpose);
-  // Makes a new certificate for an existing key. What the key has signed stays valid.
+  // Creates a CA with a new certificate for an existing key. Everything that the key has signed
+  // stays valid.
   [[nodiscard]] static Result<Authority> with_key(const std::string& purpose,
                                                   const std::string& private_key);
 
-  // For a server, and for a client as etcd's gateway needs it.
+  // Issues a certificate for `public_key` and `names`, and returns it in PEM format. The
+  // certificate is valid for both server and client authentication, because etcd's gateway needs
+  // both.
   [[nodiscard]] Result<std::string> issue(const std::string& public_key,
                                           const CertifiedNames& names, std::int64_t now) const;
   [[nodiscard]] Result<std::string> sign(std::string_view text) const;
@@ -40,14 +46,15 @@ struct Authority {
 [[nodiscard]] std::string new_private_key();
 [[nodiscard]] Result<std::string> public_key_of(const std::string& private_key);
 
-// The SHA-256 of the certificate, in hexadecimal digits.
+// Returns the SHA-256 of the certificate in hexadecimal.
 [[nodiscard]] Result<std::string> fingerprint_of(const std::string& certificate);
-// The certificate alone, without anything that follows it in the text.
+// Returns the first PEM certificate in `text`, without anything that follows it.
 [[nodiscard]] Result<std::string> first_certificate(const std::string& text);
 [[nodiscard]] bool is_signed(const std::string& certificate, std::string_view text,
                              std::string_view signature);
 [[nodiscard]] bool is_valid_at(const std::string& certificate, std::int64_t time);
-// Whether it cannot be read, is not valid yet, or has had a third of its time.
+// Returns true if the certificate cannot be parsed, is not valid at `now`, or has used up a third
+// of its lifetime.
 [[nodiscard]] bool needs_renewal(const std::string& certificate, std::int64_t now);
 
 }  // namespace meseta::accounts

@@ -9,14 +9,14 @@ namespace meseta::accounts {
 
 namespace {
 
-// Without a majority a change of the members never ends.
+// Calls need a timeout, because a membership change never completes if etcd has no quorum.
 constexpr Duration kEtcdCallTimeout = seconds(10);
 
 std::string member_id_json(const EtcdMember::Entry& member) {
   return json_object({{"ID", json_quoted(member.id)}});
 }
 
-// Returns the major and the minor number of a version, or zeros.
+// Returns the major and minor numbers of `version`, or (0, 0) if the text cannot be parsed.
 std::pair<long, long> etcd_release_of(const std::string& version) {
   char* rest = nullptr;
   const long major = std::strtol(version.c_str(), &rest, 10);
@@ -25,7 +25,8 @@ std::pair<long, long> etcd_release_of(const std::string& version) {
 
 }  // namespace
 
-// etcd takes members of its own minor release, and of the next one for an upgrade.
+// An etcd cluster accepts members of its own minor release and, for upgrades, of the next minor
+// release.
 Result<void> check_etcd_versions(const std::string& own, const std::string& cluster) {
   const auto [own_major, own_minor] = etcd_release_of(own);
   const auto [major, minor] = etcd_release_of(cluster);
@@ -79,7 +80,8 @@ ErrorOr<EtcdMember::Status> EtcdMember::status() const {
       .is_full = separated(texts_in(*page, "errors"), " ").find("NOSPACE") != std::string::npos};
 }
 
-// Right after its start, a member has not decided yet, and then its own version counts.
+// Right after a member starts, it does not know the cluster version yet. In that case, this returns
+// the member's own version.
 ErrorOr<std::string> EtcdMember::cluster_version() const {
   const auto answer = client_.ask({.method = "GET", .path = "/version"});
   if (!answer) return refuse_as(ErrorKind::Unavailable, "etcd at " + answer.error().message);
@@ -124,7 +126,8 @@ ErrorOr<void> EtcdMember::remove(const Entry& member) const {
 }
 
 ErrorOr<void> EtcdMember::shrink(const Status& status) const {
-  if (status.is_full) {  // It fails if another master has done that already.
+  // Ignore errors, because the compaction fails if another master has already done it.
+  if (status.is_full) {
     static_cast<void>(
         order("kv/compaction",
               json_object({{"revision", json_quoted(status.revision)}, {"physical", "true"}})));

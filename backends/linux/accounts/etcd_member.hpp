@@ -1,8 +1,9 @@
-// EtcdMember is a client of the member of etcd that runs beside a master, for its upkeep and for
-// changes of the members. Its calls block.
+// EtcdMember is a client for the etcd member that runs on the same machine as a master. It is used
+// for maintenance and for membership changes. All calls block.
 //
-// A new member is a learner first, which has no vote: a voter that never starts would stop a
-// cluster of one. An error of the kind Unavailable can pass within seconds.
+// A new member first joins as a learner, which has no vote, because a voting member that never
+// starts would make a one-member cluster lose its quorum. An error of the kind Unavailable may be
+// temporary and clear within seconds.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +16,15 @@
 
 namespace meseta::accounts {
 
-// Refuses unless an etcd of the version `own` can join members of the version `cluster`. Without
-// such a version, `own` must only be new enough for a master.
+// Fails unless an etcd of version `own` can join an etcd cluster of version `cluster`. If `cluster`
+// is empty or not a version, only checks that `own` is at least 3.4, which a master needs.
 [[nodiscard]] Result<void> check_etcd_versions(const std::string& own, const std::string& cluster);
 
 class EtcdMember {
  public:
   struct Entry {
     std::string id;
-    std::string name;  // Empty until it has started.
+    std::string name;  // The member's name. Empty until the member has started for the first time.
     std::string peer_url;
     bool is_learner = false;
   };
@@ -46,7 +47,9 @@ class EtcdMember {
   [[nodiscard]] ErrorOr<void> promote(const Entry& member) const;
   [[nodiscard]] ErrorOr<void> set_peer_url(const Entry& member, const std::string& url) const;
   [[nodiscard]] ErrorOr<void> remove(const Entry& member) const;
-  // Gives unused room back, and lets a full store take writes again. The member pauses meanwhile.
+  // Defragments the database to release unused disk space. If the database is full, also compacts
+  // it and clears the NOSPACE alarm, so that it accepts writes again. The member does not serve
+  // requests while it defragments.
   [[nodiscard]] ErrorOr<void> shrink(const Status& status) const;
 
  private:

@@ -26,9 +26,10 @@ namespace {
 constexpr std::int64_t kMachineFormat = 1;
 constexpr std::array<std::string_view, 3> kStoreNames{"sqlite", "etcd", "given"};
 
-// etcd looks for the source of a connection in the certificate of a member, and a machine with
-// several addresses may call from any of them. A copy of the machine has none of these addresses,
-// and must not get a certificate for its own.
+// Returns the IP addresses for the certificate of this machine's etcd member. etcd checks that a
+// peer's source address is in the peer's certificate, and a machine may connect from any of its
+// addresses, so all of them are listed. A machine that lacks the recorded address may be a clone,
+// and must not get a certificate for its own addresses.
 Names member_ips(const MachineRecord& record) {
   constexpr std::size_t kIpsMax = 64;
   Names ips{record.place.ip, "127.0.0.1"};
@@ -76,7 +77,8 @@ Result<std::string> MachineFolder::read(const std::string& name) const {
 
 Result<void> MachineFolder::write(const std::string& name, const std::string& text,
                                   bool is_public) const {
-  // A public file must never exist with the wrong mode.
+  // Write a public file under a temporary name first, so that it never exists under its final name
+  // with the wrong mode.
   const std::string first = file(name) + (is_public ? ".private" : "");
   auto written = write_durably(first, text);
   if (written && is_public) {

@@ -1,14 +1,15 @@
-// A MachineFolder is all that `meseta init` or `join` keeps on one machine.
+// A MachineFolder is the folder in which `meseta init` or `meseta join` keeps all files of one
+// machine:
 //
-//     machine.json  ca.pem        what the machine is, and the authority of the cluster: public
-//     credential.json             its secret
-//     agent/                      agent.yaml, its certificate and key, notice.json, work/,
-//                                 and the files of machine_marks.hpp
-//     master/                     master.yaml, its certificates and keys, those of both
-//     authorities,
-//                                 secrets.key, accounts.json, etcd.yaml, work/, etcd/, backups/
+//     machine.json, ca.pem    the machine's record and the cluster's CA certificate; both public
+//     credential.json         the machine's secret
+//     agent/                  agent.yaml, the agent's certificate and key, notice.json, work/,
+//                             and the files that machine_marks.hpp describes
+//     master/                 master.yaml, the master's certificates and keys, the certificates
+//                             and keys of the CAs for the cluster and for etcd, secrets.key,
+//                             accounts.json, etcd.yaml, work/, etcd/, backups/
 //
-// The master may have a user of its own, which reads only the first line and its folder.
+// The master may run as a separate user, who can read only the two public files and master/.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +25,9 @@ namespace meseta::accounts {
 [[nodiscard]] std::int64_t unix_now();
 
 enum class StoreKind : std::uint8_t {
-  Folder,  // SQLite, for a single master.
+  Folder,  // An SQLite database in the machine's folder, for a cluster with a single master.
   OwnEtcd,
-  Given,  // By --store.
+  Given,  // An external store that was given with --store.
 };
 
 struct MachineRecord {
@@ -34,10 +35,13 @@ struct MachineRecord {
   Machine place;
   bool is_master = false;
   StoreKind store = StoreKind::Folder;
-  Names masters;  // When it has joined.
+  Names masters;  // The addresses of the masters at the time when this machine joined.
   bool has_units = false;
-  bool is_first = false;  // `meseta init` has made it.
-  bool complete = false;  // Its daemons have worked once.
+  // True if `meseta init` set up this machine, and false if `meseta join` did.
+  bool is_first = false;
+  // True if the setup has finished, which means that the machine's daemons have run successfully
+  // once.
+  bool complete = false;
 
   [[nodiscard]] bool has_etcd() const { return is_master && store == StoreKind::OwnEtcd; }
   [[nodiscard]] std::string etcd_address() const {
@@ -56,9 +60,11 @@ class MachineFolder {
   [[nodiscard]] std::string file(const std::string& name) const { return path_ + "/" + name; }
   [[nodiscard]] bool has(const std::string& name) const;
 
-  // Errors begin with the path.
+  // Returns the content of the file `name` in this folder. An error message begins with the file's
+  // path.
   [[nodiscard]] Result<std::string> read(const std::string& name) const;
-  // As a whole or not at all. Only its owner can read the file, unless it is public.
+  // Replaces the file `name` atomically. Only the owner can read the file, unless `is_public` is
+  // true.
   [[nodiscard]] Result<void> write(const std::string& name, const std::string& text,
                                    bool is_public = false) const;
 
@@ -66,17 +72,22 @@ class MachineFolder {
   [[nodiscard]] Result<void> save(const MachineRecord& record) const;
 
   [[nodiscard]] Result<Authority> authority() const;
-  // For a client that accepts only masters.
+  // Returns the settings for an HTTP client that sends `authorization`, and that accepts only
+  // servers with a master certificate of this cluster.
   [[nodiscard]] Result<Caller> caller(const std::string& authorization) const;
   [[nodiscard]] Result<Caller> machine_caller() const;
-  // The latest that this machine knows of.
+  // Returns the most recent list of master addresses that this machine knows: the list in the
+  // leader's last notice, or else the list in `record`.
   [[nodiscard]] Names masters(const MachineRecord& record) const;
-  // It is tried first, until a leader names the masters. Saves the record.
+  // Puts `address` at the front of the list of masters, so that it is tried first until a leader
+  // sends a new list. Also updates and saves `record`.
   [[nodiscard]] Result<void> add_master(MachineRecord& record, const std::string& address) const;
 
-  // Makes the key NAME.key if it is missing.
+  // Returns the public key for the private key in the file `<name>.key`. Generates that file if it
+  // is missing.
   [[nodiscard]] Result<std::string> public_key(const std::string& name) const;
-  // Of the master and its etcd, as far as they need it. Returns whether any is new.
+  // Renews the certificates of the master and of its etcd member, if they are due for renewal.
+  // Returns true if any certificate was renewed.
   [[nodiscard]] Result<bool> renew_master(const MachineRecord& record, std::int64_t now) const;
 
  private:

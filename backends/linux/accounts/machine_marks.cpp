@@ -21,7 +21,7 @@ void set_mark(const MachineFolder& folder, const char* mark, bool is_set) {
 
 }  // namespace
 
-// The file is written in place, because a new file would not have the lock.
+// The file is written in place, because replacing it with a new file would lose the lock.
 FileLock announce_agent_process(const MachineFolder& folder, const std::string& name) {
   FileLock lock = try_lock(folder.file(kProcessMark), true).value_or(nullptr);
   if (lock) std::ofstream(folder.file(kProcessMark)) << name;

@@ -1,12 +1,13 @@
-// Machine marks are what the agent of a machine notes about the machine's identity, for later
-// agents and for `meseta leave` and `meseta join`.
+// Machine marks are small files in which a machine's agent records facts about the machine's
+// identity. Later agent processes, `meseta leave` and `meseta join` read them.
 //
-//     agent/process    the name of the agent's process, which locks the file while it runs
-//     agent/copy       exists while the leader takes this machine for a copy of another one
-//     agent/own_ip     the address in machine.json, once a link of the machine has had it
-//     agent/removed    exists if a leader has said that this machine was removed
+//     agent/process    holds the name of the agent process, which locks the file while it runs
+//     agent/copy       exists while the leader considers this machine a copy of another machine
+//     agent/own_ip     holds the address from machine.json, once a network interface has had it
+//     agent/removed    exists if a leader has reported that this machine was removed
 //
-// A mark that cannot be written only makes the leader's check less strict, so no call fails.
+// Write errors are ignored, because a missing mark only makes the leader's check for copies less
+// strict.
 #pragma once
 
 #include <array>
@@ -21,13 +22,16 @@ namespace meseta::accounts {
 inline constexpr std::array kMachineMarks{"agent/process", "agent/copy", "agent/own_ip",
                                           "agent/removed"};
 
-// The name counts while the returned lock is held.
+// Records `name` as the name of the running agent process. agent_process() returns that name for as
+// long as the returned lock is held.
 [[nodiscard]] FileLock announce_agent_process(const MachineFolder& folder, const std::string& name);
-// Returns the name of the agent's process, or `none` if no agent runs. Returns an empty text if
-// only agents of earlier releases have run here.
+// Returns the name of the running agent process, or "none" if no agent runs. Returns an empty
+// string if the mark does not exist, because only agents of earlier releases have run here.
 [[nodiscard]] std::string agent_process(const MachineFolder& folder);
 
-// The refused machine can be the original, if a copy has taken over while it was away.
+// The advice for a machine that the leader refuses as a copy of another machine. It covers both
+// cases, because the refused machine can be the original, if a copy took over while the original
+// was offline.
 inline constexpr const char* kAdviceToCopy =
     "if this machine has the data that you want, switch the other machine off; otherwise run "
     "`meseta leave --delete-data` here, and then `meseta join` with a new token and another host "
@@ -39,8 +43,9 @@ void mark_as_copy(const MachineFolder& folder, bool is_copy);
 void mark_as_removed(const MachineFolder& folder, bool is_removed);
 [[nodiscard]] bool is_marked_as_removed(const MachineFolder& folder);
 
-// Returns true if the machine has had the address of its record, and has it no longer. That never
-// holds behind NAT. If the machine has the address now, this notes it.
+// Returns true if the machine once had the IP address in `record`, but does not have it at present.
+// Behind NAT this is never true. If the machine has the address, this records that fact in a mark
+// for later calls.
 [[nodiscard]] bool has_lost_address(const MachineFolder& folder, const MachineRecord& record);
 
 [[nodiscard]] IdentityClaims::Doubt doubt_of(const MachineFolder& folder);

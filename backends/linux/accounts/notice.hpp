@@ -1,5 +1,5 @@
-// A Notice is all that agents know of the accounts. The leader sends it when a session begins, and
-// when it has changed.
+// A Notice holds all the information about accounts that an agent receives. The leader sends the
+// notice when an agent's session begins, and whenever the notice changes.
 #pragma once
 
 #include <string>
@@ -11,11 +11,15 @@
 namespace meseta::accounts {
 
 struct Notice {
-  Names masters;  // IP:PORT
-  // The logins of the role `metrics`: principal and hash.
+  Names masters;  // The addresses of the masters, as IP:PORT.
+  // The principal and the secret's hash for each login of an account with the role `metrics`.
   std::vector<std::pair<std::string, std::string>> scrapers;
-  Names revoked;                // See Accounts. Their tickets and sessions end.
-  bool refuses_copies = false;  // False from a leader before 0.4.0, which takes any new address.
+  // The recently revoked logins, from Accounts::revoked. The agent rejects their tickets and ends
+  // their sessions.
+  Names revoked;
+  // True if the leader detects and refuses copies of a machine. False if the leader is older than
+  // 0.4.0, and accepts any new address for a machine.
+  bool refuses_copies = false;
 };
 
 [[nodiscard]] Notice notice_of(const Accounts& accounts);

@@ -173,7 +173,7 @@ Result<Rights> team_rights_in(Json object) {
   Rights rights{.role = Role::Team, .by_flag = true};
   if (!object.is_object()) return refuse("expected an object such as {\"namespaces\": [\"shop\"]}");
   for (const auto& [key, value] : members_in(object, "")) {
-    if (key == "limit") continue;  // See read_limit().
+    if (key == "limit") continue;  // The key `limit` is parsed by read_limit().
     if (key == "privileged" || key == "private_network") {
       bool& field = key == "privileged" ? rights.privileged : rights.private_network;
       if (value.get(field) != simdjson::SUCCESS) return refuse(key + ": expected true or false");

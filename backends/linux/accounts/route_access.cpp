@@ -21,7 +21,9 @@ bool RouteAccess::requires_credential(Need need) const {
       return false;
     case Need::Read:
       return security_->readers;
-    case Need::Change:  // To change the cluster must not be easier than to launch a task.
+    // If frameworks must authenticate, changes need a credential too. Changing the cluster must not
+    // be easier than launching a task.
+    case Need::Change:
       return security_->writers || security_->frameworks;
     case Need::LogLevel:
       return security_->readers || security_->writers;
@@ -61,7 +63,9 @@ std::optional<HttpResponse> RouteAccess::refusal(const Route& route,
   const bool has_accounts = !security_->machine_folder.empty();
   if (request.principal || (has_accounts && route.admits(std::nullopt))) return std::nullopt;
   const Need need = need_of(route, request);
-  // With a mistyped secret, a caller would create a namespace that is open to all.
+  // If a client tried to log in for a services request and failed, refuse the request even if no
+  // credential is required. Otherwise a mistyped secret would create a namespace that everyone can
+  // change.
   const bool has_tried =
       route.handler == Handler::Services && security_->can_authenticate() &&
       (!request.header("Authorization").empty() || request.parameter("login") == "true");
@@ -69,10 +73,12 @@ std::optional<HttpResponse> RouteAccess::refusal(const Route& route,
 }
 
 HttpServer::Admission RouteAccess::admission(const Route& route, const HttpRequest& head) const {
-  // A standby redirects other requests before it asks for a credential.
+  // Only scheduler and services requests are refused before their body is read. For other requests,
+  // a standby master first redirects to the leader, before it would ask for a credential.
   if (route.handler == Handler::Schedulers || route.handler == Handler::Services)
     return {.refusal = refusal(route, head), .body = route.body_max};
-  // Only calls that change something are long.
+  // Only calls that change something have large bodies, so a client that may not make changes gets
+  // the small limit.
   const bool may_be_long = route.server == Server::Agent || head.principal ||
                            !requires_credential(Need::Change) || route.other == Need::OwnSecret;
   return {.refusal = {}, .body = may_be_long ? route.body_max : kShortBodyMax};

@@ -1,9 +1,9 @@
-// RouteAccess decides which requests need a credential, by the table of routes and a daemon's
-// flags.
+// RouteAccess decides which HTTP requests need a credential, based on the route table and on the
+// daemon's authentication flags.
 //
-// It is the only place that reads those flags for a request, and that asks a client for a
-// credential. A daemon asks it before it calls a handler. A handler asks it only about a call or an
-// object that the body names.
+// No other code applies those flags to a request or asks a client for a credential. The daemon
+// consults RouteAccess before it calls a handler. A handler consults RouteAccess only for a call or
+// an object that is named in the request body.
 #pragma once
 
 #include <optional>
@@ -23,12 +23,14 @@ class RouteAccess {
     return find_route(server_, request.path);
   }
 
-  // These return the answer 401 if the client needs a credential and has no valid one.
+  // Both overloads return a 401 response if the request needs a credential and has no valid one.
+  // They return std::nullopt if the request may proceed.
   [[nodiscard]] std::optional<HttpResponse> refusal(const Route& route,
                                                     const HttpRequest& request) const;
   [[nodiscard]] std::optional<HttpResponse> refusal(Need need, const HttpRequest& request) const;
 
-  // Says whether to read the body, and how long it may be.
+  // Decides from the request's headers whether the server reads the body, and how large the body
+  // may be.
   [[nodiscard]] HttpServer::Admission admission(const Route& route, const HttpRequest& head) const;
 
   [[nodiscard]] bool requires_credential(Need need) const;

@@ -30,7 +30,7 @@ using enum Need;
 constexpr Server kMaster = Server::Master;
 constexpr Server kAgent = Server::Agent;
 
-// The first row that matches counts.
+// The route table. A request uses the first row that matches its path.
 // clang-format off
 constexpr auto kRoutes = std::to_array<Route>({
     {"/api/v1/scheduler",     kMaster, Handler::Schedulers, Framework, Framework, kTeams,    kLeader, kLaunchBytes},
@@ -96,7 +96,8 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"/static/*",             kMaster, Handler::Web,        Read,      Read,      kReaders,  kLeader},
     {"/agents/*",             kMaster, Handler::Web,        Read,      Read,      kTeams,    kLeader},
 
-    // Without accounts these are unknown pages, for which a client must pass as a reader.
+    // The following routes exist only in a cluster with accounts. Without accounts they are unknown
+    // pages, which need the Read right.
     {"/authority",            kMaster, Handler::Accounts,   Read,      Read,      kAnyone,   kEachMaster},
     {"/accounts/login",       kMaster, Handler::Accounts,   Read,      Read,      kAnyone,   kLeader},
     {"/machines/join",        kMaster, Handler::Accounts,   Read,      Read,      kAnyone,   kLeader},
@@ -112,7 +113,8 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"/accounts",             kMaster, Handler::Accounts,   Read,      Read,      kAdmins,   kLeader},
     {"/accounts/*",           kMaster, Handler::Accounts,   Read,      Read,      kAdmins,   kLeader},
 
-    // An agent limits a team to its own tasks where it looks up a path or a container.
+    // The routes of agents. An agent restricts a team to the team's own tasks later, when the
+    // handler looks up a file path or a container.
     {"/api/v1/executor",      kAgent,  Handler::Executors,  OwnSecret, OwnSecret, kAnyone,   false, kLaunchBytes},
     {"/data/archive",         kAgent,  Handler::Transfers,  OwnSecret, OwnSecret, kAnyone},
     {"/api/v1",               kAgent,  Handler::Calls,      ByCall,    ByCall,    kTeams,    false, kCallBytes},
@@ -150,7 +152,8 @@ const Route* find_row(Server server, std::string_view path) {
   return found == kRoutes.end() ? nullptr : found;
 }
 
-// Pages and the older routes also have a name that ends in `.json`.
+// Returns the row for `path`, or null. Routes of the handlers Pages and Operators also match with
+// the suffix `.json`.
 const Route* find_row_or_alias(Server server, std::string_view path) {
   constexpr std::string_view kSuffix = ".json";
   if (const Route* const row = find_row(server, path); row != nullptr || !path.ends_with(kSuffix))
@@ -162,7 +165,7 @@ const Route* find_row_or_alias(Server server, std::string_view path) {
 }
 
 const Route* find_for_server(Server server, std::string_view path) {
-  constexpr int kSegmentsMax = 2;  // No page has more.
+  constexpr int kSegmentsMax = 2;  // No page has a path with more segments than this.
   if (const Route* const row = find_row_or_alias(server, path)) return row;
   const Route* page = nullptr;
   std::size_t end = 0;
@@ -188,7 +191,7 @@ const Route& find_route(Server server, std::string_view request_path) {
   const Route* row = names_agent ? find_for_server(kAgent, path) : nullptr;
   if (row == nullptr && server == kMaster) row = find_for_server(kMaster, path);
   if (row != nullptr) return *row;
-  // The first agent of the process answers for the pages that masters lack.
+  // If masters have no such page, the first agent in this process serves it.
   row = request_path.starts_with("/master/") ? nullptr : find_for_server(kAgent, path);
   if (row != nullptr && row->handler == Handler::Pages) return *row;
   return names_agent ? kUnknownOfAgent : kUnknownOfMaster;

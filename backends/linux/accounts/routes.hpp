@@ -1,11 +1,11 @@
-// Routes are the paths of masters and agents. One table says for each path what serves it, and who
-// may ask.
+// Routes are the HTTP paths that masters and agents serve. One table lists, for each path, its
+// handler and who may request it.
 //
-// The flags that require a credential apply to the fields `get` and `other` (route_access.hpp).
-// Accounts and --teams use the field `roles`.
+// The daemon's authentication flags are applied to Route::get and Route::other (see
+// route_access.hpp). Accounts and --teams are checked against Route::roles.
 //
-// A path without a row is not served. Behind a route, the authorizer decides on single calls and
-// objects.
+// A path that has no row in the table is not served. After a request has passed the route's check,
+// the authorizer still decides on the individual calls and objects.
 #pragma once
 
 #include <cstddef>
@@ -23,61 +23,74 @@ enum class Server : std::uint8_t { Master, Agent };
 
 enum class Handler : std::uint8_t {
   None,        // The path is unknown.
-  Pages,       // DaemonPages. It ignores further segments of the path.
-  Reports,     // The pages that LocalMaster makes itself.
-  Web,         // WebEndpoint.
-  Calls,       // The operator API, of a master or of an agent.
-  Operators,   // The older routes of OperatorEndpoint.
-  Schedulers,  // SchedulerEndpoint.
-  Peers,       // AgentEndpoint.
-  Services,    // ServicesEndpoint.
-  Accounts,    // MasterGate.
-  Executors,   // ExecutorEndpoint.
-  Transfers,   // VolumeTransfers.
+  Pages,       // Served by DaemonPages, which ignores additional path segments.
+  Reports,     // The pages that LocalMaster generates itself.
+  Web,         // Served by WebEndpoint.
+  Calls,       // The v1 operator API of a master or an agent.
+  Operators,   // The older, per-path operator endpoints, served by OperatorEndpoint.
+  Schedulers,  // Served by SchedulerEndpoint.
+  Peers,       // Served by AgentEndpoint.
+  Services,    // Served by ServicesEndpoint.
+  Accounts,    // Served by MasterGate.
+  Executors,   // Served by ExecutorEndpoint.
+  Transfers,   // Served by VolumeTransfers.
 };
 
-// The right that a request needs. Each flag that requires a credential guards some of them.
+// The right that a request needs. The daemon's authentication flags determine which of these rights
+// require a credential; see RouteAccess::requires_credential().
 enum class Need : std::uint8_t {
   Nothing,
   Read,
-  Change,    // Everything that ends a task from outside of its framework needs this right.
-  LogLevel,  // It counts as Read if the request names no level.
+  // Changes the cluster. This includes every way to end a task, except by the task's own framework.
+  Change,
+  // Changes the log level. A request that names no level and no duration needs only Read.
+  LogLevel,
   Framework,
-  Agent,      // A probe for the leader needs nothing.
-  ByCall,     // The body has a call, which needs Nothing, Read or Change.
-  OwnSecret,  // The request has a secret that is no credential, which its handler must know.
-  Principal,  // No route needs this. It is for objects that require an authenticated principal.
+  Agent,   // Connects as an agent. A request that only probes for the leader needs no right.
+  ByCall,  // The call in the request body determines the right: Nothing, Read or Change.
+  // The request carries a secret that is not a credential, such as an executor's token. The handler
+  // must verify that secret.
+  OwnSecret,
+  // Always requires an authenticated principal. No route uses this value. Handlers use it for
+  // individual calls and objects.
+  Principal,
 };
 
-inline constexpr std::size_t kShortBodyMax = 64U << 10U;  // Bytes.
+// The default limit on the size of a request body, in bytes.
+inline constexpr std::size_t kShortBodyMax = 64U << 10U;
 
 struct Route {
-  std::string_view path;  // A star in it stands for any text.
+  std::string_view path;  // The HTTP path. A `*` in the path matches any text.
   Server server = Server::Master;
   Handler handler = Handler::None;
-  Need get = Need::Read;    // For the method GET.
-  Need other = Need::Read;  // For all other methods.
-  unsigned roles = 0;       // Has a bit for each role that may ask. Admins always may.
+  Need get = Need::Read;    // The right that a GET request needs.
+  Need other = Need::Read;  // The right that a request with any method other than GET needs.
+  // A bit mask of the account roles that may use this route. Admins may use every route.
+  unsigned roles = 0;
   bool needs_leader = false;
-  std::size_t body_max = kShortBodyMax;  // Bytes, for a client that has what the route needs.
+  // The maximum body size in bytes, for a client that has the right that the route needs.
+  std::size_t body_max = kShortBodyMax;
 
-  // Without a role the client has not authenticated.
+  // Returns true if an account with `role` may use this route. std::nullopt stands for a client
+  // that has not authenticated.
   [[nodiscard]] bool admits(std::optional<Role> role) const;
 };
 
 [[nodiscard]] std::span<const Route> all_routes();
 
-// Returns the row for the path of a request to a process whose first server is `server`. A process
-// with a master also serves the paths of its agents, which begin with `/slave(N)`. The pages that
-// only agents have need no such prefix.
+// Returns the route for a request path, or a route with Handler::None if the path is unknown.
+// `server` is Master if the process has a master. Such a process also serves the paths of its
+// agents, under the prefix `/slave(N)`. Pages that only agents have can be requested without that
+// prefix.
 [[nodiscard]] const Route& find_route(Server server, std::string_view request_path);
 
-// Returns the path in the one spelling that handlers know. `/master/X` and `/slave(N)/X` mean `/X`,
-// and slashes at the end are ignored.
+// Returns the canonical form of a request path, which handlers use. `/master/X` and `/slave(N)/X`
+// become `/X`, and trailing slashes are removed.
 [[nodiscard]] std::string_view route_of(std::string_view request_path);
 
-// Clients may encode any character, as in `/slave%281%29`. This decodes those that a route can
-// have. The others stay encoded, so the path keeps its segments and is safe in a header.
+// Decodes the percent-encoded characters in `path` that can occur in a route. Clients may encode
+// any character, as in `/slave%281%29`. All other characters stay encoded, so that the path keeps
+// its segments and is safe to use in a header.
 [[nodiscard]] std::string plain_path(std::string_view path);
 
 }  // namespace meseta::accounts

@@ -11,11 +11,13 @@ namespace meseta::accounts {
 namespace {
 
 struct MissingGrant {
-  std::string what;  // The subject of the sentence "... needs a grant".
-  const char* key;   // The key of --teams that grants it.
+  // What needs the grant. The error message continues with "needs a grant of an admin".
+  std::string what;
+  const char* key;  // The key in the --teams flag that gives this grant.
 };
 
-// The fetcher runs on the machine, and other schemes read its files or start its programs.
+// Returns true for HTTP and FTP URIs. Other URIs need privileges, because the fetcher runs on the
+// host, where other schemes read the host's files or start its programs.
 bool is_remote(const std::string& uri) {
   return std::ranges::any_of(std::array{"http://", "https://", "ftp://", "ftps://"},
                              [&](const char* scheme) { return uri.starts_with(scheme); });
@@ -27,7 +29,7 @@ std::string describe_user(const Rights& rights, const std::string& user) {
          "; name that user or an image, as the user " + quote_input(user);
 }
 
-// Returns all that the task lacks, and adds it to `wanted`.
+// Returns the grants that `task` needs and `rights` lacks, and adds these grants to `wanted`.
 std::vector<MissingGrant> find_missing(const Rights& rights, const TaskAccess& task,
                                        Rights& wanted) {
   std::vector<MissingGrant> missing;
@@ -64,7 +66,8 @@ std::vector<MissingGrant> find_missing(const Rights& rights, const TaskAccess& t
   return missing;
 }
 
-// The flags would split a name at a comma, and so grant something else.
+// Returns true if `rights` can be expressed as flags of `meseta account add`. A name with a comma
+// cannot, because the flag would split the name and grant something else.
 bool can_be_granted(const Rights& rights) {
   const auto has_comma = [](const std::string& name) {
     return name.find(',') != std::string::npos;

@@ -31,7 +31,8 @@ void add_volume(const api::Container::Volume& volume, const Names& linkless, boo
   } else if (volume.from != From::Sandbox && volume.from != From::Parent) {
     to.privileges.emplace_back("volumes: a named or propagating volume");
   } else if (in_docker && !has_name(linkless, volume.path)) {
-    // The engine follows links as root, and an archive or another task can have made one.
+    // The Docker engine follows symbolic links as root, and a fetched archive or another task may
+    // have created such a link in the sandbox.
     to.privileges.emplace_back(
         "volumes: with Docker, a part of the sandbox that is no persistent volume");
   }
@@ -55,14 +56,16 @@ void add_container(const api::Container& wants, const Names& persistent, TaskAcc
   to.host_paths = wants.read_only_devices;
   add_network(wants.docker.network, to);
   for (const auto& network : wants.networks) {
-    // With CNI, also `bridge` is a network that an operator has named.
+    // With CNI, `bridge` is not a standard network but a name that an operator has chosen, so it
+    // needs a grant too.
     if (network.name != "host") to.networks.push_back(network.name);
   }
   for (const auto& volume : wants.volumes)
     add_volume(volume, persistent, wants.type == api::Container::Type::Docker, to);
 }
 
-// What the agent starts for the task: the task itself, or its custom executor.
+// Returns a description of the process that the agent starts for `task`: the task itself, or its
+// custom executor.
 TaskInfo process_of(const TaskInfo& task, const Ref<ExecutorInfo>& executor) {
   TaskInfo process = task;
   process.executor = executor;
@@ -97,7 +100,8 @@ class LaunchLimiter {
       : account_(account), framework_(framework), is_namespace_(is_namespace) {}
 
   void limit(Ref<TaskInfo>& sent, const Ref<ExecutorInfo>& executor) const {
-    if (!sent->resources) return;  // It could not be read, and the master refuses it.
+    // A task without resources could not be parsed, and the master refuses it anyway.
+    if (!sent->resources) return;
     const TaskInfo process = process_of(*sent, executor);
     TaskInfo task = *sent;
     if (const auto allowed = check(process); !allowed) {
@@ -158,7 +162,7 @@ TaskAccess access_of(const services::TaskSpec& task, const std::string& user) {
       access.privileges.push_back("sysctls: " + quote_input(name));
   }
   for (const auto& limit : task.container.rlimits) {
-    // With these a task would run before those of other teams.
+    // These limits would let a task get the CPU ahead of other teams' tasks.
     if (limit.name == "NICE" || limit.name == "RTPRIO")
       access.privileges.emplace_back("rlimits: nice or rtprio");
   }

@@ -1,4 +1,5 @@
-// A TeamLimit is the most that a team may run and reserve. The engine enforces it.
+// A TeamLimit is the maximum amount of resources that a team may use or reserve. The engine
+// enforces the limit.
 #pragma once
 
 #include <map>
@@ -11,15 +12,15 @@
 
 namespace meseta::accounts {
 
-// A resource that is absent has no limit. That differs from a limit of 0. The keys are plain
-// strings, because threads share accounts.
+// Maps a resource name to its limit. A resource that is not in the map is unlimited, which differs
+// from a limit of 0. The keys are plain std::strings, because accounts are shared between threads.
 using TeamLimit = std::map<std::string, Quantity>;
 
-// Applies a text such as `cpus:4;mem:none`. The resources that it does not name keep their limits.
-// The text `none` removes all limits.
+// Returns `limit` with the changes in `text` applied, such as `cpus:4;mem:none`. Resources that the
+// text does not name keep their limits. The text `none` removes all limits.
 [[nodiscard]] Result<TeamLimit> changed_limit(TeamLimit limit, std::string_view text);
 [[nodiscard]] std::vector<Quantities::Amount> amounts_of(const TeamLimit& limit);
-// Returns a text such as `cpus:4;mem:8192`, or `none`.
+// Formats `limit` as a text such as `cpus:4;mem:8192`, or as `none` if there are no limits.
 [[nodiscard]] std::string limit_text(const TeamLimit& limit);
 
 }  // namespace meseta::accounts

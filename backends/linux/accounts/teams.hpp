@@ -1,7 +1,8 @@
-// Teams are the principals that --teams limits, in a cluster that was set up by hand.
+// Teams are the principals that the --teams flag restricts, in a cluster that was set up without
+// `meseta init`.
 //
-// Each has the rights of a team's account, as far as the ACLs allow them too. Nothing changes for
-// other principals.
+// Each listed principal has the same rights as a team account, provided that the ACLs also permit
+// the action. Principals that are not listed are not affected.
 #pragma once
 
 #include <memory>
@@ -15,21 +16,23 @@
 
 namespace meseta::accounts {
 
-// The JSON has the rights of each principal.
+// Parses the value of --teams, a JSON object that maps each principal to its rights.
 [[nodiscard]] Result<Accounts> parse_teams(const std::string& json);
 
-// Reads the key `limit` of an object, if it has one.
+// Reads the key `limit` of `object` into `to.limit`. Does nothing if the key is missing.
 [[nodiscard]] Result<void> read_limit(Json object, Account& to);
 
-// Returns all teams as the engine needs them, also those without a limit.
+// Returns all teams in the form that the engine uses, including teams without a limit.
 [[nodiscard]] std::vector<TeamTerms> team_terms(const Accounts& accounts);
 
-// `also`, if there is one, must permit as well.
+// Returns an authorization policy that restricts the principals in `teams` to their rights. If
+// `also` is not null, a request is permitted only if that policy permits it too.
 [[nodiscard]] std::shared_ptr<const AuthorizationPolicy> team_policy(
     std::shared_ptr<const Accounts> teams, std::shared_ptr<const AuthorizationPolicy> also);
 
-// The team whose limits the tasks of a framework have, or null. A namespace can have another owner
-// than the team that changes it.
+// Returns the team whose restrictions apply to a framework's tasks, or null if there is none. This
+// is the team named `principal`, or else a team that may deploy the namespace `space`. The second
+// case is needed because a namespace's owner can differ from the team that changes the namespace.
 [[nodiscard]] const Account* team_of(const Accounts& teams, std::string_view principal,
                                      std::string_view space);
 

@@ -8,7 +8,8 @@ namespace meseta::accounts {
 
 namespace {
 
-// It is signed too, so that no signature of a certificate can pass for that of a ticket.
+// The prefix of every ticket. It is part of the signed text, so that the signature of a certificate
+// can never be used as the signature of a ticket.
 constexpr std::string_view kTicketPrefix = "ticket1.";
 
 }  // namespace

@@ -1,7 +1,8 @@
-// A Ticket is a proof of who a client is, for one agent and a few minutes. The authority signs it.
+// A Ticket proves a client's identity to one agent for a few minutes. The cluster's certificate
+// authority (CA) signs the ticket.
 //
-// So an agent never sees a person's secret, and cannot use a ticket on another agent. With the key
-// of the authority, `meseta init` also signs tickets for the masters.
+// With tickets, an agent never sees a person's secret, and cannot reuse a ticket on another agent.
+// `meseta init`, which has the CA's key, also signs tickets that are valid for the masters.
 #pragma once
 
 #include <cstdint>
@@ -17,26 +18,31 @@ struct Ticket {
   static constexpr const char* kForMasters = "masters";
 
   std::string principal;
-  std::string login;  // See Accounts::login_key().
+  // The login for which the ticket was issued, in the format of Accounts::login_key().
+  std::string login;
   Role role = Role::Viewer;
-  Names owners;        // For a team: the principals of the frameworks whose tasks it may use.
-  std::string server;  // IP:PORT of the agent, or kForMasters.
+  // The principals of the frameworks whose tasks the holder may access. Set only for a team.
+  Names owners;
+  // The server that accepts this ticket: the IP:PORT of an agent, or kForMasters.
+  std::string server;
   std::int64_t ends = 0;
-  bool private_network = false;  // See Rights.
+  // True if all tasks of the holder's team must run in the private network.
+  bool private_network = false;
 
   friend bool operator==(const Ticket&, const Ticket&) = default;
 };
 
-// The value of the header `Authorization`.
+// Signs `ticket`, and returns it as the value of an `Authorization` header.
 [[nodiscard]] Result<std::string> ticket_header(const Ticket& ticket, const Authority& authority);
-// The same, of an admin of the masters.
+// Returns an `Authorization` header value with a new ticket that gives admin rights on the masters.
 [[nodiscard]] Result<std::string> authority_header(const Authority& authority, std::int64_t now);
 
 struct TicketReader {
-  std::string authority;  // Its certificate.
+  std::string authority;  // The PEM certificate of the CA that signs tickets.
   std::string server;
 
-  // `bearer`: what the header has after its scheme.
+  // Verifies and parses a ticket. `bearer` is the part of the `Authorization` header after "Bearer
+  // ".
   [[nodiscard]] Result<Ticket> read(std::string_view bearer, std::int64_t now) const;
 };
 

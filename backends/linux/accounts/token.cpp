@@ -95,7 +95,8 @@ std::string to_text(const Token& token) {
 
 Result<Token> parse_token(std::string_view text) {
   std::string word(text.substr(0, kTokenTextMax));
-  // Also a byte order mark, and the zeros of UTF-16.
+  // Remove white space and quotes. This also removes a byte order mark and the zero bytes of UTF-16
+  // text.
   std::erase_if(word, [](unsigned char c) { return c <= ' ' || c > '~' || c == '"' || c == '\''; });
   if (!word.starts_with(Token::kPrefix))
     return refuse("expected a token, which begins with " + std::string(Token::kPrefix));

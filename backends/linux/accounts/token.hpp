@@ -1,10 +1,11 @@
-// A Token is one word that lets a machine join a cluster, or a person log in.
+// A Token is a single string that lets a machine join a cluster, or a person log in.
 //
-//     meseta1_ and in base64url:  kind, number of masters, IPv4 and port of each,
-//                                 fingerprint of the authority, secret, checksum
+// The string is `meseta1_`, followed by these fields in base64url: the kind, the number of masters,
+// the IPv4 address and port of each master, the fingerprint of the cluster's CA certificate, the
+// secret, and a checksum.
 //
-// By the fingerprint the holder knows the right cluster before it sends the secret. The checksum
-// tells a token that was copied only in part from a wrong one.
+// The holder uses the fingerprint to verify the cluster before sending the secret. The checksum
+// distinguishes a token that was copied incompletely from a token that the cluster does not accept.
 #pragma once
 
 #include <cstdint>
@@ -22,19 +23,19 @@ struct Token {
   static constexpr std::size_t kSecretBytes = 16;
 
   Kind kind = Kind::Login;
-  Names masters;            // IP:PORT, from 1 to 16.
-  std::string fingerprint;  // As fingerprint_of() returns it.
-  std::string secret;       // As new_token_secret() returns it.
+  Names masters;            // The addresses of 1 to 16 masters, as IP:PORT.
+  std::string fingerprint;  // The fingerprint of the CA certificate, from fingerprint_of().
+  std::string secret;       // The secret in hexadecimal, from new_token_secret().
 
   friend bool operator==(const Token&, const Token&) = default;
 };
 
 [[nodiscard]] std::string new_token_secret();
 [[nodiscard]] std::string to_text(const Token& token);
-// It passes over white space and quotes. Errors repeat no part of the text.
+// Parses a token, ignoring white space and quotes. Error messages never quote any part of `text`.
 [[nodiscard]] Result<Token> parse_token(std::string_view text);
 
-// Base64 for URLs (RFC 4648), without padding.
+// Encodes `bytes` in base64url (RFC 4648), without padding.
 [[nodiscard]] std::string to_word(std::string_view bytes);
 [[nodiscard]] std::optional<std::string> from_word(std::string_view word);
 
