@@ -1,4 +1,5 @@
-// `meseta account`: lists, adds and removes accounts, and hands out and revokes their secrets.
+// `meseta account` lists, adds and removes accounts, and issues and revokes their tokens and
+// logins.
 #include <algorithm>
 #include <optional>
 
@@ -74,7 +75,7 @@ Result<accounts::Rights> asked_rights(const Flags& flags) {
   return rights;
 }
 
-// Returns nothing if there is no such account.
+// Returns the rights that the account `name` currently has, or nullopt if there is no such account.
 Result<std::optional<accounts::Rights>> present_rights(MasterQuery& master,
                                                        const std::string& name) {
   const auto page = account_answer(master, master.get("/accounts"));
@@ -139,7 +140,9 @@ Result<std::string> limit_account(MasterQuery& master, const Flags& flags) {
   if (!resources)
     return refuse("missing --resources; expected amounts such as 'cpus:4;mem:8192', or none");
   const std::string& name = flags.argument();
-  TRY(present_rights(master, name));  // This tells a cluster without accounts from an old master.
+  // The result is not needed. The request fails on a cluster without accounts, so that an
+  // "unsupported" error from the next request can only mean that the master is too old.
+  TRY(present_rights(master, name));
   const auto page = master.call(
       "/accounts/limit",
       json_object({{"name", json_quoted(name)}, {"resources", json_quoted(*resources)}}));

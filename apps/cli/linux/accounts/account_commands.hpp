@@ -1,4 +1,4 @@
-// The subcommands on accounts, machines and logins.
+// This file declares the subcommands that manage accounts, machines and logins.
 #pragma once
 
 #include <vector>

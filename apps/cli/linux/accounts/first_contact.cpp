@@ -27,7 +27,8 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
   Json page;
   if (answer->status != 200 || parser.parse(answer->body).get(page) != simdjson::SUCCESS)
     return refuse(address + ": it is no master of `meseta init`");
-  // Another certificate behind the first would be trusted too.
+  // Keep only the first certificate. The fingerprint covers only that certificate, but any
+  // certificate appended to it would be trusted too.
   const auto authority = accounts::first_certificate(text_in(page, "certificate"));
   if (!authority || accounts::fingerprint_of(*authority).value_or("") != fingerprint)
     return refuse(address + ": it belongs to another cluster");

@@ -1,4 +1,4 @@
-// `meseta login` and `meseta logout`.
+// This file implements `meseta login` and `meseta logout`.
 #include "backends/linux/io/net/address.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/login_source.hpp"
@@ -13,7 +13,9 @@ namespace meseta::cli {
 
 namespace {
 
-// The error does not repeat the name, which can be a mistyped token.
+// Returns the folder of the stored login called `name`. The account name alone is enough if only
+// one login has it. The error message does not include `name`, because it could be a mistyped
+// token, which is secret.
 Result<std::string> login_named(const std::string& name) {
   std::vector<std::string> found;
   for (const std::string& login : stored_logins()) {

@@ -23,10 +23,13 @@ namespace meseta::cli {
 namespace {
 
 constexpr Duration kLoginTimeout = seconds(30);
-// With more, a new certificate would seem not to be valid yet.
+// The largest allowed difference between this machine's clock and the master's clock. Certificates
+// are backdated by one hour, so with a much larger difference a new certificate could appear to be
+// not yet valid.
 constexpr std::int64_t kLoginClockSecondsMax = 3'000;
 
-// Fills the folder, and returns the name of the login.
+// Exchanges the token for a login and writes the login's files into the folder `draft`. Returns the
+// name of the login.
 Result<std::string> redeem_into(const accounts::MachineFolder& draft, const NewLogin& asked) {
   const auto contact = contact_cluster(asked.token);
   TRY(contact);

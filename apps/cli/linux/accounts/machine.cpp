@@ -1,4 +1,5 @@
-// `meseta machine`: lists the machines that have joined, lets more in, and removes one.
+// `meseta machine` lists the machines that have joined the cluster, issues tokens for new machines,
+// and removes machines.
 #include "cli/linux/accounts/account_commands.hpp"
 #include "cli/linux/accounts/token_request.hpp"
 #include "cli/linux/cluster/held_data.hpp"
@@ -42,7 +43,8 @@ Result<std::string> make_machine_token(MasterQuery& master, const Flags& flags) 
   return request->show(master);
 }
 
-// The name of a machine is also the hostname of its agent.
+// Lists what is lost if the machine is removed, and asks for confirmation if necessary. The
+// machine's agent is looked up by the machine's name, which is also the agent's hostname.
 Result<void> guard_machine(MasterQuery& master, const Flags& flags) {
   const std::string& name = flags.argument();
   const auto page = page_of_agents(master, name);
