@@ -1,4 +1,5 @@
-// `meseta acls`, `rate-limits` and `whitelist`: flags of a master that can change while it runs.
+// `meseta acls`, `meseta rate-limits` and `meseta whitelist` show and change the master settings of
+// the same names while the master runs.
 #include <iomanip>
 #include <sstream>
 
@@ -14,7 +15,7 @@ namespace meseta::cli {
 
 namespace {
 
-// `alice,bob`, `ANY` or `NONE`.
+// Formats the principals or the objects of an ACL, for example as `alice,bob`, `ANY` or `NONE`.
 std::string acl_side(Json side) {
   const std::vector<std::string> values = texts_in(side, "values");
   return values.empty() ? text_in(side, "type") : separated(values, ",");
@@ -39,14 +40,17 @@ Result<std::string> list_acls(MasterQuery& master, const Flags& flags) {
   return shown_table(rows, 3) + "Everything else is " + (permissive ? "allowed\n" : "denied\n");
 }
 
-// The JSON is parsed here as well, so that an error has its line in the file.
+// Sends the JSON that the command's argument gives to the master's endpoint `/NAME`. The JSON is
+// first parsed locally, so that an error message can name the line in the file.
 template <class T>
 Result<void> put_json(MasterQuery& master, const std::string& name, const Flags& flags,
                       Result<T> (*parse)(std::string_view)) {
   const auto json = json_of_flag(name, flags.argument());
   T parsed;
   const auto valid = json ? store(*json, parse(json->text), parsed) : tl::unexpected(json.error());
-  if (!valid) return refuse(valid.error().message.substr(2));  // Without the dashes of a flag.
+  // The message begins with a flag name. Remove its leading `--`, because the JSON came from an
+  // argument.
+  if (!valid) return refuse(valid.error().message.substr(2));
   return master.put("/" + name, json->text);
 }
 
@@ -94,7 +98,8 @@ Result<std::string> list_whitelist(MasterQuery& master, const Flags& flags) {
 Result<std::string> set_whitelist(MasterQuery& master, const Flags& flags) {
   const auto names = listed_names(flags.argument());
   TRY(names);
-  // It would match no agent, and so end all offers.
+  // Reject wildcards. A hostname with a wildcard would match no agent, so the master would stop
+  // making offers.
   if (flags.argument() != "*" && flags.argument().find_first_of("*?[") != std::string::npos) {
     return refuse("'" + flags.argument() + "': expected hostnames without wildcards, or '*' alone");
   }

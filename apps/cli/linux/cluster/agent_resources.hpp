@@ -1,4 +1,4 @@
-// Agent resources are the reservations and volumes that a master shows in its page /slaves.
+// This file reads the reservations and persistent volumes of agents from the master's /slaves page.
 #pragma once
 
 #include <string>
@@ -9,23 +9,25 @@
 
 namespace meseta::cli {
 
-// Of an agent in the page.
+// Returns the reserved resources of all roles on an agent. `agent` is an entry of the /slaves page.
 [[nodiscard]] Result<Resources> reserved_on(Json agent);
 [[nodiscard]] Result<Resources> unused_on(Json agent);
 
-// The role of --role, for which something can be reserved.
+// Returns the value of --role. Fails if the flag is missing, or if resources cannot be reserved for
+// that role.
 [[nodiscard]] Result<std::string> reserving_role(const Flags& flags);
-// The arguments of RESERVE_RESOURCES and UNRESERVE_RESOURCES.
+// Returns the JSON arguments for a RESERVE_RESOURCES or UNRESERVE_RESOURCES call.
 [[nodiscard]] std::string reservation_json(const KnownAgent& agent, const Resources& resources);
 
 struct ChosenAgents {
   std::vector<KnownAgent> present;
-  std::size_t away =
-      0;  // Unreachable, or not back after a failover. The master has none of their volumes.
+  // The number of agents that are unreachable or have not reregistered after a master failover. The
+  // master does not know the volumes of these agents.
+  std::size_t away = 0;
 
   [[nodiscard]] std::string away_text() const;
 };
-// The agent of --agent, or else all.
+// Returns the agent that --agent names, or all agents if the flag is not given.
 [[nodiscard]] Result<ChosenAgents> chosen_agents(MasterQuery& master, const Flags& flags);
 
 struct KnownVolume {
@@ -34,16 +36,18 @@ struct KnownVolume {
   bool in_use = false;
 
   [[nodiscard]] std::string id() const { return resource.disk->persistence_id.str(); }
-  // `volume db of the role shop on node-1`
+  // Returns a description for messages, such as `volume db of the role shop on node-1`.
   [[nodiscard]] std::string title() const;
 };
 
 [[nodiscard]] Result<std::vector<KnownVolume>> volumes_on(const KnownAgent& agent);
-// Those with this id. An empty role stands for each one.
+// Returns the volumes on `agents` that have the given id and role. An empty `role` matches every
+// role.
 [[nodiscard]] Result<std::vector<KnownVolume>> volumes_named(const std::vector<KnownAgent>& agents,
                                                              const std::string& id,
                                                              const std::string& role);
-// The only volume with this id that --agent and --role leave.
+// Returns the volume with the given id, restricted by --agent and --role if these flags are given.
+// Fails unless exactly one volume matches.
 [[nodiscard]] Result<KnownVolume> find_volume(MasterQuery& master, const Flags& flags,
                                               const std::string& id);
 

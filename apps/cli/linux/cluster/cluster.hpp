@@ -1,4 +1,5 @@
-// The subcommands that use a running cluster, and `execute`, which runs one task.
+// This file declares the subcommands that work with a running cluster, and `meseta execute`, which
+// runs one task.
 #pragma once
 
 #include <vector>

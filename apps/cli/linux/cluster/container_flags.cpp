@@ -29,7 +29,7 @@ std::optional<std::uint32_t> port_in(const std::string& text) {
   return error == std::errc() && rest == end && port > 0 ? std::optional(port) : std::nullopt;
 }
 
-// `8080:80`, `8080:80/udp`
+// Parses a value of --port, such as `8080:80` or `8080:80/udp`.
 Result<api::Container::Docker::Port> port_of(const std::string& text) {
   const std::size_t slash = std::min(text.find('/'), text.size());
   const std::string protocol = slash == text.size() ? "tcp" : text.substr(slash + 1);

@@ -1,4 +1,4 @@
-// Container flags are those of `meseta execute` for the image, volumes and secrets of its task.
+// This file reads the flags of `meseta execute` that set the task's image, volumes and secrets.
 #pragma once
 
 #include "api/client_task.hpp"
@@ -7,7 +7,8 @@
 namespace meseta::cli {
 
 [[nodiscard]] Result<void> read_container_flags(const Flags& flags, api::ClientTask& task);
-// Asks the master for the agent and the persistent volumes that the flags name.
+// Reads --agent and --persistent-volume into `task`. It asks the master to look up the agent and
+// the volumes by name.
 [[nodiscard]] Result<void> read_place_flags(const Flags& flags, api::ClientTask& task);
 
 }  // namespace meseta::cli

@@ -34,7 +34,9 @@ Reading reading_in(const UsageSample& sample, const char* name) {
 
 Reading sum_of(Reading a, Reading b) { return a || b ? a.value_or(0) + b.value_or(0) : Reading(); }
 
-// By the agent's clock, so that a slow answer does not change it. A counter that fell has no rate.
+// Returns how much the counter `name` grew per second between two samples, or nullopt if the
+// counter is missing or has decreased. It uses the agent's timestamps, so that a slow response does
+// not distort the rate.
 Reading per_second(const UsageSample& before, const UsageSample& now, const char* name) {
   const auto growth = [&](const char* key) {
     const Reading from = reading_in(before, key);
@@ -58,7 +60,9 @@ std::string cell(Reading reading, std::string (*text_of)(double)) {
   return reading ? text_of(*reading) : "-";
 }
 
-// The `source` of a command is its task, also in a group. A custom executor can set any.
+// Returns the name to show in the TASK column. For a command task, also one in a task group, the
+// `source` field holds the task id. A custom executor can put anything into `source`, so its
+// executor id is shown instead.
 std::string task_name_in(Json container) {
   const bool command = text_in(container, "executor_name").starts_with("Command Executor");
   return text_in(container, command ? "source" : "executor_id");

@@ -1,6 +1,8 @@
-// ContainerTable is an agent's page /containers as a table, with rates since the page before.
+// ContainerTable formats an agent's /containers page as a table. It computes rates from the
+// difference between the latest page and the previous page.
 //
-// A value that the agent does not report is `-`, never 0. So is a rate without two samples.
+// A value that the agent does not report is shown as `-`, never as 0. A rate is also shown as `-`
+// until there are two samples.
 #pragma once
 
 #include <map>
@@ -12,18 +14,20 @@ namespace meseta::cli {
 
 class ContainerTable {
  public:
-  using Sample = std::map<std::string, double>;  // The statistics of a container, by name.
+  // The statistics of one container, keyed by the name of the statistic.
+  using Sample = std::map<std::string, double>;
 
-  // Shows this page from now on.
+  // Rebuilds the table from a new /containers page.
   void update(simdjson::dom::array page);
 
   [[nodiscard]] bool empty() const { return samples_.empty(); }
   [[nodiscard]] const std::string& text() const { return text_; }
-  // Why network statistics are missing, one line for each reason.
+  // Returns the reasons why containers have no network statistics, one reason per line.
   [[nodiscard]] const std::string& notes() const { return notes_; }
 
  private:
-  std::map<std::string, Sample> samples_;  // By the id of the container.
+  // The latest sample of each container, keyed by container id.
+  std::map<std::string, Sample> samples_;
   std::string text_;
   std::string notes_;
 };

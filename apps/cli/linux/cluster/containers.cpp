@@ -1,4 +1,4 @@
-// `meseta containers`: shows what the containers of one agent use.
+// `meseta containers` shows the resource usage of the containers on one agent.
 #include <chrono>
 #include <thread>
 
@@ -38,7 +38,8 @@ struct ContainerQuery {
   HttpClient client;
   std::string path;
 
-  // Updates the table, and returns the page as text.
+  // Fetches the agent's /containers page, updates `table` from it, and returns the page's JSON
+  // text.
   [[nodiscard]] Result<std::string> read_into(ContainerTable& table) const {
     auto answer = client.ask({.method = "GET", .path = path, .query = "by_task=true"});
     if (!answer) {

@@ -1,4 +1,5 @@
-// `meseta drain`, `deactivate` and `reactivate`: take an agent out of service, and back.
+// `meseta drain` and `meseta deactivate` take an agent out of service, and `meseta reactivate`
+// returns the agent to service.
 #include <set>
 #include <thread>
 
@@ -20,10 +21,13 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr Duration kPageAgeMax = seconds(2);  // So long a page may still show the state before.
+// For this long after a change, a page of the master may still show the state from before the
+// change.
+constexpr Duration kPageAgeMax = seconds(2);
 
-// The next leader continues a drain, so a master that does not answer is no reason to stop.
-// Returns the obstacle, if `at_least` is one.
+// Waits until the agent is drained, or removed if `gone` is true, and then returns an empty string.
+// If the `at_least` of a service blocks the drain, returns a description of that service instead.
+// The wait continues while no master answers, because the next leader continues the drain.
 Result<std::string> await_drained(MasterQuery& master, const KnownAgent& agent, Duration timeout,
                                   bool gone, DrainEffects& effects) {
   DrainProgress progress;
@@ -49,8 +53,8 @@ Result<std::string> await_drained(MasterQuery& master, const KnownAgent& agent, 
   }
 }
 
-// A hostname usually means the agent that is connected. But the one to mark gone is more likely
-// another.
+// Fails if several agents have this hostname. Other commands resolve such a hostname to the
+// connected agent, but for --mark-gone the user more likely means an agent that is not connected.
 Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) {
   const auto page = page_of_agents(master, hostname);
   TRY(page);
@@ -65,12 +69,15 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
                 "', and --mark-gone cannot be undone; use an id from `meseta agents`");
 }
 
-// Data move before the drain, so that an instance whose move fails can start again. Returns why the
-// drain must not follow, or nothing.
+// Moves the volumes of services off the agent if --move-data is given, and otherwise warns about
+// instances that will stay down. Returns the reason why the drain must not start, or an empty
+// string if it may start. Volumes are moved before the drain, so that an instance whose move fails
+// can restart on this agent.
 Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& agent,
                                 const Flags& flags) {
   if (!flags.has("move-data")) {
-    // The guard has listed them, and they could not be moved after the agent is gone.
+    // Skip the warning with --mark-gone. In that case guard_loss() has already listed the volumes,
+    // and they cannot be moved once the agent is gone.
     if (!flags.has("mark-gone")) name_instances_that_stay_down(master, agent);
     return "";
   }
@@ -113,7 +120,8 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
     complain(without_controls(*held_up + "; the agent is not drained"));
     return Missed;
   }
-  // For a master, a drain with a bound is a forced one.
+  // The master treats a drain that has a maximum grace period as forced and ignores `at_least`, so
+  // --force also sends this field.
   if (flags.has("max-grace-period") || flags.has("force")) {
     fields.emplace_back("max_grace_period",
                         json_object({{"seconds", std::to_string(grace->ns / seconds(1).ns)},

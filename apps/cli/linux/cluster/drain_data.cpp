@@ -20,7 +20,8 @@
 namespace meseta::cli {
 namespace {
 
-// Agents can share a hostname, so only its own entry tells which volumes it has.
+// Returns the ids of the persistent volumes on the agent. They are read from the agent's own entry
+// in /slaves, because the hostname in a service's status can belong to several agents.
 Result<std::set<std::string>> volume_ids_of(MasterQuery& master, const KnownAgent& agent) {
   const auto now = find_agent(master, agent.id);
   TRY(now);
@@ -46,7 +47,10 @@ Result<std::vector<HeldData>> hosted_on(MasterQuery& master, const KnownAgent& a
   return all;
 }
 
-// The next one must not begin while the instance is down. But one that never starts holds up none.
+// Waits until the volume has moved and its service has settled, and prints the progress. Returns
+// the reason if the move failed, or an empty string. The next move must not begin while the
+// instance is down, but the wait ends 10 minutes after the copy, so that an instance that never
+// starts does not block the other moves.
 Result<std::string> await_move(MasterQuery& master, const HeldData& moved) {
   constexpr Duration kStartPatience = minutes(10);
   std::string said;
@@ -55,7 +59,8 @@ Result<std::string> await_move(MasterQuery& master, const HeldData& moved) {
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
     const auto page =
         master.get("/services/" + moved.space + "/" + moved.service, "instances=false");
-    if (!page && master.status() == 0) continue;  // The next leader goes on with it.
+    // Keep waiting if no leader answered, because the next leader continues the move.
+    if (!page && master.status() == 0) continue;
     TRY(page);
     const std::vector<Json> found = list_in(*page, "services");
     if (found.empty()) return "";

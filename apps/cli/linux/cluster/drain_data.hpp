@@ -1,4 +1,5 @@
-// The data of a drain are the volumes of services on its agent, as far as the user may see them.
+// This file handles the volumes of services on an agent that is being drained. It covers only the
+// services that the user is allowed to see.
 #pragma once
 
 #include <string>
@@ -8,13 +9,16 @@
 
 namespace meseta::cli {
 
-// Moves them to other agents, one after the other. Returns why one could not be moved, or nothing.
+// Moves the volumes of services from `agent` to other agents, one at a time. Returns the reason why
+// a volume could not be moved, or an empty string on success.
 [[nodiscard]] Result<std::string> move_data_away(const MasterQuery& master,
                                                  const KnownAgent& agent);
-// The id of a persistent volume of any framework on the agent that is no old copy, or nothing.
+// Returns the id of a persistent volume, of any framework, that is still on the agent, or an empty
+// string if there is none. The old copies that moves leave behind are ignored.
 [[nodiscard]] Result<std::string> volume_left_on(const MasterQuery& master,
                                                  const KnownAgent& agent);
-// Warns of each instance that cannot run while the agent is drained.
+// Prints a warning for each instance that cannot run while `agent` is drained, because its volume
+// is on that agent.
 void name_instances_that_stay_down(const MasterQuery& master, const KnownAgent& agent);
 
 }  // namespace meseta::cli

@@ -12,9 +12,12 @@ namespace meseta::cli {
 namespace {
 
 constexpr Duration kEffectsLook = seconds(1);
-constexpr Duration kStuckDrain = seconds(10);  // Offers for a replacement can take a few seconds.
+// How long a service must block a drain before this is reported. Getting an offer for a replacement
+// instance can take a few seconds.
+constexpr Duration kStuckDrain = seconds(10);
 
-// By names such as `shop/db`. None if the master does not answer.
+// Returns the status of each service that the user may see, keyed by a name such as `shop/db`. Jobs
+// are left out. Returns an empty map if the request to the master fails.
 std::map<std::string, services::ServiceStatus> visible_services(const MasterQuery& master,
                                                                 const std::string& query = "") {
   std::map<std::string, services::ServiceStatus> all;

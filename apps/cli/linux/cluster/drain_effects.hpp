@@ -1,5 +1,5 @@
-// DrainEffects are what a drain does to the services of namespaces, as far as the user may see
-// them.
+// DrainEffects watches how a drain affects the services in namespaces. It covers only the services
+// that the user is allowed to see.
 #pragma once
 
 #include <map>
@@ -13,15 +13,19 @@ namespace meseta::cli {
 
 class DrainEffects {
  public:
-  // Before the drain. It notes the services that have instances on these hosts.
+  // Records which services have instances on `hosts`. It must be called before the drain starts.
   DrainEffects(const MasterQuery& master, std::set<std::string> hosts);
 
-  // One of them with `at_least`, as `shop/db`. Empty: there is none.
+  // Returns the name of one affected service that sets `at_least`, such as `shop/db`, or an empty
+  // string if there is no such service.
   [[nodiscard]] const std::string& guarded() const { return guarded_; }
-  // Why `at_least` keeps an instance there, if nothing has been under way against that for a while.
-  // `at_the_end`: also if something is. Empty: none stays.
+  // Returns a description of a service whose `at_least` keeps an instance on the drained hosts, or
+  // an empty string if there is none. A service is reported only after it has been blocked for 10
+  // seconds with no replacement starting. If `at_the_end` is true, any blocked service is reported
+  // at once.
   [[nodiscard]] std::string obstacle(bool at_the_end = false);
-  // Warns of each affected service that lacks healthy instances.
+  // Prints a warning for each affected service that has fewer healthy instances than it should
+  // have.
   void name_short_ones() const;
 
  private:
@@ -31,7 +35,8 @@ class DrainEffects {
   std::string guarded_;
   planning::Stopwatch watch_;
   Duration next_look_;
-  std::map<std::string, Duration> stuck_since_;  // By service.
+  // The time since which each service has blocked the drain, keyed by service name.
+  std::map<std::string, Duration> stuck_since_;
 };
 
 }  // namespace meseta::cli

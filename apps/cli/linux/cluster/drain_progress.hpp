@@ -1,4 +1,5 @@
-// DrainProgress is what a command says while instances of the cluster's services leave an agent.
+// DrainProgress prints progress messages while service instances move off an agent that is being
+// drained.
 #pragma once
 
 #include <chrono>
@@ -12,17 +13,20 @@ namespace meseta::cli {
 inline constexpr const char* kDrainTimeout = "10m";
 inline constexpr std::chrono::milliseconds kDrainPoll(200);
 
-// Says that `at_least` holds a drain up, and returns the exit status.
+// Reports on stderr that the `at_least` of a service blocks the drain, and returns the exit status
+// for the command.
 int stuck_drain(const std::string& obstacle);
 
 class DrainProgress {
  public:
-  // Whether the agent has such instances. It names them on the error output if they have changed.
-  // `agent` is from a page that was asked for its id.
+  // Returns true if service instances still run on the agent, and prints their names to stderr
+  // whenever the list changes. `agent` must come from a /slaves request with the `slave_id`
+  // parameter, because only that response lists the instances.
   bool waits_for(const KnownAgent& agent);
 
  private:
-  std::map<std::string, std::string> said_;  // By the id of the agent.
+  // The list of instances that was last printed for each agent, keyed by agent id.
+  std::map<std::string, std::string> said_;
 };
 
 }  // namespace meseta::cli

@@ -1,4 +1,4 @@
-// `meseta events`: prints the changes of tasks, agents and frameworks as they happen.
+// `meseta events` prints changes to tasks, agents and frameworks as they happen.
 #include <array>
 #include <chrono>
 #include <thread>
@@ -14,10 +14,13 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr Duration kResubscribeMax = minutes(1);  // Enough to replace a leader that hangs.
+// How long the command tries to resubscribe. This is long enough for the cluster to replace a
+// leader that hangs.
+constexpr Duration kResubscribeMax = minutes(1);
 constexpr std::chrono::milliseconds kResubscribePause(250);
 
-// What a line shows, and where the content of an event can have it.
+// The fields that are printed for an event. Each entry has the printed name and a JSON path at
+// which an event can hold the value.
 constexpr auto kEventFields = std::to_array<std::pair<const char*, const char*>>(
     {{"task", "/task/task_id/value"},
      {"task", "/status/task_id/value"},
@@ -39,7 +42,9 @@ constexpr auto kEventFields = std::to_array<std::pair<const char*, const char*>>
      {"reason", "/status/reason"},
      {"message", "/status/message"}});
 
-// Of the state in the event. Without one they are the present numbers.
+// Returns the numbers of agents, frameworks and tasks for the line of a SUBSCRIBED event. They are
+// counted in the cluster state that the event contains. If the event contains no state, the current
+// numbers are requested from the master.
 std::string subscribed_counts(Json content, MasterQuery& master) {
   std::string text;
   if (json_at(content, "/get_state/get_agents")) {

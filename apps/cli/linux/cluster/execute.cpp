@@ -1,4 +1,4 @@
-// `meseta execute`: runs one task, here or in a cluster, and prints its output.
+// `meseta execute` runs one task, on this machine or in a cluster, and prints the task's output.
 #include <sys/stat.h>
 
 #include <charconv>
@@ -144,7 +144,7 @@ Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task
   });
 }
 
-// Starts a cluster for this task only.
+// Starts a temporary cluster in this process, runs the task in it, and returns the exit status.
 Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& task,
                                SingleTask::Options own) {
   Daemon::Options options{.init = path_of_init(), .port = 0, .disk_reserve_bytes = 0};
@@ -152,9 +152,12 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   TRY(add_container_modules(options));
   if (!task.docker) TRY(check_default_container(options));
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
-  umask(022);  // As in `meseta local`.
-  // If a volume replaces the task's temporary folder, it contains the path to the sandbox. The dot
-  // keeps that path out of patterns such as `rm -r *`.
+  // Use the same umask as `meseta local`, so that tasks of other users can pass through the agent's
+  // folders.
+  umask(022);
+  // If a volume is mounted over the task's temporary folder, the folders that lead to the sandbox
+  // appear inside that volume. The leading dot in the name protects them from commands such as `rm
+  // -r *`.
   const auto work = TemporaryFolder::make(".meseta-");
   TRY(work);
   options.work = (*work)->path();
@@ -201,7 +204,8 @@ Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientT
   }
   const auto json = json_of_flag("task", *flags.get("task"));
   TRY(json);
-  // parse_json() finds the column of an error, and read_task() does not.
+  // Check the syntax with parse_json() first, because it reports the column of an error and
+  // read_task() does not.
   if (const auto valid = parse_json(json->text); !valid) {
     return refuse(json->describe(valid.error().message));
   }
@@ -241,7 +245,9 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
   return api::describe(task);
 }
 
-// The options of containers are for a cluster of its own: other agents have theirs.
+// Fails if a flag that configures containers or modules is given. These flags apply only to the
+// temporary cluster of `meseta execute`, because the agents of an existing cluster have their own
+// settings.
 Result<void> check_no_options(const Flags& flags) {
   std::vector<std::string> names{"modules", "modules-dir"};
   for (const OptionFlag& option : container_options()) names.push_back(option.flag.name);
@@ -272,8 +278,8 @@ Result<SingleTask::Options> task_options_of(const Flags& flags) {
                                            .partition_aware = false}};
 }
 
-// Runs the task in the cluster of --master. If the address is not from the command line, the user
-// is told which cluster it is.
+// Runs the task in the cluster that --master names. If the address did not come from the command
+// line, it first prints which cluster is used.
 Result<int> run_in_cluster(const Flags& flags, const api::DescribedTask& task,
                            SingleTask::Options options) {
   TRY(check_no_options(flags));
@@ -285,7 +291,8 @@ Result<int> run_in_cluster(const Flags& flags, const api::DescribedTask& task,
   return run_task(std::move(masters), task, std::move(options));
 }
 
-// A cluster of its own needs no credential and no TLS, and has no next master or other task.
+// Warns about flags that have no effect without --master. The temporary cluster needs no credential
+// and no TLS, has no other master to wait for, and has no other task to preempt.
 void warn_of_unused(const Flags& flags) {
   for (const char* const name : {"credential", "ssl-enabled", "request-timeout", "priority"}) {
     if (flags.has(name) && flags.source(name).empty()) {
@@ -302,7 +309,8 @@ int execute(const Flags& flags) {
   const auto master = flags.get("master");
   if (!master) warn_of_unused(flags);
 
-  // Blocked before other threads start, so that only run_task() gets them.
+  // Block SIGINT and SIGTERM before any other thread starts, so that only run_task() receives these
+  // signals.
   const sigset_t signals = termination_signals();
   sigprocmask(SIG_BLOCK, &signals, nullptr);
   const Result<int> status =

@@ -1,4 +1,5 @@
-// state_of_framework() is the word for a framework of the master's pages, as on the web page.
+// state_of_framework() returns `active`, `inactive` or `disconnected` for a framework entry in one
+// of the master's JSON pages. The master's web page uses the same words.
 #pragma once
 
 #include <string>

@@ -58,7 +58,8 @@ Result<std::vector<HeldData>> data_on(const MasterQuery& master, const KnownAgen
   TRY(all);
   std::erase_if(*all, [&](const HeldData& one) { return one.volume.hostname != agent.hostname; });
   if (!json_at(agent.entry, "reserved_resources_full")) return all;
-  // Agents can share a hostname, so only the agent's own entry tells which volumes it has.
+  // Several agents can have the same hostname, so keep only the volumes that this agent's own entry
+  // in /slaves lists.
   const auto volumes = volumes_on(agent);
   TRY(volumes);
   std::erase_if(*all, [&](const HeldData& one) {

@@ -1,5 +1,6 @@
-// HeldData are one volume, or one writable host folder of a service, as the master describes them.
-// Commands list them before they end them. A caller learns only of services that it may see.
+// HeldData describes one volume, or one writable host folder of a service, as the master reports
+// it. Commands list such data before they delete it or remove it from the cluster. The master
+// reports only the services that the caller is allowed to see.
 #pragma once
 
 #include <string>
@@ -12,34 +13,41 @@
 namespace meseta::cli {
 
 struct HeldData {
-  std::string space;    // Empty for a service of a state folder.
-  std::string service;  // Empty for a volume that belongs to no service.
-  // A host folder has only an index and a hostname here.
+  // The namespace of the service. It is empty if the service is kept in a state folder instead of a
+  // namespace.
+  std::string space;
+  std::string service;  // The name of the service, or empty if the volume belongs to no service.
+  // The status of the volume. For a host folder, only `index` and `hostname` are set.
   services::VolumeStatus volume;
-  bool has_others = false;   // True if the service has further volumes or copies.
+  // True if the service has other volumes, or other copies of this volume.
+  bool has_others = false;
   std::string folders = {};  // The names of the volume's folders, such as `rows, ./uploads`.
 
   [[nodiscard]] bool is_folder() const { return volume.id.empty(); }
-  // Returns true for the volume on which an instance runs, or would run.
+  // Returns true if this is the copy of the volume that the instance uses now or would use when it
+  // starts, as opposed to an old copy.
   [[nodiscard]] bool is_current() const { return volume.state == "used" || volume.state == "kept"; }
-  // Returns a line such as `shop/db: volume 0 on node-1 (1GB)`.
+  // Returns a one-line description, such as `shop/db: volume 0 on node-1 (1GB)`.
   [[nodiscard]] std::string line() const;
 };
 
 [[nodiscard]] std::vector<HeldData> volumes_of(const std::string& space,
                                                const services::ServiceStatus& service);
-// Returns the data of all namespaces. A master that has no namespaces gives an empty list.
+// Returns the volumes and host folders of the services in all namespaces. The list is empty if the
+// master does not support namespaces.
 [[nodiscard]] Result<std::vector<HeldData>> data_of_namespaces(const MasterQuery& master);
-// Returns the data on the agent, including the volumes of other frameworks. If the agent is away,
-// the master knows only those of namespaces.
+// Returns the volumes and host folders on the agent, including the volumes of other frameworks. If
+// the agent is unreachable or has not reregistered, the result has only the data of services in
+// namespaces.
 [[nodiscard]] Result<std::vector<HeldData>> data_on(const MasterQuery& master,
                                                     const KnownAgent& agent);
 
-// Returns the loss if the agent is removed for good. With `moves_data`, the command moves the
-// current volumes of services first, or else fails.
+// Describes the tasks and data that the cluster loses if the agent is permanently removed. If
+// `moves_data` is true, the volumes that can be moved are left out, because the command either
+// moves them first or fails.
 [[nodiscard]] Loss loss_of_agent(const MasterQuery& master, const KnownAgent& agent,
                                  const std::string& action, bool moves_data);
-// Returns a sentence that says how to move the data away from an agent that is connected.
+// Returns a sentence that tells the user how to move the volumes of services off a connected agent.
 [[nodiscard]] std::string advice_to_move_data(const std::string& hostname);
 
 }  // namespace meseta::cli

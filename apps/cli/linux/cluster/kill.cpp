@@ -1,4 +1,4 @@
-// `meseta kill`: an operator kills a task of any framework.
+// `meseta kill` lets an operator kill a task of any framework.
 #include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
@@ -18,7 +18,8 @@ const CommandLine kKillLine{
         "update. If several frameworks run a task with this id, --framework must name one.",
     .flags = {framework_flag()}};
 
-// The id of the one framework that runs such a task. Empty if there is none.
+// Returns the id of the framework that runs a task with the id `name`, or an empty string if no
+// framework does. Fails if several frameworks do.
 Result<std::string> only_owner(MasterQuery& master, const std::string& name) {
   const auto owners = frameworks_running(master, name);
   TRY(owners);

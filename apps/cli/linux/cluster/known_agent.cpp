@@ -6,7 +6,7 @@
 
 namespace meseta::cli {
 
-// A master of the previous release has only `active`.
+// Also checks `active`, because a master of the previous release does not report `connected`.
 bool is_connected(Json agent) { return is_set(agent, "connected") || is_set(agent, "active"); }
 
 std::string KnownAgent::id_json() const { return json_object({{"value", json_quoted(id)}}); }

@@ -1,13 +1,14 @@
-// A Loss is what a command would end: data, or all instances of an application. Each command that
-// can do so describes its loss, and answer_to() decides for all of them what happens next.
+// A Loss describes what a command would destroy: data, or all instances of an application. Each
+// command that can destroy something builds a Loss, and answer_to() decides by these rules whether
+// the command continues, asks, or is refused:
 //
-//  1. A command that loses nothing goes on, unless its only purpose is to end data.
-//  2. With --yes, no command asks or refuses.
-//  3. Otherwise a command asks at a terminal.
-//  4. In a script, a command goes on, because its command line asks for the loss. It is refused
-//     only if its help says that it needs a confirmation.
-//  5. No command ends data of a service, or a volume that its command line does not name, without
-//     listing them.
+//  1. A command that destroys nothing continues, unless its only purpose is to delete data.
+//  2. With --yes, no command asks or is refused.
+//  3. Without --yes, a command asks for confirmation if it runs at a terminal.
+//  4. In a script, a command continues, because its command line requests the loss. It is
+//     refused only if its help says that it needs a confirmation.
+//  5. A command always lists the data of services, and the volumes that its command line does
+//     not name, before it destroys them.
 //
 // This file does no I/O. loss_guard.hpp prints, asks and refuses.
 #pragma once
@@ -21,26 +22,32 @@
 namespace meseta::cli {
 
 struct Loss {
-  // What the command does, in the imperative: `Remove the machine node-1`.
+  // What the command does, as an imperative such as `Remove the machine node-1`. It is used in the
+  // confirmation question.
   std::string action;
-  // What becomes of the listed things. It completes "this ...", as in `deletes for good`.
+  // What happens to the listed items, such as `deletes for good`. The list is printed under the
+  // heading "this FATE:".
   std::string fate;
-  // One line for each piece of data that the command line does not name itself.
+  // One line for each piece of data that is lost and that the command line does not name
+  // explicitly.
   std::vector<std::string> data;
-  // One line for each other thing that ends. A script that goes on is not told about these.
+  // One line for each other item that is lost, such as running tasks. These lines are printed only
+  // when the command asks or is refused.
   std::vector<std::string> evident;
-  // Why the lists may be incomplete. Empty if they are complete.
+  // The reason why `data` and `evident` may be incomplete, or empty if they are complete.
   std::string doubt;
-  // How to keep the data. It is shown only while the user can still stop. May be empty.
+  // Advice on how to keep the data, or empty if there is none. It is shown only while the user can
+  // still cancel the command.
   std::string alternative;
-  // How to get the data back after the command. Empty if there is no way.
+  // Advice on how to recover the data after the command, or empty if the data cannot be recovered.
   std::string way_back;
-  // A flag that the command's help demands for this loss, and that is missing. Usually empty.
+  // A flag that the command requires for this loss but that the user has not given. It is usually
+  // empty. If it is set, the command needs a confirmation even in a script.
   std::string missing_flag;
 };
 
 struct Consent {
-  bool says_yes = false;  // True if the command has --yes.
+  bool says_yes = false;  // True if the user gave --yes.
   bool at_terminal = false;
 };
 
@@ -48,8 +55,9 @@ struct GuardAnswer {
   enum class Kind : std::uint8_t { GoOn, Ask, Refuse };
 
   Kind kind = Kind::GoOn;
-  std::string notice;  // The lines to show first, without a last newline. May be empty.
-  std::string text;    // The question or the refusal.
+  // The lines to print before `text`, without a final newline. It may be empty.
+  std::string notice;
+  std::string text;  // The confirmation question for Ask, or the error message for Refuse.
 };
 
 [[nodiscard]] GuardAnswer answer_to(const Loss& loss, Effect effect, Consent consent);

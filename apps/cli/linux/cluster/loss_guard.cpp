@@ -19,7 +19,8 @@ Effect guarded_effect(std::string_view command) {
   return effect;
 }
 
-// Returns true if a person sees a question, and can answer it.
+// Returns true if a user can see and answer a question: this process is in the foreground of the
+// terminal on stdin, and stderr is a terminal.
 bool can_ask() { return tcgetpgrp(STDIN_FILENO) == getpgrp() && isatty(STDERR_FILENO) != 0; }
 
 bool agrees(const std::string& question) {

@@ -1,4 +1,5 @@
-// `meseta maintenance`: plans when machines are away, and takes them down and up.
+// `meseta maintenance` schedules maintenance windows for machines, takes the machines down, and
+// brings them up again.
 #include <arpa/inet.h>
 
 #include <algorithm>
@@ -32,7 +33,8 @@ std::string machine_name(Json machine) {
   return hostname.empty() || ip.empty() ? hostname + ip : hostname + " (" + ip + ")";
 }
 
-// `1 accepted, 0 declined, 2 unanswered`, of the frameworks that were asked to leave the machine.
+// Summarizes how frameworks answered the inverse offers for a machine, for example as `1 accepted,
+// 0 declined, 2 unanswered`.
 std::string inverse_offer_answers(Json draining) {
   std::map<std::string, std::size_t> counts;
   for (const Json status : list_in(draining, "statuses")) ++counts[text_in(status, "status")];
@@ -95,14 +97,18 @@ struct AgentAddress {
   }
 };
 
-// The schedule, cut in two by the machines that the user has named.
+// The maintenance schedule, split into the machines that the user named and all other machines.
 struct SplitSchedule {
-  std::vector<std::string> named;          // JSON of those machines, as the schedule has them.
-  std::vector<std::string> other_windows;  // JSON of the windows, without those machines.
-  std::set<std::string> unscheduled;       // Names that the schedule does not have.
-  std::set<std::string> without_agent;     // Names that are not the hostname of an agent.
-  std::set<std::string> agents;  // Ids of the connected agents on the machines of `named`.
-  std::set<std::string> hosts;   // Their hostnames.
+  // The JSON id of each named machine, exactly as it appears in the schedule.
+  std::vector<std::string> named;
+  // The JSON of the schedule's windows, with the named machines removed.
+  std::vector<std::string> other_windows;
+  std::set<std::string> unscheduled;  // The names given by the user that are not in the schedule.
+  // The names given by the user that match no agent's id or hostname.
+  std::set<std::string> without_agent;
+  // The ids of the connected agents that run on the machines in `named`.
+  std::set<std::string> agents;
+  std::set<std::string> hosts;  // The hostnames of the agents in `agents`.
 };
 
 Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
@@ -147,7 +153,7 @@ Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
   return split;
 }
 
-// The same, but all machines must be in the schedule.
+// Like split_schedule(), but fails if a machine that the user named is not in the schedule.
 Result<SplitSchedule> scheduled_machines(MasterQuery& master, const Flags& flags) {
   auto split = split_schedule(master, flags);
   if (!split || split->unscheduled.empty()) return split;
@@ -212,11 +218,15 @@ Result<void> change_machines(MasterQuery& master, const Flags& flags, const std:
 }
 
 struct MovedInstances {
-  std::vector<std::string> undo;  // The calls that make their agents active again.
-  std::string obstacle;           // Empty: all have left.
+  // The JSON arguments of the REACTIVATE_AGENT calls that undo the drains.
+  std::vector<std::string> undo;
+  // A description of the service whose `at_least` blocks the drain, or empty if all instances have
+  // moved.
+  std::string obstacle;
 };
 
-// Drains those of the agents that have instances of a namespace, until these have left.
+// Drains each of `agents` that runs service instances of a namespace, and waits until those
+// instances have left the agents.
 Result<MovedInstances> move_instances(MasterQuery& master, const std::set<std::string>& agents,
                                       Duration timeout, DrainEffects& effects) {
   DrainProgress progress;
@@ -226,7 +236,9 @@ Result<MovedInstances> move_instances(MasterQuery& master, const std::set<std::s
        std::this_thread::sleep_for(kDrainPoll)) {
     for (const std::string& id : agents) {
       const auto page = master.get("/slaves", "slave_id=" + percent_encoded(id));
-      if (!page && !occupied.empty()) continue;  // The next leader continues the drain.
+      // Keep waiting if the request fails during a drain, because the next leader continues the
+      // drain.
+      if (!page && !occupied.empty()) continue;
       TRY(page);
       const std::vector<KnownAgent> found = agents_named(*page, id);
       if (!text_in(*page, "/recovered_slaves/0/id").empty()) continue;

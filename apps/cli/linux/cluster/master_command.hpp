@@ -12,20 +12,22 @@
 
 namespace meseta::cli {
 
-// Returns what to print.
+// A function that carries out a subcommand and returns the text to print on stdout.
 using MasterAction = Result<std::string> (*)(MasterQuery& master, const Flags& flags);
 
-// Returns the exit status.
+// Connects to the master that `flags` name, runs `action`, prints its text or its error, and
+// returns the exit status.
 int run_with_master(MasterAction action, const Flags& flags);
 
-// The line gets the flags of the connection.
+// Returns a subcommand that runs `Action` and prints its result. The flags for connecting to a
+// master are added to `line`.
 template <MasterAction Action>
 Command command_of(CommandLine line, Purpose purpose = Purpose::Operate) {
   static const CommandLine kLine = MasterQuery::connected(std::move(line));
   return {purpose, &kLine, [](const Flags& flags) { return run_with_master(Action, flags); }};
 }
 
-// The same for an action that prints by itself, and returns the exit status.
+// Like command_of(), but for an action that prints its own output and returns the exit status.
 template <Result<int> (*Action)(MasterQuery&, const Flags&)>
 Command command_with_status(CommandLine line) {
   static const CommandLine kLine = MasterQuery::connected(std::move(line));
@@ -37,13 +39,15 @@ Command command_with_status(CommandLine line) {
           }};
 }
 
-// The line that tells what was done.
+// Returns `text` as one line of output: control characters are replaced by `?`, and a newline is
+// appended.
 [[nodiscard]] std::string report_line(const std::string& text);
-// The names in an argument such as `a,b`. An empty one is an error.
+// Splits a comma-separated argument such as `a,b` into names. Fails if a name is empty or contains
+// a space.
 [[nodiscard]] Result<std::vector<std::string>> listed_names(const std::string& text);
 
-// Returns a text such as `a, b, c and 7 more`, given at least the first names and the number of
-// all.
+// Returns a shortened list such as `a, b, c and 7 more`, which shows at most 10 names. `count` is
+// the total number of names, and `names` may hold only the first few of them.
 [[nodiscard]] std::string first_names(std::vector<std::string> names, std::size_t count);
 
 }  // namespace meseta::cli

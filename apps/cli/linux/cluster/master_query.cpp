@@ -33,12 +33,16 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::string_view kLocalMaster = "127.0.0.1:5050";  // Where `meseta local` listens.
+// The default address of `meseta local`.
+constexpr std::string_view kLocalMaster = "127.0.0.1:5050";
 constexpr const char* kRequestTimeout = "30s";
 constexpr std::chrono::milliseconds kElectionPause(200);
-constexpr Duration kLastSearch = seconds(1);  // Else masters that answer would seem silent.
+// The minimum time for a search for the leader when the request's timeout is nearly used up. With
+// less time, masters that do answer would appear to be unresponsive.
+constexpr Duration kLastSearch = seconds(1);
 constexpr std::size_t kAnswerBytesMax = simdjson::SIMDJSON_MAXSIZE_BYTES;  // 4 GiB.
-// Of a page that is printed. Until then its request can be repeated.
+// How much of a page print() buffers before it starts to print. The request can be retried as long
+// as nothing has been printed.
 constexpr std::size_t kHeldBytesMax = 16U << 20U;
 
 std::string first_line_of(const std::string& text) {
@@ -50,7 +54,8 @@ HttpClient roomy(HttpClient client) {
   return client;
 }
 
-// The finder's client for the leader, with other timeouts.
+// Returns a client for `leader` like the one from MasterFinder::leader_client(), but with the given
+// timeouts.
 HttpClient timed_client(const std::shared_ptr<MasterFinder>& finder, const std::string& leader,
                         HttpClient::Timeouts timeouts) {
   auto client = HttpClient::of(leader, finder->options().caller, timeouts);
@@ -62,7 +67,8 @@ HttpClient timed_client(const std::shared_ptr<MasterFinder>& finder, const std::
   return roomy(*std::move(client));
 }
 
-// A master writes all of its state for the operator API before it sends the first byte.
+// Returns a client with ten times the usual timeout, for operator API calls that return the whole
+// cluster state. The master serializes all of the state before it sends the first byte.
 HttpClient client_for_state(const std::shared_ptr<MasterFinder>& finder,
                             const std::string& leader) {
   constexpr int kTimesAsLong = 10;
@@ -84,7 +90,9 @@ std::string refusal_in(const HttpResponse& answer) {
   return answer.status == 401 && !has_accounts(answer) ? text + "; check --credential" : text;
 }
 
-// The address with which the user has logged in stays the first: it may be the only way there.
+// Updates the login's list of masters from the header in a master's response. An address that the
+// user gave to `meseta login` stays first in the list, because it may be the only address that is
+// reachable from this machine.
 void remember_masters(const std::string& login, const HttpResponse& answer) {
   if (login.empty()) return;
   const HttpRequest fields{.headers = answer.headers};
@@ -99,7 +107,8 @@ void remember_masters(const std::string& login, const HttpResponse& answer) {
     static_cast<void>(write_file(login + "/masters", text + "\n"));
 }
 
-// It asks for a new ticket when the last one has had half of its time.
+// AgentTickets gets tickets for one agent from the master and caches the latest ticket. It requests
+// a new ticket when half of the cached ticket's lifetime has passed.
 class AgentTickets {
  public:
   AgentTickets(MasterQuery master, std::string agent)
@@ -232,7 +241,9 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& req
       return stream->head();
     });
   };
-  leader_.clear();  // It may be why the last stream has ended.
+  // Search for the leader again, because the previous stream may have ended due to a change of
+  // leader.
+  leader_.clear();
   TRY(try_masters(attempt, Repeat::Harmless, patient));
   return stream;
 }
@@ -246,7 +257,8 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();
     ErrorKind kind = ErrorKind::Other;
     if (leader) {
-      leader_ = *leader;  // An attempt can make a client of its own for it.
+      // Set leader_ before the attempt, which may use it to create its own client.
+      leader_ = *leader;
       auto answer = attempt(client());
       if (answer && answer->status != 503) {
         status_ = static_cast<int>(answer->status);
@@ -259,11 +271,13 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
       finder_->put_last(*leader);
       miss.message = answer ? *leader + ": " + refusal_in(*answer) : answer.error().message;
       if (!answer) kind = answer.error().kind;
-      // A standby can still redirect to the last leader.
+      // Treat a redirect as a sign of an election too, because a standby can still redirect to the
+      // previous leader.
       miss.electing = answer || finder_->has_choice() || kind == ErrorKind::Misdirected;
     }
     const std::string error = first_line_of(miss.message);
-    // A master that loses its leadership answers with 503, too, and may have stored the change.
+    // Do not retry even after status 503. A master that loses its leadership also answers with 503,
+    // and it may already have stored the change.
     if (leader && repeat == Repeat::Never) {
       return refuse(error + "; the change may have been applied, so check before you repeat it");
     }
@@ -306,7 +320,7 @@ Result<Json> MasterQuery::summary(const std::string& parts, const std::string& o
                                   const std::string& older_query) {
   if (!lacks_summary_) {
     auto page = get("/summary", "show=" + parts);
-    // With accounts a master forbids the routes that it does not know.
+    // A master with accounts answers an unknown route with 403 instead of 404.
     lacks_summary_ = status_ == 404 || status_ == 403;
     if (!lacks_summary_) return page;
   }
@@ -341,7 +355,8 @@ Result<void> MasterQuery::print(const std::string& path, const std::string& quer
       return {};
     };
     auto answer = master.download({.method = "GET", .path = path, .query = query}, take);
-    // As a refusal it is not repeated.
+    // If part of the page has been printed, report the failure as status 502, so that try_masters()
+    // does not retry the request.
     if (!answer && begun) return HttpResponse{.status = 502, .body = answer.error().message};
     if (answer && answer->status == 200) answer->body = std::move(held);
     return answer;
@@ -361,7 +376,8 @@ Result<Json> MasterQuery::call(const std::string& path, const std::string& json)
 Result<Json> MasterQuery::read(const std::string& type) {
   if (type != "GET_STATE") return fetch(operator_call(type));
   const auto attempt = [&](const HttpClient& master) {
-    // Only a master that answers gets the longer time.
+    // First check with a small call that the master responds, so that an unresponsive master does
+    // not get the long timeout.
     auto answer = master.ask(operator_call("GET_MASTER"));
     if (!answer || answer->status != 200) return answer;
     return client_for_state(finder_, leader_).ask(operator_call(type));
@@ -372,7 +388,7 @@ Result<Json> MasterQuery::read(const std::string& type) {
 
 Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe(bool with_state) {
   leader_.clear();
-  TRY(read("GET_MASTER"));  // Finds a master that answers.
+  TRY(read("GET_MASTER"));  // This call only serves to find a master that responds.
   HttpRequest request = operator_call("SUBSCRIBE");
   if (!with_state) request.query = "state=false";
   auto stream = (with_state ? client_for_state(finder_, leader_) : client()).listen(request);
@@ -421,10 +437,10 @@ Result<HttpClient> MasterQuery::agent(const std::string& id) {
 }
 
 Result<HttpClient> MasterQuery::agent_in(Json entry) {
-  const std::string pid = text_in(entry, "pid");  // `slave(1)@IP:PORT`
+  const std::string pid = text_in(entry, "pid");  // The pid has the form `slave(1)@IP:PORT`.
   agent_path_ = "/" + pid.substr(0, pid.find('@'));
   std::string address = pid.substr(pid.find('@') + 1);
-  // An agent that listens on all addresses is found by its hostname.
+  // If the agent listens on all addresses, connect to its hostname.
   if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(entry, "hostname"));
   return agent_at(address);
 }

@@ -1,8 +1,8 @@
-// MasterQuery is the connection of a command to the masters of a cluster.
+// MasterQuery is a command's connection to the masters of a cluster.
 //
-// A request goes to one master at a time: the one that answered last, or that a MasterFinder finds.
-// During an election it is repeated until --request-timeout is over. Errors have no characters that
-// control a terminal.
+// Each request is sent to one master at a time: the master that answered the previous request, or
+// else the leader that a MasterFinder finds. During an election the request is retried until
+// --request-timeout expires. Error messages contain no terminal control characters.
 #pragma once
 
 #include <functional>
@@ -20,78 +20,92 @@ class MasterFinder;
 
 namespace meseta::cli {
 
-// Whether a change is sent again if it is unknown what became of it.
+// Says whether a request that changes the cluster may be sent again when its outcome is unknown.
 enum class Repeat : std::uint8_t {
   Harmless,
-  Never,  // Read something before, which finds a master that answers.
+  // The request is sent only once. Callers should make a read request first, so that a responsive
+  // master has already been found.
+  Never,
 };
 
 [[nodiscard]] Flag json_flag();
-// `help` says what the command waits for.
+// Returns the definition of --request-timeout. `help` is its help text, which says what the command
+// waits for.
 [[nodiscard]] Flag request_timeout_flag(const std::string& help);
 [[nodiscard]] Result<Duration> request_timeout(const Flags& flags);
 
-// The values that get() and read() return are valid until the next request.
+// The Json values that get(), read() and similar functions return are valid only until the next
+// request on the same object.
 class MasterQuery {
  public:
-  // The --request-timeout of commands that use masters.
+  // Returns the definition of --request-timeout for commands that connect to masters.
   [[nodiscard]] static Flag timeout_flag();
-  // The line with the flags --master and --request-timeout, and those of security.
+  // Returns `line` with --master, --request-timeout and the security flags added.
   [[nodiscard]] static CommandLine connected(CommandLine line);
-  // The same, and with --json.
+  // Returns `line` with --json, --master, --request-timeout and the security flags added.
   [[nodiscard]] static CommandLine line(CommandLine line);
-  // For the masters of --master, or else the one of `meseta local`.
+  // Creates a connection to the masters that --master names. Without that flag, it uses the default
+  // address of `meseta local`.
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags, const std::string& addresses);
   [[nodiscard]] static MasterQuery at(const std::string& address);
   [[nodiscard]] static MasterQuery at(std::vector<std::string> addresses, Caller caller,
                                       Duration timeout);
-  // Another connection to the same masters, for another thread.
+  // Returns a separate connection to the same masters, which another thread can use.
   [[nodiscard]] MasterQuery copy() const;
-  // The same, but it waits at most so long for an answer.
+  // Returns a separate connection to the same masters that waits at most `timeout` for an answer.
   [[nodiscard]] MasterQuery hurried(Duration timeout) const;
 
-  // Gets a page.
+  // Sends a GET request and returns the parsed JSON response.
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
-  // Gets these parts of /summary. A master that lacks it is asked for the page `older`.
+  // Fetches the given comma-separated `parts` of the /summary page. If the master does not have
+  // /summary, fetches the page at the path `older` instead.
   [[nodiscard]] Result<Json> summary(const std::string& parts, const std::string& older,
                                      const std::string& older_query = "");
-  // Prints a page of any size while it arrives.
+  // Fetches a page of any size and prints it to stdout. A large page is printed while it is still
+  // arriving.
   [[nodiscard]] Result<void> print(const std::string& path, const std::string& query = "");
-  // Makes a call of the operator API, such as GET_QUOTA.
+  // Makes a read-only call of the operator API, such as GET_QUOTA, and returns the parsed response.
   [[nodiscard]] Result<Json> read(const std::string& type);
-  // The same for a POST of JSON.
+  // Sends `json` to `path` in a POST request and returns the parsed JSON response. The request may
+  // be retried.
   [[nodiscard]] Result<Json> call(const std::string& path, const std::string& json = "{}");
-  // For any request that can be repeated, and is answered with JSON.
+  // Sends `request`, which must be safe to retry, and returns the parsed JSON response.
   [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
-  // That of the latest request. 0: no leader has answered it.
+  // Returns the HTTP status of the latest request, or 0 if no leader answered that request.
   [[nodiscard]] int status() const { return status_; }
-  // The last answer as text.
+  // Returns the body of the latest successful response.
   [[nodiscard]] const std::string& body() const { return body_; }
-  // The events of the operator API, in JSON. An older master always begins with the state.
+  // Subscribes to the event stream of the operator API, in JSON. `with_state` requests the whole
+  // cluster state in the first event. An older master always includes the state.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe(bool with_state);
-  // The records that answer a request. It awaits an election only if it is `patient`.
+  // Sends `request` and returns its response as a stream of records. If the masters are electing a
+  // leader, it waits for the election only if `patient` is true.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
                                                              bool patient);
-  // A client for the master that has answered the latest request.
+  // Returns an HTTP client for the master that answered the latest request.
   [[nodiscard]] HttpClient client() const;
 
-  // These ask for changes. `content` is the call's JSON object with its arguments.
+  // Makes an operator API call that changes the cluster. `type` is the name of the call, and
+  // `content` is a JSON object with the call's arguments.
   [[nodiscard]] Result<void> change(const std::string& type, const std::string& content,
                                     Repeat repeat);
-  [[nodiscard]] Result<void> post(const std::string& path, const std::string& query);  // Once.
+  // Sends a POST request without a body. The request is never retried.
+  [[nodiscard]] Result<void> post(const std::string& path, const std::string& query);
   [[nodiscard]] Result<void> put(const std::string& path, const std::string& json);
   [[nodiscard]] Result<void> patch(const std::string& path, const std::string& json);
 
-  // A client for the agent with this id.
+  // Looks up the agent with this id and returns an HTTP client for that agent.
   [[nodiscard]] Result<HttpClient> agent(const std::string& id);
-  // The same for an agent in the page /slaves.
+  // Returns an HTTP client for the agent that `entry`, an entry of the /slaves page, describes.
   [[nodiscard]] Result<HttpClient> agent_in(Json entry);
-  // The same for IP:PORT. With accounts it has tickets in place of the credential.
+  // Returns an HTTP client for the agent at `address` (IP:PORT). In a cluster with accounts, the
+  // client authenticates with short-lived tickets from the master instead of the user's credential.
   [[nodiscard]] Result<HttpClient> agent_at(const std::string& address) const;
-  // Where the agent of the latest such call has its own pages, as in `/slave(1)`.
+  // Returns the path prefix, such as `/slave(1)`, of the pages of the agent from the latest call of
+  // agent() or agent_in().
   [[nodiscard]] const std::string& agent_path() const { return agent_path_; }
-  // That of --credential, or empty.
+  // Returns the principal in --credential, or an empty string if there is no credential.
   [[nodiscard]] std::string principal() const;
   [[nodiscard]] const std::shared_ptr<MasterFinder>& finder() const { return finder_; }
 
@@ -105,8 +119,10 @@ class MasterQuery {
   [[nodiscard]] Result<Json> parse_body(const std::string& path);
 
   std::shared_ptr<MasterFinder> finder_;
-  std::string login_;   // Its folder, if the flags have one.
-  std::string leader_;  // It has answered the latest request. Empty: none has.
+  // The folder of the login in use, or empty if the flags do not come from a login.
+  std::string login_;
+  // The address of the master that answered the latest request, or empty if none did.
+  std::string leader_;
   std::string body_;
   int status_ = 0;
   bool lacks_summary_ = false;
@@ -114,12 +130,14 @@ class MasterQuery {
   std::string agent_path_;
 };
 
-// Prints a page: unchanged with --json, else as a table, whose first `left` columns are aligned
-// left. Returns the exit status.
+// Fetches a page from the master and prints it. With --json the page is printed unchanged.
+// Otherwise `rows` turns it into a table, whose first `left` columns are left-aligned. Returns the
+// exit status.
 int print_page(const Flags& flags, const std::string& path, const std::string& query,
                std::size_t left, const std::function<TableRows(Json page)>& rows);
 
-// The same, but the table is made of these parts of /summary, if the master has that.
+// Like print_page(), but builds the table from the given `parts` of /summary. The page at `path` is
+// used with --json, and if the master does not have /summary.
 int print_summary(const Flags& flags, const std::string& parts, const std::string& path,
                   std::size_t left, const std::function<TableRows(Json page)>& rows);
 

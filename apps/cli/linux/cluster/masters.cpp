@@ -17,7 +17,8 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::chrono::seconds kOtherMastersPatience(1);  // After the first answer.
+// How long to wait for the other masters after the first master has answered.
+constexpr std::chrono::seconds kOtherMastersPatience(1);
 
 Result<std::string> masters_known_to(const HttpClient& master, const std::string& address) {
   const auto answer = master.ask({.method = "GET", .path = "/masters"});
@@ -35,7 +36,8 @@ Result<std::string> masters_known_to(const HttpClient& master, const std::string
   return answer->body;
 }
 
-// All are asked at once, as this command is needed most when some are silent.
+// Returns the /masters page of each master that answers. All masters are asked in parallel, because
+// this command is most needed when some masters do not respond.
 Result<std::vector<std::string>> pages_of_masters(const MasterFinder& finder) {
   const auto addresses = finder.addresses();
   TRY(addresses);
@@ -63,7 +65,8 @@ Result<std::vector<std::string>> pages_of_masters(const MasterFinder& finder) {
   return pages;
 }
 
-// A master that has lost the store is sure only of itself, so the pages complete each other.
+// Merges the /masters pages of several masters into one page. One page is not enough, because a
+// master that has lost its connection to the store has reliable information only about itself.
 std::string joined_masters(const std::vector<std::string>& pages) {
   simdjson::dom::parser parser;
   std::string leader;

@@ -1,4 +1,4 @@
-// `meseta quota`: shows, sets and removes the guarantees, limits and priorities of roles.
+// `meseta quota` shows, sets and removes the guarantees, limits and priorities of roles.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -30,7 +30,8 @@ std::string priority_range() {
   return std::to_string(kPriorityMin) + " to " + std::to_string(kPriorityMax) + ", or none";
 }
 
-// `cpus:4;mem:1024`, as the flags take it, or `-`.
+// Formats the amounts under `key` in a quota configuration in the syntax of the flags, such as
+// `cpus:4;mem:1024`. Returns `-` if there are no amounts.
 std::string quota_text(Json config, std::string_view key) {
   std::vector<std::string> amounts;
   for (const auto& [name, amount] : members_in(config, key)) {
@@ -41,7 +42,8 @@ std::string quota_text(Json config, std::string_view key) {
   return amounts.empty() ? "-" : separated(amounts, ";");
 }
 
-// The same for amounts of the page /roles.
+// Formats the lent or borrowed amounts in a role's quota from the /roles page, such as
+// `cpus:4;mem:1024`. Returns `-` if all amounts are zero.
 std::string loan_text(Json quota, std::string_view key) {
   std::vector<std::string> amounts;
   for (const auto& [name, amount] : members_in(quota, key)) {
@@ -51,7 +53,8 @@ std::string loan_text(Json quota, std::string_view key) {
   return amounts.empty() ? "-" : separated(amounts, ";");
 }
 
-// A line that says why a role with `lend` does not lend. Else empty.
+// Returns a line that explains why a role with `lend` is not lending at the moment, or an empty
+// string if its lending is neither off nor paused.
 std::string lending_note(Json quota) {
   const std::string begin = "The role " + text_in(quota, "role") + " lends nothing more ";
   const std::string state = text_in(quota, "lending");
@@ -64,10 +67,11 @@ std::string lending_note(Json quota) {
                      (names.empty() ? "" : ": ") + separated(names, ", ") + ".");
 }
 
-// By role and heading.
+// The cells of the quota table, keyed first by role and then by column heading.
 using QuotaCells = std::map<std::string, std::map<std::string, std::string>>;
 
-// Columns that no role has are left out.
+// Formats the quota table. The columns for priorities and lending appear only if some role has a
+// value in them.
 std::string quota_table(const QuotaCells& cells) {
   std::vector<std::string> headings{"ROLE", "GUARANTEE", "LIMIT"};
   for (const char* const more : {"PRIORITY", "PRIORITY-MAX", "LENDING", "LENT", "BORROWED"}) {
@@ -98,7 +102,8 @@ Result<std::string> list_quotas(MasterQuery& master, const Flags& flags) {
     if (const auto most = json_at(config, "priority_max")) row["PRIORITY-MAX"] = value_text(*most);
     if (!is_set(config, "lend")) continue;
     lends = true;
-    row["LENDING"] = row["LENT"] = "hidden";  // Unless the reader may see the role, too.
+    // These placeholders are overwritten below if the user may also see the role in /roles.
+    row["LENDING"] = row["LENT"] = "hidden";
   }
   if (!lends) return flags.has("json") ? shown_json(json) : quota_table(cells);
   const auto page = master.get("/roles");
@@ -119,7 +124,8 @@ Result<std::string> list_quotas(MasterQuery& master, const Flags& flags) {
   return shown_json(json.insert(json.rfind('}'), ",\"loans\":" + json_array(loans)));
 }
 
-// The value of a flag as a map of the API. Resources would drop an amount of 0, which is a limit.
+// Converts the value of --guarantee or --limit to the JSON map that the API expects. It does not
+// use the Resources class, which would drop an amount of 0, although 0 is a valid limit.
 Result<std::string> quota_json(const std::string& flag, const std::string& text) {
   if (text == "none" || text == "-") return "{}";
   QuotaMembers members;
@@ -139,7 +145,7 @@ Result<std::string> quota_json(const std::string& flag, const std::string& text)
   return json_object(members);
 }
 
-// Empty: the role has none.
+// Returns the current quota configuration of the role, or nullopt if the role has no quota.
 Result<std::optional<Json>> present_quota(MasterQuery& master, const std::string& role) {
   const auto answer = master.read("GET_QUOTA");
   TRY(answer);
@@ -157,7 +163,8 @@ Result<void> update_quota(MasterQuery& master, const Flags& flags, QuotaMembers 
                        Repeat::Harmless);
 }
 
-// Returns the settings that the flags name, with `null` for those that they remove.
+// Returns the quota settings that the flags change. A setting that the flags remove has the value
+// `null`.
 Result<QuotaMembers> asked_settings(const Flags& flags) {
   QuotaMembers settings;
   if (flags.has("lend") || flags.get("lend"))
@@ -183,7 +190,8 @@ Result<QuotaMembers> asked_settings(const Flags& flags) {
   return settings;
 }
 
-// A master ignores the fields that it does not know.
+// Reads the quota back to check that the master stored `terms`, the lending and priority settings.
+// An older master silently ignores fields that it does not know.
 Result<void> confirm_terms(MasterQuery& master, const std::string& role, const QuotaMembers& terms,
                            bool has_amounts) {
   if (terms.empty()) return {};
@@ -197,8 +205,9 @@ Result<void> confirm_terms(MasterQuery& master, const std::string& role, const Q
                               "upgrade the masters, or ask as another principal");
 }
 
-// A master before 0.4.0 replaces the whole quota, so this reads the other settings first. Returns
-// false if the role has no quota before and after the change.
+// Changes a quota on a master older than 0.4.0. Such a master can only replace the whole quota, so
+// the current settings are read first and merged with `settings`. Returns false if the role had no
+// quota before the change and has none after it.
 Result<bool> replace_quota(MasterQuery& master, const Flags& flags, const QuotaMembers& settings) {
   const auto present = present_quota(master, flags.argument());
   TRY(present);
@@ -221,7 +230,8 @@ Result<bool> replace_quota(MasterQuery& master, const Flags& flags, const QuotaM
   return true;
 }
 
-// Returns false if the role has no quota before and after the change.
+// Applies `settings` to the role's quota and leaves its other settings unchanged. Returns false if
+// the role had no quota before the change and has none after it.
 Result<bool> change_quota(MasterQuery& master, const Flags& flags, const QuotaMembers& settings) {
   QuotaMembers patch = settings;
   if (flags.has("force")) patch.emplace_back("force", "true");

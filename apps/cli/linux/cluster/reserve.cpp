@@ -1,4 +1,5 @@
-// `meseta reserve`, `unreserve` and `reservations`: resources of an agent that only one role gets.
+// `meseta reserve`, `meseta unreserve` and `meseta reservations` manage reservations, which set
+// resources of an agent aside for one role.
 #include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/master_command.hpp"
@@ -34,7 +35,7 @@ Result<std::string> list_reservations(MasterQuery& master, const Flags& flags) {
 
 struct ReservationRequest {
   std::string role;
-  Resources amounts;  // Empty: --resources was not given.
+  Resources amounts;  // The value of --resources, or empty if that flag was not given.
   KnownAgent agent;
 };
 
@@ -64,7 +65,8 @@ Result<std::string> reserve(MasterQuery& master, const Flags& flags) {
                      " for the role " + request->role);
 }
 
-// A call must name each reservation with its principal and labels, but the user names only amounts.
+// Returns the part of `reserved` that covers `amounts`. The user gives only amounts, but an
+// UNRESERVE_RESOURCES call must name each reservation with its principal and labels.
 Resources reservations_with(Resources amounts, const Resources& reserved) {
   Resources taken;
   for (const Resource& resource : reserved.list()) {

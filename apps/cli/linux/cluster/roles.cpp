@@ -9,7 +9,8 @@ namespace meseta::cli {
 
 namespace {
 
-// `cpus:4 mem:1GB`, or `-`.
+// Formats the nonzero resource amounts in `object`, such as `cpus:4 mem:1GB`. Returns `-` if there
+// are none.
 std::string amounts_in(Json object) {
   std::string text;
   for (const char* const name : {"cpus", "gpus", "mem", "disk"}) {

@@ -21,18 +21,22 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr int kFailed = 1;     // The exit status for a task that has none.
-constexpr int kTryAgain = 75;  // EX_TEMPFAIL.
+// The exit status of this program if the task failed without an exit status of its own.
+constexpr int kFailed = 1;
+// The exit status of this program if the task was preempted. It is EX_TEMPFAIL from sysexits.h.
+constexpr int kTryAgain = 75;
 constexpr int kSignaled = 128;
 constexpr Duration kSignalPoll = milliseconds(20);
-constexpr Duration kSilentWait = seconds(3);  // Then it says what it waits for.
+// If the task has not been launched after this time, the command prints what it is waiting for.
+constexpr Duration kSilentWait = seconds(3);
 constexpr Duration kExitStatusWait = seconds(15);
 constexpr Duration kExecutorWait = seconds(30);
 constexpr Duration kTeardownWait = seconds(10);
 
 constexpr const char* kNoRoomMade = "no task is preempted for this one: ";
 
-// Only the message of the update says how the task ended.
+// Returns the exit status that the message of the task's final status update describes. No other
+// field of the update says how the task ended.
 int exit_status(std::string_view message) {
   const api::CommandEnd end = api::command_end_in(message);
   if (end.exit_status) return static_cast<int>(*end.exit_status);
@@ -42,7 +46,8 @@ int exit_status(std::string_view message) {
   return kFailed;
 }
 
-// The first subscription awaits an election. For later ones the failover timeout is the limit.
+// Returns a function that opens a subscription to the leader. Only the first subscription waits for
+// an election. Later attempts fail at once and are retried until the failover timeout expires.
 RemoteFramework::Open at_leader(const std::shared_ptr<MasterQuery>& masters) {
   return [masters](const HttpRequest& call, std::size_t lost) -> Result<MasterStream::Opened> {
     auto events = masters->listen(call, lost == 0);
@@ -91,7 +96,8 @@ void SingleTask::report_waiting() const {
   if (launched_ || interrupted_ != 0) return;
   std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
   if (demands_) latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
-  // Only the master knows what keeps offers away or makes them smaller, such as a limit.
+  // Ask the master for the reason. Only the master knows what prevents offers or makes them
+  // smaller, such as a quota limit.
   if (framework_.subscribed()) {
     MasterQuery masters = masters_->copy();
     const auto why = masters.get("/why", "framework_id=" + percent_encoded(framework_.id()));
@@ -100,7 +106,8 @@ void SingleTask::report_waiting() const {
   complain("waiting for an offer with at least " + to_string(task_.resources) + latest);
 }
 
-// Only the answer to the subscription tells how to ask.
+// Suppresses offers at first. Whether to declare a demand or take all offers depends on the
+// master's response to the subscription, which says whether preemption is enabled.
 void SingleTask::started(Time, Calls& calls) {
   if (!options_.one_agent) calls.suppress();
 }
@@ -149,7 +156,9 @@ void SingleTask::offered(std::span<const Offer> offers, Time, Calls& calls) {
     if (launched_ || interrupted_ != 0 || !launch(offer, calls)) unused.offers.push_back(offer.id);
   }
   if (unused.offers.empty()) return;
-  if (demands_ && !launched_ && interrupted_ == 0) {  // Else more tasks would end in vain.
+  // The task cannot use the offer that was made for its demand. Withdraw the demand, or the master
+  // would preempt more tasks for nothing.
+  if (demands_ && !launched_ && interrupted_ == 0) {
     warn_once(kNoRoomMade + ("it cannot use the room that it was offered, " + offered_));
     ask_for_all(calls);
   }
@@ -165,7 +174,8 @@ bool SingleTask::launch(const Offer& offer, Calls& calls) {
   }
   const TaskInfo task{.name = Text(task_.id), .agent = offer.agent, .payload = Text(*info)};
   calls.accept(launch_on({offer.id}, {make_ref(task)}, Duration{}));
-  // Each new subscription repeats the demand.
+  // Suppress offers, because each new subscription would otherwise request resources for the demand
+  // again.
   if (framework_.preemption().enabled) calls.suppress();
   launched_ = true;
   return true;
@@ -174,13 +184,15 @@ bool SingleTask::launch(const Offer& offer, Calls& calls) {
 void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
   if (end_) return;
   const bool preempts = framework_.preemption().enabled;
-  // Such a master rescinds offers to make room, also one whose answer is on its way.
+  // A master with preemption can rescind an offer to free resources, even while the ACCEPT call for
+  // that offer is in transit. In that case, ask for resources again.
   if (preempts && status.reason == StatusReason::InvalidOffers &&
       status.source == StatusSource::Master && interrupted_ == 0) {
     launched_ = false;
     return ask(calls);
   }
-  // An answer to a reconciliation lacks the exit status. Wait for the agent's update, which has it.
+  // An update that answers a reconciliation does not contain the exit status. Wait for the agent's
+  // own update, which does.
   if (api::is_latest_known_state(status.message.view()) &&
       (status.state == TaskState::Failed || status.state == TaskState::Killed ||
        (preempts && status.state == TaskState::Lost))) {
@@ -209,7 +221,8 @@ void SingleTask::disconnected(Time now, Calls&) {
   if (reconnects) complain(loss_ + "; reconnecting");
 }
 
-// A signal has come, or the update with the exit status has not.
+// Runs when a signal has interrupted this program, or when the wait for the update with the exit
+// status has timed out.
 void SingleTask::woken(Time, Calls& calls) {
   if (!launched_ || end_) return;
   if (interrupted_ != 0) calls.kill(Text(task_.id), {});
@@ -217,9 +230,11 @@ void SingleTask::woken(Time, Calls& calls) {
 }
 
 int SingleTask::finish() {
-  // An executor outlives its task, and its update can arrive before its output.
+  // Stop reading the output now only for a plain command. A custom executor outlives its task, and
+  // may write output after it has sent the final status update.
   if (!task_.has_executor) finish_output();
-  // After an early signal the master may be about to answer, and would keep the framework.
+  // If a signal arrived early, the subscription may still be in progress. Wait up to a second for
+  // it, because otherwise the teardown could not be sent and the master would keep the framework.
   const Time overdue = reactor_.clock().now() + seconds(1);
   while (!framework_.subscribed() && framework_.problem().empty() &&
          reactor_.clock().now() < overdue)
@@ -236,13 +251,15 @@ int SingleTask::finish() {
   const bool preempted =
       end_->reason == StatusReason::ContainerPreempted && framework_.preemption().enabled;
   if (preempted) return kTryAgain;
-  // A custom executor can exit with 0 although its task has failed. A killed task keeps its status.
+  // Report a failure even if the exit status is 0, because a custom executor can exit with 0 after
+  // its task has failed. Only for a killed task is the status 0 passed on.
   const int status = exit_status(end_->message.view());
   return status == 0 && end_->state != TaskState::Killed ? kFailed : status;
 }
 
-// If the connection breaks now, it subscribes again. Else the master would keep the framework, and
-// a task that is only unreachable, for the whole failover timeout.
+// Removes the framework from the master, and resubscribes if the connection breaks in the meantime.
+// Without the teardown, the master would keep the framework, and a task that is merely unreachable,
+// for the whole failover timeout.
 void SingleTask::tear_down() {
   const Duration patience =
       interrupted_ != 0 ? Duration{} : std::min(kTeardownWait, options_.framework.failover_timeout);
@@ -263,7 +280,7 @@ void SingleTask::finish_output() {
   if (follower_.joinable()) follower_.join();
 }
 
-// Prints the output, which comes from the agent of the task.
+// Reads the task's output from the task's agent and prints it until the task ends.
 void SingleTask::follow(MasterQuery masters, const std::string& framework,
                         const std::string& agent) {
   const auto client = masters.agent(agent);

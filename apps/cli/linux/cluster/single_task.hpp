@@ -1,9 +1,11 @@
 // SingleTask is a framework that runs one task, and prints the output of the task.
 //
-// It accepts the first offer that is large enough, and follows the output until the task ends. If
-// the connection to the master is lost, it tries to reconnect until its failover timeout is over.
+// It accepts the first offer that is large enough, and prints the output until the task ends. If
+// the connection to the master is lost, it tries to reconnect until its failover timeout expires.
 //
-// A master that preempts gets a demand, so that it can make room, and go on lending the guarantee.
+// If the master has preemption enabled, the framework declares its task as a demand. The master can
+// then preempt other tasks to free resources for it, and does not have to pause lending the role's
+// guarantee.
 #pragma once
 
 #include <atomic>
@@ -24,14 +26,17 @@ class SingleTask final : private SchedulerPolicy {
  public:
   struct Options {
     FrameworkInfo framework;
-    bool one_agent = false;  // The cluster has a single agent, so no offer will be larger.
+    // True if the cluster has only one agent. An offer that is too small is then an error, because
+    // no later offer will be larger.
+    bool one_agent = false;
   };
 
   SingleTask(MasterQuery masters, api::DescribedTask task, Options options);
   ~SingleTask() override { finish_output(); }
 
-  // Returns the exit status: the one of the task, or 128 and the number of the signal that ended
-  // the task or this program. A positive result of `take_signal` kills the task.
+  // Runs the task and returns its exit status. If a signal ended the task or interrupted this
+  // program, the status is 128 plus the signal number. `take_signal` is polled regularly, and the
+  // task is killed if it returns a positive signal number.
   Result<int> run(const std::function<int()>& take_signal);
 
  private:
@@ -54,7 +59,8 @@ class SingleTask final : private SchedulerPolicy {
   void finish_output();
   void follow(MasterQuery masters, const std::string& framework, const std::string& agent);
 
-  std::shared_ptr<MasterQuery> masters_;  // Without a subscription, another thread uses it.
+  // The connection used to subscribe. Another thread uses it while the framework is not subscribed.
+  std::shared_ptr<MasterQuery> masters_;
   api::DescribedTask task_;
   Options options_;
   Reactor reactor_;
@@ -63,8 +69,10 @@ class SingleTask final : private SchedulerPolicy {
   std::set<std::string> warned_;
   bool demands_ = false;
   bool launched_ = false;
-  int interrupted_ = 0;  // The signal.
-  std::string loss_;     // How the latest subscription has ended.
+  // The number of the signal that interrupted this program, or 0 if there was none.
+  int interrupted_ = 0;
+  // The error message for the latest lost connection to the master, or empty if none was lost.
+  std::string loss_;
   Time lost_at_;
   std::optional<StatusUpdate> end_;
   std::thread follower_;

@@ -14,7 +14,7 @@ std::string number_of(Json page, std::string_view key) {
   return std::to_string(static_cast<std::uint64_t>(number_in(page, key)));
 }
 
-// `3 running, 1 staging`
+// Returns the number of tasks in each state, such as `3 running, 1 staging`.
 std::string tasks_by_state(Json page) {
   std::map<std::string, std::size_t> counts;
   for (const auto& [state, count] : members_in(page, "/totals/tasks"))
@@ -26,7 +26,8 @@ std::string tasks_by_state(Json page) {
   }
   std::string text;
   for (const auto& [state, count] : counts) {
-    std::string name = state.substr(std::min<std::size_t>(5, state.size()));  // After `TASK_`.
+    // Remove the prefix `TASK_`.
+    std::string name = state.substr(std::min<std::size_t>(5, state.size()));
     std::transform(name.begin(), name.end(), name.begin(),
                    [](char c) { return 'A' <= c && c <= 'Z' ? static_cast<char>(c + 32) : c; });
     text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + name;
@@ -34,18 +35,20 @@ std::string tasks_by_state(Json page) {
   return text.empty() ? "none" : text;
 }
 
-// The page is /summary, or the /state of an older master.
+// Returns the table rows for `meseta state`. `page` is the /summary page, or the /state page of an
+// older master.
 TableRows rows_of_state(Json page) {
   const std::optional<Json> totals = json_at(page, "totals");
   const std::vector<Json> agents = totals ? std::vector{*totals} : list_in(page, "slaves");
-  const std::string leader = text_in(page, "leader");  // `master@HOST:PORT`
+  const std::string leader = text_in(page, "leader");  // The value has the form `master@HOST:PORT`.
   TableRows rows{{"leader", leader.substr(leader.find('@') + 1)}};
   if (const std::string name = text_in(page, "cluster"); !name.empty()) {
     rows.push_back({"cluster", name});
   }
   rows.push_back({"started", readable_age(age_in(page, "start_time")) + " ago"});
   rows.push_back({"elected", readable_age(age_in(page, "elected_time")) + " ago"});
-  // The page counts deactivated and disconnected agents together.
+  // The page's `deactivated_slaves` includes disconnected agents, so count the agents that are
+  // inactive but connected to separate the two groups.
   const double deactivated =
       totals ? number_in(*totals, "connected_inactive_slaves")
              : static_cast<double>(std::count_if(agents.begin(), agents.end(), [](Json agent) {

@@ -8,7 +8,8 @@ namespace meseta::cli {
 
 namespace {
 
-// No constraint names the id of an agent.
+// Returns a constraint that matches only the agent with this id. Constraints cannot refer to agent
+// ids, so it uses the hostname, and fails if several agents have that hostname.
 Result<ConstraintGroup> only_on_agent(const std::string& id, MasterQuery& masters) {
   const auto page = page_of_agents(masters, id);
   TRY(page);

@@ -1,4 +1,5 @@
-// The demand of a single task is how it asks a master that preempts for room.
+// This file builds the demand for a single task. With a demand, a master that has preemption
+// enabled can free resources for the task.
 #pragma once
 
 #include "api/client_task.hpp"
@@ -7,7 +8,8 @@
 
 namespace meseta::cli {
 
-// Refuses if no shape describes the task exactly: others would end for room that it cannot use.
+// Returns a demand for one copy of `task` in `role`. Fails if a demand cannot describe the task
+// exactly, because other tasks would then be preempted to free resources that this task cannot use.
 [[nodiscard]] Result<RoleDemand> demand_of_task(const api::DescribedTask& task, const Text& role,
                                                 MasterQuery masters);
 

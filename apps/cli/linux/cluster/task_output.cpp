@@ -16,7 +16,8 @@ namespace meseta::cli {
 Result<HttpResponse> TaskOutput::ask(const std::string& file) const {
   auto answer = ask(framework_, file);
   if (!answer || answer->status != 404) return answer;
-  // An agent of the previous release may know it by another id.
+  // An agent of the previous release may know the framework by an id in the older format, so try
+  // that id too.
   auto earlier = ask(api::earlier_framework_id(framework_), file);
   return earlier && earlier->status == 404 ? answer : earlier;
 }
@@ -29,7 +30,8 @@ Result<HttpResponse> TaskOutput::ask(const std::string& framework, const std::st
                                 percent_encoded(executor_) + "/runs/latest/" + folder + file});
   };
   if (!member_.empty()) {
-    // Encoded twice: the name of the folder is encoded itself.
+    // The task id is encoded twice: once to form the name of its folder on the agent, and once for
+    // the URL.
     auto own = at("tasks/" + percent_encoded(encoded_file_name(member_)) + "/");
     if (!own || own->status != 404) return own;
   }
@@ -70,13 +72,16 @@ Result<void> TaskOutput::print(File file, std::FILE* to) {
     const auto part = read(file, "offset=" + std::to_string(printed));
     TRY(part);
     if (part->data.empty() && part->offset >= printed) return {};
-    if (part->data.empty()) {  // The task has emptied the file, for example by `> stdout`.
+    // The task has truncated the file, for example with `> stdout`, so start again from the
+    // beginning.
+    if (part->data.empty()) {
       printed = 0;
       continue;
     }
     std::fwrite(part->data.data(), 1, part->data.size(), to);
     std::fflush(to);
-    // The agent may have removed the beginning of a long output.
+    // Continue from the offset in the response. It can be later than the requested offset, because
+    // the agent may have discarded the beginning of a long output.
     printed = part->offset + part->data.size();
   }
 }
@@ -98,7 +103,7 @@ Result<std::size_t> TaskOutput::start_of_tail(File file, std::size_t lines, std:
     const auto part =
         read(file, "offset=" + std::to_string(from - length) + "&length=" + std::to_string(length));
     TRY(part);
-    if (part->offset >= from) break;  // The agent has removed all before it.
+    if (part->offset >= from) break;  // Stop if the agent has discarded all output before `from`.
     for (from = std::min(from, part->offset + part->data.size()); from > part->offset; --from) {
       const bool begins_line = from < end && part->data[from - part->offset - 1] == '\n';
       if (begins_line && --lines == 0) break;
@@ -120,7 +125,8 @@ void TaskOutput::follow_executor(const std::string& agent_path, Duration patienc
   });
 }
 
-// Each request costs the agent a connection, so the files of a quiet task are read less often.
+// Polls both files and prints new output until `ended` returns true. Each request opens a
+// connection to the agent, so a task that has written nothing recently is polled less often.
 void TaskOutput::follow_until(const std::function<bool()>& ended) {
   constexpr std::chrono::milliseconds kTick(50);
   constexpr std::uint64_t kQuietTicks = 8;

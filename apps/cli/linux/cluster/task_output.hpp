@@ -1,4 +1,4 @@
-// TaskOutput: reads the stdout and stderr of a task from its agent.
+// TaskOutput reads the stdout and stderr of a task from the task's agent.
 #pragma once
 
 #include <array>
@@ -18,9 +18,10 @@ namespace meseta::cli {
 
 class TaskOutput {
  public:
-  // Takes ids, as the master shows them. A task that is a command has an executor with the same id.
-  // `member`: the id of a task that may be in a task group. Its output is looked for first, and
-  // then the output of its executor.
+  // `framework` and `executor` are ids as the master shows them. For a command task, the executor
+  // id equals the task id. `member` is the id of a task that may belong to a task group. If
+  // `member` is given, that task's own output is read if it exists, and otherwise the executor's
+  // output.
   TaskOutput(HttpClient agent, std::string framework, std::string executor, std::string member = "")
       : agent_(std::move(agent)),
         framework_(std::move(framework)),
@@ -29,26 +30,32 @@ class TaskOutput {
 
   enum class File : std::uint8_t { Stdout, Stderr };
 
-  // Copies the output since the last call to `to`. Refused if the agent does not send it.
+  // Copies the output that is new since the previous call to `to`. Fails if the agent does not send
+  // the output.
   [[nodiscard]] Result<void> print(File file, std::FILE* to);
-  // Lets print() begin with the last `lines` lines that the file has now.
+  // Makes the next print() start at the last `lines` lines of the file's current content.
   [[nodiscard]] Result<void> skip_to_tail(File file, std::size_t lines);
-  // Copies both files to the stdout and stderr of this process while they grow, until `ended`.
+  // Copies the task's stdout and stderr to this process's stdout and stderr as they grow, until
+  // `ended` becomes true.
   void follow(const std::atomic<bool>& ended);
-  // The same until the framework has no container on the agent, or `patience` is over.
+  // Copies the output like follow(), until the framework has no container left on the agent or
+  // `patience` has elapsed.
   void follow_executor(const std::string& agent_path, Duration patience);
-  // Of the agent's latest answer. 0: it has not answered.
+  // Returns the HTTP status of the agent's latest response, or 0 if the agent did not respond.
   [[nodiscard]] unsigned status() const { return status_; }
 
   struct Part {
     std::size_t offset = 0;
     std::string data;
-    std::optional<std::size_t> size;  // Of the file. Nothing: the answer has no times.
+    // The size of the whole file. It is nullopt if the agent's response does not include
+    // timestamps.
+    std::optional<std::size_t> size;
     std::vector<TimeMark> times;
   };
-  // `range`: parameters of /files/read.
+  // Reads a part of the file. `range` holds query parameters for the agent's /files/read endpoint,
+  // such as `offset=0&length=100`.
   [[nodiscard]] Result<Part> read(File file, const std::string& range) const;
-  // The offset of the last `lines` lines before the offset `end`.
+  // Returns the file offset at which the last `lines` lines before the offset `end` begin.
   [[nodiscard]] Result<std::size_t> start_of_tail(File file, std::size_t lines,
                                                   std::size_t end) const;
 
@@ -62,7 +69,8 @@ class TaskOutput {
   std::string framework_;
   std::string executor_;
   std::string member_;
-  std::array<std::size_t, 2> printed_{};  // The offset in each file up to which it was copied.
+  // For stdout and stderr, the file offset up to which the output has been copied.
+  std::array<std::size_t, 2> printed_{};
   mutable unsigned status_ = 0;
 };
 

@@ -12,23 +12,26 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::size_t kTasksListedMax = 50'000;  // More would take over a second.
+// The largest number of tasks that are all listed by default. Listing more would take over a
+// second.
+constexpr std::size_t kTasksListedMax = 50'000;
 constexpr std::int64_t kTasksOfLargeCluster = 1'000;
 
-// How long ago the task reached its state.
+// Returns the number of seconds since the task's latest status, or -1 if the task has no status.
 double age_of_state(Json task) {
   const std::vector<Json> statuses = list_in(task, "statuses");
   return statuses.empty() ? -1 : age_in(statuses.back(), "timestamp");
 }
 
-// Returns a field of the task's latest status, or "-".
+// Returns a field of the task's latest status, or "-" if the field is missing.
 std::string of_latest_status(Json task, const char* field) {
   const std::vector<Json> statuses = list_in(task, "statuses");
   const std::string text = statuses.empty() ? "" : text_in(statuses.back(), field);
   return text.empty() ? "-" : text;
 }
 
-// The reason of a running task only says that the result of a check has changed.
+// Adds the SOURCE and REASON columns if the latest status of some listed task has a reason. Running
+// tasks do not count, because their reason only says that the result of a check has changed.
 void add_sources_and_reasons(const std::vector<Json>& listed, TableRows& rows) {
   const auto has_reason = [](Json task) {
     return text_in(task, "state") != "TASK_RUNNING" && of_latest_status(task, "reason") != "-";
@@ -66,7 +69,7 @@ TableRows rows_of_tasks(Json page, bool with_ended, std::size_t most) {
   return rows;
 }
 
-// -1: all. None without the flag.
+// Returns the value of --limit, -1 for `--limit all`, or nullopt if the flag is not given.
 Result<std::optional<std::int64_t>> limit_of_tasks(const Flags& flags) {
   const auto text = flags.get("limit");
   if (!text) return std::nullopt;
@@ -80,7 +83,8 @@ Result<std::optional<std::int64_t>> limit_of_tasks(const Flags& flags) {
 Result<std::string> table_of_tasks(MasterQuery& master, const Flags& flags,
                                    std::optional<std::int64_t> limit) {
   const bool with_ended = flags.has("all");
-  // An older master has no filter, so it is asked for all tasks.
+  // An older master has neither /summary nor a filter for task states, so it is asked for all
+  // tasks.
   auto page = master.summary("totals", "/tasks", "limit=-1");
   TRY(page);
   if (const auto counts = json_at(*page, "/totals/tasks")) {

@@ -1,4 +1,4 @@
-// `meseta teardown`: an operator removes a framework.
+// `meseta teardown` lets an operator remove a framework.
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/loss_guard.hpp"
@@ -10,7 +10,8 @@ namespace meseta::cli {
 
 namespace {
 
-// The volumes of a framework outlast it, so only its tasks and services are listed.
+// Describes what is lost when the framework is removed: its tasks and its services. Its volumes are
+// not listed, because they are kept.
 Loss loss_of_framework(MasterQuery master, const std::string& id) {
   Loss loss{.action = "Remove the framework " + id, .fate = "ends"};
   if (const auto page = master.summary("frameworks", "/state-summary")) {

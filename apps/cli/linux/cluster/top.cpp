@@ -1,5 +1,5 @@
-// `meseta top`: the frameworks and agents that have the most resources allocated, or the
-// services that use the most.
+// `meseta top` shows the frameworks and agents with the most allocated resources, or the services
+// with the highest measured usage.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -19,7 +19,9 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::array kTopResources{"cpus", "mem", "disk", "gpus"};
-constexpr std::size_t kTopFrameworksMax = 8;  // On a screen, where the agents need room too.
+// The maximum number of frameworks shown on a refreshing screen, so that lines remain for the
+// agents.
+constexpr std::size_t kTopFrameworksMax = 8;
 
 using TopAmounts = std::map<std::string, double>;
 using RankedRows = std::multimap<double, std::vector<std::string>, std::greater<>>;
@@ -30,7 +32,8 @@ TopAmounts amounts_of(const std::vector<Json>& entries, std::string_view key) {
   return sum;
 }
 
-// Completes the row of an agent or a framework. Its rank is its largest share of any resource.
+// Appends the resource columns to the row of an agent or a framework, and inserts the row into
+// `to`. Rows are ranked by their largest share of any resource in `all`.
 void add_ranked(std::vector<std::string> row, Json entry, const TopAmounts& all, RankedRows& to) {
   const TopAmounts used = amounts_of({entry}, "used_resources");
   row.push_back(readable_number(number_in(entry, "TASK_RUNNING")));

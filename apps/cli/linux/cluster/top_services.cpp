@@ -11,7 +11,8 @@ namespace meseta::cli {
 Result<std::string> top_services_text(MasterQuery& master) {
   auto all = ask_for_use(master, "instances=false");
   TRY(all);
-  // A state folder may not have such a service any more.
+  // Skip services outside namespaces that have no current measurement, because they may have been
+  // removed from their state folder.
   std::erase_if(*all, [](const ServiceUse& one) { return one.space.empty() && !one.total; });
   std::ranges::stable_sort(*all, std::greater(), [](const ServiceUse& one) {
     const UseFigures total = one.total.value_or(UseFigures());

@@ -1,5 +1,5 @@
-// The table of `meseta top --services` is the services and jobs, ranked by their use of processors
-// and then of memory.
+// This file builds the table for `meseta top --services`, which ranks services and jobs by CPU
+// usage and then by memory usage.
 #pragma once
 
 #include <string>
@@ -8,7 +8,8 @@
 
 namespace meseta::cli {
 
-// master.body() has its JSON afterwards.
+// Fetches the usage of all services and returns it as a table. Afterwards, master.body() holds the
+// JSON from which the table was made.
 [[nodiscard]] Result<std::string> top_services_text(MasterQuery& master);
 
 }  // namespace meseta::cli

@@ -21,7 +21,8 @@ std::string bytes_cell(const UseFigures::Number& bytes, const char* otherwise = 
 Result<std::vector<ServiceUse>> ask_for_use(MasterQuery& master, const std::string& query) {
   const auto answer = master.get(kUseRoute, query);
   if (answer) return uses_from(*answer);
-  // An earlier master takes `-` for the name of a namespace, or has no such route.
+  // An older master either rejects the `-` in the route as an invalid namespace name (400), or does
+  // not have the route at all (404).
   const bool lacks_route =
       master.status() == 400 ||
       (master.status() == 404 && query.find("namespace=") == std::string::npos);

@@ -1,7 +1,8 @@
-// `meseta volumes create`, `resize` and `destroy`.
+// This file implements `meseta volumes create`, `resize` and `destroy`.
 //
-// A volume is made of reserved disk. If its role has not enough, the commands reserve some with a
-// label that names the volume, and they undo only such reservations.
+// A persistent volume consists of reserved disk space. If the role has too little reserved space,
+// the commands reserve more and give that reservation a label with the volume's name. They release
+// only reservations that have this label.
 #include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/held_data.hpp"
@@ -44,13 +45,14 @@ Result<Quantity> volume_size(const Flags& flags) {
   return Quantity{static_cast<std::int64_t>(*bytes / kMegabyte * 1'000)};
 }
 
-// Without the list around it.
+// Returns the JSON object for one resource, without the array brackets that to_json() puts around
+// it.
 std::string entry_json(const Resource& entry) {
   const std::string list = to_json(Resources(entry));
   return list.substr(1, list.size() - 2);
 }
 
-// The calls that change one agent.
+// DiskCalls makes the operator API calls that change the reservations and volumes of one agent.
 struct DiskCalls {
   MasterQuery& master;
   const KnownAgent& agent;
@@ -66,7 +68,7 @@ struct DiskCalls {
                          Repeat::Never);
   }
 
-  // Reserves the disk for the next step, and undoes that if the step fails.
+  // Reserves `disk` and then runs `step`. If `step` fails, the reservation is undone.
   [[nodiscard]] Result<void> with_reserved(const Resource& disk,
                                            const std::function<Result<void>()>& step) const {
     TRY(master.change("RESERVE_RESOURCES", reservation_json(agent, Resources(disk)),
@@ -76,7 +78,9 @@ struct DiskCalls {
     return done;
   }
 
-  // Returns the report of what was done before.
+  // Unreserves `disk` if it was reserved specifically for the volume `id`. `report` describes the
+  // change that the caller has just made. It is returned as the line to print, or included in the
+  // error.
   [[nodiscard]] Result<std::string> give_back(const Resource& disk, const std::string& id,
                                               const std::string& report) const {
     const Result<void> freed = is_reserved_for_volume(disk, id) ? unreserve(disk) : Result<void>();
@@ -88,10 +92,12 @@ struct DiskCalls {
 struct NewVolume {
   std::string id;
   std::string role;
-  std::string root;  // Of its disk; empty: the root disk.
+  // The root path of the disk for the volume, or empty for the agent's default disk.
+  std::string root;
   Quantity size;
 
-  // Frameworks mark with labels what they have reserved for themselves.
+  // Returns true if the volume can be created on `disk`. A reservation with other labels is not
+  // used, because frameworks use labels to mark what they have reserved for themselves.
   [[nodiscard]] bool can_use(const Resource& disk) const {
     if (!disk.name.is(KnownName::Disk) || disk.revocable || disk.persistent_volume()) return false;
     if (disk.disk ? root.empty() || disk.disk->root.view() != root : !root.empty()) return false;
@@ -100,7 +106,8 @@ struct NewVolume {
   }
 };
 
-// Disk that the role has reserved comes first, and then the largest.
+// Chooses the agent and the disk for a new volume. Among the disks that are large enough, it
+// prefers disks that the role has already reserved, and then the disk with the most free space.
 Result<std::pair<KnownAgent, Resource>> place_for(const NewVolume& wanted,
                                                   const std::vector<KnownAgent>& agents) {
   const auto rank = [&](const Resource& disk) {
@@ -138,7 +145,8 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
   const auto same = volumes_named(agents->present, id, *role);
   TRY(same);
   if (!same->empty()) return refuse("the " + same->front().title() + " exists already");
-  // Or a script would go on with an empty volume, while the one with its data is away.
+  // Refuse while the volumes of some agents are unknown. One of these agents could hold a volume
+  // with this name, and a script would then continue with an empty volume instead of its data.
   if (agents->away > 0)
     return refuse(agents->away_text() + "; wait, or choose an active one with --agent");
   const auto place = place_for({id, *role, flags.get("disk").value_or(""), *size}, agents->present);

@@ -1,4 +1,5 @@
-// `meseta volumes`: the persistent volumes that the master knows, and what agents have on disk.
+// `meseta volumes` lists the persistent volumes that the master knows, together with what the
+// agents have on their disks.
 #include "cli/linux/cluster/volumes.hpp"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ struct ListedVolume {
   std::optional<std::int64_t> size_bytes;
   std::optional<std::int64_t> used_bytes;
   std::string path;
-  std::string why;  // It is missing.
+  std::string why;  // The reason why the volume is missing, or empty if it is not missing.
 };
 
 struct VolumeName {
@@ -36,12 +37,14 @@ struct VolumeName {
   std::string id;
   std::string hostname;
   std::string agent;
-  std::string stray;  // The path of an unknown volume, as a known one can have its role and id.
+  // For data in the state `unknown`, their path, and otherwise empty. The path keeps such data
+  // apart from a known volume with the same role and id.
+  std::string stray;
   friend auto operator<=>(const VolumeName&, const VolumeName&) = default;
 };
 using VolumeList = std::map<VolumeName, ListedVolume>;
 
-// The page /volumes of each agent.
+// Fetches the /volumes page of each agent, in parallel. The results are in the order of `agents`.
 std::vector<Result<HttpResponse>> ask_for_volumes(MasterQuery& master,
                                                   const std::vector<KnownAgent>& agents) {
   std::vector<std::pair<Result<HttpClient>, std::string>> questions;
@@ -81,7 +84,9 @@ Result<void> add_from_disk(const KnownAgent& agent, const Result<HttpResponse>& 
     ListedVolume& volume = list[{text_in(entry, "role"), text_in(entry, "id"), agent.hostname,
                                  agent.id, state == "unknown" ? path : ""}];
     if (state != "ready") volume.state = state;
-    if (volume.state.empty()) volume.state = "changing";  // Since the master has answered.
+    // The agent has a volume that the master did not list, so it has changed since the master
+    // answered.
+    if (volume.state.empty()) volume.state = "changing";
     if (state != "missing") volume.used_bytes = integer_in(entry, "used_bytes");
     volume.path = path;
     volume.why = text_in(entry, "why");

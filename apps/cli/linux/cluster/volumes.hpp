@@ -1,4 +1,5 @@
-// Volumes that are not offered are those of which only their agents know.
+// This file checks the name of a new volume against the data on the agents' disks. Only the agents
+// know about missing volumes and about data that belong to no volume.
 #pragma once
 
 #include <vector>
@@ -7,8 +8,9 @@
 
 namespace meseta::cli {
 
-// Refuses a new volume if one of the agents has a missing volume of its name, or another agent than
-// its own has unknown data of that name. Warns of agents that do not answer.
+// Fails if the role and name of the new volume `wanted` conflict with what an agent reports: a
+// volume that is registered but missing from the disk, or data without a registered volume on an
+// agent other than the chosen one. Prints a warning for each agent that does not answer.
 [[nodiscard]] Result<void> check_name_on_disks(MasterQuery& master,
                                                const std::vector<KnownAgent>& agents,
                                                const KnownVolume& wanted);

@@ -1,4 +1,4 @@
-// `meseta weights`: shows and sets the weights of roles.
+// `meseta weights` shows and sets the weights of roles.
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/options/option_flags.hpp"
