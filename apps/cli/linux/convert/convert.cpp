@@ -27,7 +27,8 @@ Result<void> check_convert_flags(const Flags& flags) {
   return check_file("--out", *out);
 }
 
-// Returns what to print.
+// Converts the file that the command line names, and returns the text for stdout: the services
+// file, or a confirmation if it was written to --out.
 Result<std::string> convert_as_told(const Flags& flags) {
   TRY(check_convert_flags(flags));
   const std::string& path = flags.argument();

@@ -1,4 +1,5 @@
-// `meseta convert` is the command that writes a services file for one of Compose or Marathon.
+// `meseta convert` is the command that converts a Compose file or a Marathon file to a services
+// file.
 #pragma once
 
 #include "cli/flags/command.hpp"

@@ -34,7 +34,9 @@ constexpr std::size_t kComposeOutputBytesMax = 16U << 20U;
 constexpr rlim_t kComposeMemoryBytesMax = rlim_t{2} << 30U;
 constexpr std::size_t kComposeErrorBytesMax = 1000;
 
-// The copies contain passwords, so Ctrl-C must wait until they are removed.
+// HeldInterruptions blocks SIGINT, SIGTERM and SIGHUP while it exists. The temporary copies of the
+// Compose files can contain passwords, so Ctrl-C must not end the program before the copies are
+// removed.
 class HeldInterruptions {
  public:
   HeldInterruptions() {
@@ -51,7 +53,8 @@ class HeldInterruptions {
     sigset_t pending;
     sigpending(&pending);
     return std::ranges::any_of(kSignals, [&](int signal) {
-      struct sigaction action {};  // Under nohup, SIGHUP is ignored.
+      // A signal that is ignored, such as SIGHUP under nohup, does not count as an interruption.
+      struct sigaction action {};
       return sigismember(&pending, signal) == 1 && sigaction(signal, nullptr, &action) == 0 &&
              action.sa_handler != SIG_IGN;
     });
@@ -63,7 +66,8 @@ class HeldInterruptions {
   sigset_t before_{};
 };
 
-// Returns the status of the process, which leads a group of its own.
+// Waits for `process`, which must lead its own process group, and returns its wait status. The
+// group is killed if the process runs too long or writes too much, or if the user interrupts it.
 Result<int> wait_for_compose(pid_t process, const std::vector<std::string>& outputs) {
   const auto deadline = std::chrono::steady_clock::now() + kComposeTimeMax;
   const auto is_too_large = [](const std::string& path) {
@@ -91,14 +95,14 @@ std::string without_folder(std::string text, const std::string& folder) {
   return text;
 }
 
-// Returns the standard output of the command, which runs in `folder`.
+// Runs `command` with `arguments` in `folder`, and returns its standard output.
 Result<std::string> compose_output(std::vector<std::string> command,
                                    const std::vector<std::string>& arguments,
                                    const std::string& folder) {
   command.insert(command.end(), arguments.begin(), arguments.end());
   std::vector<std::string> variables{"DOCKER_HOST=unix://" + folder + "/no-engine"};
   for (const char* const name :
-       {"PATH", "HOME", "DOCKER_CONFIG"}) {  // These find Docker's plugins.
+       {"PATH", "HOME", "DOCKER_CONFIG"}) {  // Docker needs these variables to find its plugins.
     if (const char* const value = std::getenv(name))
       variables.push_back(name + ("=" + std::string(value)));
   }
@@ -113,7 +117,8 @@ Result<std::string> compose_output(std::vector<std::string> command,
   const auto process = spawn.run(std::move(command), std::move(variables));
   TRY(process);
   const rlimit memory{kComposeMemoryBytesMax, kComposeMemoryBytesMax};
-  prlimit(*process, RLIMIT_DATA, &memory, nullptr);  // This fails if the limit is lower already.
+  // A failure is ignored, because it means that the limit is already lower.
+  prlimit(*process, RLIMIT_DATA, &memory, nullptr);
   const auto status = wait_for_compose(*process, {out, errors});
   TRY(status);
   if (*status == 0) return read_input(out, kComposeOutputBytesMax);
@@ -122,13 +127,15 @@ Result<std::string> compose_output(std::vector<std::string> command,
   return refuse(without_folder(last.substr(0, kComposeErrorBytesMax), folder));
 }
 
-// Returns the words that start Compose, or none if it is not installed.
+// Returns the command line that starts Docker Compose, or an empty list if Compose is not
+// installed.
 std::vector<std::string> compose_command(const std::string& folder) {
   using Words = std::vector<std::string>;
   for (const Words& command : {Words{installed_program("docker"), "compose"},
                                Words{installed_program("docker-compose")}}) {
     if (command.front().empty()) continue;
-    // Some builds call their version `dev`.
+    // Exclude version 1 instead of requiring a higher number, because some builds report their
+    // version as `dev`.
     const auto version = compose_output(command, {"version", "--short"}, folder);
     if (version && !version->starts_with("1.")) return command;
   }

@@ -1,7 +1,8 @@
-// Docker's Compose is the program that merges Compose files for Meseta.
+// This file runs Docker Compose to merge several Compose files into one.
 //
-// It gets copies of the files in a private folder, none of the user's variables, and no engine. Its
-// time, its memory and its output are limited.
+// Docker Compose works on copies of the files in a private folder. It has no access to a Docker
+// engine, and of the user's environment variables it gets only those that it needs to find its
+// plugins. Its run time, memory and output are limited.
 #pragma once
 
 #include <optional>
@@ -11,8 +12,8 @@
 
 namespace meseta::cli {
 
-// Returns the merged file, or nothing if neither `docker compose` nor `docker-compose` of version 2
-// or later is installed.
+// Returns the text of the merged file, or nullopt if neither `docker compose` nor `docker-compose`
+// is installed in version 2 or later.
 [[nodiscard]] Result<std::optional<std::string>> merge_with_compose(
     const convert::MergeRequest& request);
 

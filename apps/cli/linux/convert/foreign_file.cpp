@@ -19,8 +19,8 @@ namespace {
 
 constexpr std::size_t kNamedFileBytesMax = 16U << 20U;
 
-// Reads the files that a foreign file names. A conversion can ask for a file several times, but a
-// pipe gives its text only once.
+// FilesAround reads the files that a Compose or Marathon file refers to. It caches the content of
+// pipes, because a conversion can ask for a file several times but a pipe can be read only once.
 class FilesAround final : public FileReader {
  public:
   Result<std::string> read(const std::string& path) override {
@@ -40,7 +40,9 @@ std::string folder_around(const std::string& path) {
   return std::filesystem::absolute(path, ignored).lexically_normal().parent_path();
 }
 
-// Git keeps no empty folder, so people put such a file into it. Desktops leave the last two.
+// Returns true if the file has no real content and should not make its folder count as nonempty.
+// People add most of these files because Git does not track empty folders. Desktop file managers
+// create `.DS_Store` and `Thumbs.db`.
 bool is_placeholder(const std::filesystem::path& path) {
   constexpr std::array kNames{".gitkeep",     ".keep",   ".gitignore", ".empty",
                               ".placeholder", ".hgkeep", ".DS_Store",  "Thumbs.db"};

@@ -1,4 +1,5 @@
-// A file of Compose or Marathon, with what this computer has around it.
+// This file prepares a "foreign file", which is a Compose or Marathon file, for conversion. It
+// gives the converter access to this machine's files and environment variables.
 #pragma once
 
 #include <string>
@@ -7,10 +8,12 @@
 
 namespace meseta::cli {
 
-// Reads a file that the command line names. One that is larger than any YAML may be is refused.
+// Reads a file that is named on the command line. Fails if the file is larger than the size limit
+// for YAML.
 [[nodiscard]] Result<std::string> read_named_file(const std::string& path);
 
-// `result` is the path of the services file.
+// Returns the converter's input for the file at `path`, whose content is `text`. `result` is the
+// path of the services file that the conversion produces.
 [[nodiscard]] convert::ForeignFile foreign_file(const std::string& path, std::string text,
                                                 const std::string& result);
 
