@@ -16,7 +16,8 @@ namespace meseta::cli {
 
 namespace {
 
-// The names in a valid text, also those of empty resources, which Resources does not keep.
+// Returns the resource names in `text`, which must be a valid value of --resources. It includes
+// names with an amount of zero, which the Resources class would drop.
 std::vector<std::string> named_resources(const std::string& text) {
   std::vector<std::string> names;
   if (const auto json = parse_json(text)) {

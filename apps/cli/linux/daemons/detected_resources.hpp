@@ -1,4 +1,5 @@
-// add_detected() adds what --resources does not list of cpus, mem, disk and ports, as Mesos does:
+// add_detected() detects each of cpus, mem, disk and ports that --resources does not list, and adds
+// it to the agent's resources, as Mesos does. For example:
 //
 //     --resources 'mem:1024;disk:0'      1 GB of memory, no disk; cpus and ports are detected
 #pragma once
@@ -8,7 +9,8 @@
 
 namespace meseta::cli {
 
-// `options.work` exists: the free space of its disk is one of the resources.
+// Adds the detected resources to `options.resources`. The folder `options.work` must exist, because
+// the disk resource is detected from the free space there.
 [[nodiscard]] Result<void> add_detected(const Flags& flags, Daemon::Options& options);
 
 }  // namespace meseta::cli

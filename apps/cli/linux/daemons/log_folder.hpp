@@ -1,4 +1,4 @@
-// The log folder is where a daemon keeps a copy of its log: the flag --log-dir.
+// This file implements --log-dir, which names the folder where a daemon keeps a copy of its log.
 #pragma once
 
 #include "cli/flags/flags.hpp"
@@ -7,7 +7,8 @@ namespace meseta::cli {
 
 [[nodiscard]] Flag log_dir_flag();
 
-// Opens DIR/meseta-COMMAND.log as the log file of this process, if the flag is given.
+// If --log-dir is given, opens the file meseta-COMMAND.log in that folder as the log file of this
+// process.
 [[nodiscard]] Result<void> open_log_in(const Flags& flags, const CommandLine& line);
 
 }  // namespace meseta::cli

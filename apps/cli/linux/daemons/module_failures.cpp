@@ -14,7 +14,8 @@ void log_module_failures(LogLevel level) {
   constexpr std::chrono::seconds kPause(10);
   struct Pauses {
     std::mutex mutex;
-    std::map<std::string, Clock::time_point> until;  // By module.
+    // For each module name, the time until which further failures are not logged.
+    std::map<std::string, Clock::time_point> until;
   };
   process_modules().on_policy_failure([level](const std::string& policy, const std::string& why) {
     EventLog(level).write(LogLevel::Error, "policy_failed", {{"policy", policy}, {"why", why}});

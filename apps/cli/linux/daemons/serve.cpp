@@ -1,4 +1,5 @@
-// master, agent and local: the same process, with a master, an agent, or both.
+// `meseta master`, `meseta agent` and `meseta local` all start the same Daemon, with a master, an
+// agent, or both.
 #include "cli/linux/daemons/serve.hpp"
 
 #include <sys/stat.h>
@@ -65,7 +66,8 @@ const Flag kStandby{.name = "standby",
                         "leader, and redirect clients to it.",
                     .group = "General"};
 
-// What distinguishes the three subcommands: their options, and the defaults of these.
+// Kind holds what differs between `master`, `agent` and `local`: the flags that the subcommand
+// accepts, and the default values of its options.
 struct Kind {
   OptionFlags table;
   Daemon::Options options;
@@ -141,7 +143,7 @@ const CommandLine& agent_line() {
   return kLine;
 }
 
-// The options that the flags set, for all three subcommands.
+// Builds the daemon's options from the flags. It is shared by `master`, `agent` and `local`.
 Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const CommandLine& line) {
   reload_on_sighup();
   Daemon::Options options = kind.options;
@@ -170,10 +172,11 @@ int refused_flag(const Flags& flags, const Refusal& refusal) {
   return bad_input(flags.placed(refusal.message));
 }
 
-// Prints the address and serves until a signal stops the process.
+// Starts the daemon, prints its address, and runs it until it stops. Returns the exit status.
 int serve(const Flags& flags, const std::string& what, Daemon::Options options) {
-  std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may have ended.
-  // Tasks of other users pass through the agent's folders. Private files get modes of their own.
+  std::signal(SIGPIPE, SIG_IGN);  // Keep running if the process that reads the log exits.
+  // Tasks of other users must be able to pass through the agent's folders. Private files are given
+  // stricter modes explicitly.
   umask(022);
   if (const auto made = make_folder(options.work); !made) {
     return bad_input("--work-dir: " + made.error().message);
@@ -200,7 +203,8 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   if (printed != Met) return printed;
   (*daemon)->stop_on_signal();
   (*daemon)->run();
-  // systemd and --foreground start a daemon again only if its status is not 0.
+  // Exit with a nonzero status to request a restart, because systemd and --foreground restart a
+  // daemon only in that case.
   return (*daemon)->needs_restart() ? Missed : Met;
 }
 

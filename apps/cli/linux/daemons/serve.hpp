@@ -1,4 +1,5 @@
-// The subcommands that run daemons until they are stopped: master, agent, and both in one process.
+// This file declares the subcommands that run a daemon until it is stopped: `meseta master`,
+// `meseta agent`, and `meseta local`, which runs both in one process.
 #pragma once
 
 #include "cli/flags/command.hpp"
