@@ -12,12 +12,13 @@ namespace meseta::cli {
 
 namespace {
 
-// The alerts in tools/packaging/monitoring have the same limits.
+// The alerts in tools/packaging/monitoring use the same thresholds as these four constants.
 constexpr double kClockOffsetSecondsMax = 30;
 constexpr double kBackupAgeSecondsMax = 3 * 3'600;
 constexpr double kCertificateNoticeSecondsMax = 14 * 86'400;
 constexpr double kUncompactedRevisionsMax = 10'000;
-// The first backup is made a few seconds after the start.
+// A master that has run for less than this time is not expected to have a recent backup. It makes
+// its first backup a few seconds after it starts.
 constexpr double kFirstBackupSecondsMax = 300;
 
 class Examination {
@@ -64,7 +65,9 @@ class Examination {
 
   void add_condition(const SeenCondition& seen) {
     const services::ConditionStatus& one = seen.condition;
-    if (one.kind == "degraded") return;  // check_state() reports that, also for earlier releases.
+    // Skip this condition, because check_state() already reports degraded agents, also for earlier
+    // releases.
+    if (one.kind == "degraded") return;
     const bool is_error = one.severity == services::kErrorSeverity;
     std::string repair = one.remedy.empty() && is_error ? seen.advice : one.remedy;
     (is_error ? diagnosis_.findings : diagnosis_.notes)
@@ -88,7 +91,8 @@ class Examination {
     }
   }
 
-  // False if it has not answered.
+  // Adds a finding if the daemon has a known problem or did not answer. Returns true if the daemon
+  // answered.
   bool check_state(const DaemonReadings& one) {
     if (one.is_degraded) {
       add("agent", one.name, one.state,
@@ -115,7 +119,9 @@ class Examination {
         "Finish the upgrade, masters first.");
   }
 
-  // The least that its clock can be ahead of this computer's, and the most. It has whole seconds.
+  // Returns the lower and upper bound, in seconds, of how far the daemon's clock is ahead of this
+  // machine's clock. The daemon reports only whole seconds, so one second is added to the upper
+  // bound.
   static std::optional<std::pair<double, double>> offset_of(const DaemonReadings& one) {
     const auto time = one.metric("system/time_secs");
     if (!time) return std::nullopt;
@@ -172,7 +178,9 @@ class Examination {
       return add("store", one.name, "it cannot use ZooKeeper or etcd",
                  "Look for store_unavailable in its log.");
     }
-    // Masters that have joined can have an etcd each. Others share one, which the leader measures.
+    // Masters that were set up by `meseta init` or `meseta join` report a backup time, and each can
+    // have its own etcd, so each is checked. Other masters share one store, which is checked only
+    // through the leader.
     if (&one != leader_ && !one.metric("machine/backup_secs")) return;
     if (const auto logs = one.metric("master/store_log_bytes")) {
       if (&one != leader_ || *logs <= static_cast<double>(kZooKeeperLogBytesMax)) return;
@@ -220,7 +228,8 @@ class Examination {
   }
 
   const ClusterReadings& cluster_;
-  const DaemonReadings* leader_ = nullptr;  // Without one, any master that answers.
+  // The leading master. If there is no leader, it is any master that answered, or null if none did.
+  const DaemonReadings* leader_ = nullptr;
   Diagnosis diagnosis_;
 };
 

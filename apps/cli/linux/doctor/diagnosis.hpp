@@ -1,4 +1,5 @@
-// A Diagnosis is what is wrong with a cluster, or will be, by what its daemons have said.
+// A Diagnosis lists the current and upcoming problems of a cluster, based on what its daemons
+// report.
 #pragma once
 
 #include <map>
@@ -11,27 +12,37 @@
 
 namespace meseta::cli {
 
-// A condition of the daemons or of the service that `subject` names.
+// A condition, such as an error or a warning, that was reported for the daemons or the service that
+// `subject` names.
 struct SeenCondition {
   std::string subject;
   services::ConditionStatus condition;
-  std::string advice;  // What to do if the condition has no remedy.
+  // The advice to show if the condition is an error and has no remedy of its own.
+  std::string advice;
 };
 
 struct DaemonReadings {
-  std::string name;  // Such as `agent node-1`.
+  std::string name;  // The name to show for the daemon, such as `agent node-1`.
   bool is_master = false;
   bool leads = false;
-  std::string state;    // What the leader says is wrong with it.
-  std::string silence;  // Why it has not answered. Then it has nothing of what follows.
+  // The problem that the leader reports for this daemon, or empty if there is none.
+  std::string state;
+  // The reason why the daemon did not answer, or empty if it answered. If this is set, the version,
+  // metrics and conditions are not known.
+  std::string silence;
   std::string version;
-  std::map<std::string, double> metrics;  // By the keys of /metrics/snapshot.
-  double asked_at = 0;                    // Unix time on this computer, before and after.
+  // The daemon's metrics, keyed by their names in /metrics/snapshot.
+  std::map<std::string, double> metrics;
+  // The Unix times, by this machine's clock, just before the request for the metrics (`asked_at`)
+  // and just after the response (`answered_at`).
+  double asked_at = 0;
   double answered_at = 0;
-  bool misses_leader = false;  // An agent that the registry has, and the leader has not heard of.
-  // The conditions of a master and of its agents. Absent if the master does not tell them.
+  // True for an agent that is in the registry but has not reregistered with the current leader.
+  bool misses_leader = false;
+  // The conditions that a master reports for itself and its agents, or nullopt if the master does
+  // not report conditions.
   std::optional<std::vector<SeenCondition>> conditions = std::vector<SeenCondition>();
-  bool is_degraded = false;  // An agent that runs, but whose disk is full or broken.
+  bool is_degraded = false;  // True for an agent that is running but whose disk is full or broken.
 
   [[nodiscard]] std::optional<double> metric(const std::string& key) const;
 };
@@ -39,26 +50,32 @@ struct DaemonReadings {
 struct ClusterReadings {
   std::string why_no_leader;
   std::vector<DaemonReadings> daemons;
-  std::vector<std::string> down_members;  // Machines whose etcd is no voter.
+  // The names of the master machines whose etcd is not a voting member.
+  std::vector<std::string> down_members;
   std::vector<SeenCondition> of_services;
-  std::set<std::string>
-      unseen_services;  // Each names services whose conditions are not known, and why.
-  std::map<std::string, std::string> problems;  // Of a namespace.
+  // Each entry describes a group of services whose conditions could not be read, and gives the
+  // reason.
+  std::set<std::string> unseen_services;
+  // The problems of each namespace that has any, keyed by the namespace's name.
+  std::map<std::string, std::string> problems;
 };
 
 struct Finding {
-  std::string kind;  // A word for programs.
+  // A stable identifier of the type of finding, for programs that read the JSON output.
+  std::string kind;
   std::string subject;
   std::string what;
   std::string repair;
   std::string severity = "error";
-  Time since = {};  // 0: unknown.
+  Time since = {};  // The time at which the problem began, or zero if it is unknown.
 };
 
 struct Diagnosis {
   std::vector<Finding> findings;
   std::vector<std::string> unchecked;
-  std::vector<Finding> notes = {};  // The warnings and waits, which do not count as findings.
+  // Warnings, and reasons why something is waiting. They do not count as findings for the exit
+  // status.
+  std::vector<Finding> notes = {};
 };
 
 [[nodiscard]] Diagnosis diagnose(const ClusterReadings& cluster);

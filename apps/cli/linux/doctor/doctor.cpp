@@ -103,7 +103,8 @@ class ClusterSurvey {
     return {};
   }
 
-  // Only a cluster with accounts knows of masters that do not run.
+  // Adds the masters that have joined the cluster but are not running, and records those whose etcd
+  // has no vote. Only a cluster with accounts has this information.
   void list_machines() {
     const auto page = master_.get("/machines");
     if (!page) return;
@@ -125,7 +126,7 @@ class ClusterSurvey {
     const auto page = master_.summary("slaves", "/slaves");
     TRY(page);
     for (const Json one : list_in(*page, "slaves")) {
-      const std::string pid = text_in(one, "pid");  // `slave(1)@IP:PORT`
+      const std::string pid = text_in(one, "pid");  // The pid has the form `slave(1)@IP:PORT`.
       std::string address = pid.substr(pid.find('@') + 1);
       if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(one, "hostname"));
       DaemonReadings agent{.name = "agent " + text_in(one, "hostname")};
@@ -149,9 +150,10 @@ class ClusterSurvey {
 
   Result<void> read_services() {
     const auto page = master_.get("/services", "instances=false");
-    if (!page && master_.status() == 404) return {};  // An earlier release has no namespaces.
+    // A master of an earlier release has no namespaces, so there is nothing to check.
+    if (!page && master_.status() == 404) return {};
     TRY(page);
-    std::set<std::string> spaces;  // The ids of their frameworks.
+    std::set<std::string> spaces;  // The framework ids of the namespaces.
     for (const Json space : list_in(*page, "namespaces")) {
       const std::string name = text_in(space, "namespace");
       spaces.insert(text_in(space, "framework_id"));
@@ -175,7 +177,8 @@ class ClusterSurvey {
     return {};
   }
 
-  // The scheduler of a state folder has a failover timeout by which it is recognized.
+  // Records that services in state folders were not checked, if a scheduler for a state folder is
+  // subscribed. Such a scheduler is recognized mainly by its specific failover timeout.
   void note_state_folders(const std::set<std::string>& spaces) {
     const auto page = master_.get("/frameworks", "task_limit=1");
     for (const Json one : page ? list_in(*page, "frameworks") : std::vector<Json>()) {
@@ -216,7 +219,8 @@ class ClusterSurvey {
 
   MasterQuery& master_;
   ClusterReadings cluster_;
-  std::vector<std::string> addresses_;  // Of each daemon.
+  // The address of each daemon, in the order of `cluster_.daemons`.
+  std::vector<std::string> addresses_;
 };
 
 void write_findings(const std::vector<Finding>& findings, JsonWriter& json) {
@@ -234,7 +238,7 @@ void write_findings(const std::vector<Finding>& findings, JsonWriter& json) {
   json.close();
 }
 
-// Subjects with the same note share a line.
+// Formats the notes, one per line. Subjects that have the same note are listed on one line.
 std::string notes_text(const std::vector<Finding>& notes) {
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> subjects;
   for (const Finding& one : notes) {

@@ -1,4 +1,4 @@
-// `meseta doctor`: asks each master and agent, and says what is wrong or will be.
+// `meseta doctor` queries each master and agent, and reports current and upcoming problems.
 #pragma once
 
 #include "cli/flags/command.hpp"

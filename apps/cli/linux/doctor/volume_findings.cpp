@@ -10,7 +10,8 @@ void add_volume_findings(MasterQuery& master, const ClusterReadings& cluster,
                          Diagnosis& diagnosis) {
   if (!cluster.why_no_leader.empty()) return;
   const auto page = master.get("/services", "instances=false");
-  if (!page) return;  // An earlier release has no namespaces.
+  // A master of an earlier release has no namespaces, so there is nothing to check.
+  if (!page) return;
   std::map<std::pair<std::string, std::string>, services::ServiceStatus> with_data;
   for (const Json space : list_in(*page, "namespaces")) {
     for (const Json service : list_in(space, "services")) {

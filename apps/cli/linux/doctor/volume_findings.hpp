@@ -1,4 +1,5 @@
-// The findings about volumes are those of namespaces that hold more than their size.
+// This file adds findings to `meseta doctor` for service volumes that hold more data than their
+// declared size.
 #pragma once
 
 #include "cli/linux/cluster/master_query.hpp"
@@ -6,7 +7,8 @@
 
 namespace meseta::cli {
 
-// Asks the leader what its agents have measured. It adds nothing if no master leads.
+// Asks the leader for the volume usage that the agents have measured, and adds a finding to
+// `diagnosis` for each volume that exceeds its size. It does nothing if there is no leader.
 void add_volume_findings(MasterQuery& master, const ClusterReadings& cluster, Diagnosis& diagnosis);
 
 }  // namespace meseta::cli
