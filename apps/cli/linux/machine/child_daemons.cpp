@@ -46,7 +46,8 @@ class ChildDaemons final : public MachineDaemons {
     return folder_.file(part_name(part) + ".log");
   }
 
-  // A master needs its etcd to let another one lead at once.
+  // Stops the daemons in the reverse of their start order. The master needs etcd while it shuts
+  // down, so that another master can become the leader immediately.
   void stop() override {
     for (auto child = children_.rbegin(); child != children_.rend(); ++child) {
       Child& one = child->second;
@@ -71,7 +72,7 @@ class ChildDaemons final : public MachineDaemons {
 
  private:
   struct Child {
-    int pid = 0;  // 0: it has ended.
+    int pid = 0;  // The process id, or 0 if the process has exited.
     int status = 0;
 
     bool has_ended() {
@@ -80,7 +81,8 @@ class ChildDaemons final : public MachineDaemons {
     }
   };
 
-  // One that ends with 0 was stopped or removed on purpose.
+  // Rotates the daemon's log if it is too large, and restarts the daemon if it has failed. A daemon
+  // that exited with status 0 was stopped or removed on purpose, so it is not restarted.
   void look_after(Part part) {
     const std::string log = log_of(part);
     std::error_code error;
@@ -111,7 +113,8 @@ std::string part_name(Part part) {
 
 std::vector<std::string> command_of_part(Part part, const accounts::MachineFolder& folder) {
   if (part == Part::Etcd) {
-    // etcd would call the other members through a proxy that is meant for the internet.
+    // Set NO_PROXY, or etcd would connect to the other members through a proxy that is meant for
+    // internet access.
     return {"/usr/bin/env", "NO_PROXY=*", installed_program("etcd"), "--config-file",
             folder.file("master/etcd.yaml")};
   }

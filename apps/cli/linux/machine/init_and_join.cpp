@@ -1,4 +1,5 @@
-// `meseta init` and `meseta join`. A first run that fails takes back what it has done.
+// This file implements `meseta init` and `meseta join`. If the first setup of a machine fails, its
+// changes are undone where that is safe.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -96,7 +97,9 @@ class MachineSetUp {
     return check_free_ports(record_);
   }
 
-  // This is also done when an interrupted run goes on, which may have no contact yet.
+  // Checks the installed etcd version against the cluster's, and determines the address range of
+  // the private network. This also runs when an interrupted setup resumes, in which case the
+  // cluster may not have been contacted yet.
   [[nodiscard]] Result<void> fit_to_cluster() {
     FirstContact contact = invited_ ? invited_->contact : FirstContact();
     if (!invited_ && token_) contact = contact_cluster(*token_).value_or(contact);
@@ -158,13 +161,16 @@ class MachineSetUp {
     const bool had_settings = folder_.has("agent/agent.yaml");
     auto text = first_start();
     if (text) return text;
-    // To leave would end the tasks that the agent has brought along.
+    // Do not roll back, because that would kill the tasks that the agent was running before it
+    // joined.
     if (has_own_work_folder(folder_))
       return refuse(text.error().message + "; the tasks in its work_dir run on: run this again");
-    // Without its keys nobody could use the registry there, and no other cluster the path.
+    // Do not roll back, because that would delete the keys. Nobody could then use the registry in
+    // the store, and no other cluster could use its path.
     if (is_init_ && record_.store == accounts::StoreKind::Given && folder_.has("master/work"))
       return refuse(text.error().message + "; the store has its registry now: run this again");
-    // Only those that have joined have a certificate. A voter must leave before it stops.
+    // A machine has a certificate only if it has joined, and must then leave the cluster. A voting
+    // etcd member has to leave before it stops.
     if (!is_init_ && folder_.has("agent/agent.pem")) {
       auto master = masters_as_machine(folder_, record_);
       if (master && !master->call("/machines/leave") && master->status() != 401) {
@@ -188,7 +194,8 @@ class MachineSetUp {
 
   [[nodiscard]] Result<std::string> go_on(bool runs_elsewhere) {
     std::string text;
-    // The clock may have been corrected since the certificates were made.
+    // Replace CA certificates that are not valid at the current time. They may have been created
+    // with a wrong clock that has since been corrected.
     if (!runs_elsewhere) {
       const auto repaired = repair_authorities(folder_, [&] { daemons_->stop(); });
       TRY(repaired);
@@ -216,7 +223,8 @@ class MachineSetUp {
         [&] { return is_init_ ? log_admin_in(folder_, record_) : Result<std::string>(); });
     if (login) return text + machine_report(folder_, record_) + *login;
     if (record_.has_units || runs_elsewhere) return login;
-    // It may wait for other machines, which need it as well.
+    // Keep the daemons running despite the error. This machine may be waiting for other machines
+    // that in turn need this machine.
     complain(without_controls("warning: " + login.error().message));
     return text;
   }
@@ -227,7 +235,9 @@ class MachineSetUp {
   std::optional<accounts::Token> token_;
   std::optional<Invited> invited_;
   accounts::MachineRecord record_;
-  std::string range_;  // The private range of a machine that is not complete. It can be unknown.
+  // The address range of the private network, used during the first setup. It is empty if the range
+  // is unknown.
+  std::string range_;
   std::unique_ptr<MachineDaemons> daemons_;
 };
 

@@ -1,4 +1,4 @@
-// `meseta leave`: takes this machine out of its cluster.
+// `meseta leave` removes this machine from its cluster.
 #include <algorithm>
 #include <chrono>
 #include <csignal>
@@ -34,13 +34,16 @@ constexpr int kStopPollsMax = 1'500;
 constexpr const char* kLastMasterText = "this is the last master, and other machines need it";
 constexpr const char* kForceAdvice = "; --force leaves all the same";
 
-// A leader removes its account before its member, which etcd may keep. The others need its vote.
+// Removes this machine's member from etcd if it is still listed. The leader removes a machine's
+// account before its etcd member, so the member can outlast the account. It must be removed while
+// it still runs, because the other members need its vote.
 Result<void> remove_own_member(const accounts::MachineFolder& folder,
                                const accounts::MachineRecord& record) {
   const auto etcd = accounts::EtcdMember::of(folder, record);
   TRY(etcd);
   const auto members = etcd->members();
-  if (!members) return {};  // One that was removed has ended.
+  // An etcd member that was removed has exited, so no answer means that nothing is left to do.
+  if (!members) return {};
   for (const accounts::EtcdMember::Entry& member : *members) {
     if (member.peer_url != record.place.peer_url()) continue;
     if (const auto removed = etcd->remove(member); !removed) {
@@ -51,10 +54,13 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
   return {};
 }
 
+// The position of this machine in its cluster. A copy is a machine whose files were cloned from
+// another machine, so that both claim the same identity.
 enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine, Copy, MaybeCopy };
 
 Standing standing_of(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
-  // A master is an original by its address, whatever has happened to its agent.
+  // For a master, only its address decides whether it is a copy, even if its agent is marked as a
+  // copy.
   if (record.is_master ? is_copy_of_master(folder, record) : accounts::is_marked_as_copy(folder))
     return Standing::Copy;
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
@@ -70,7 +76,8 @@ Standing standing_of(const accounts::MachineFolder& folder, const accounts::Mach
   return has_agents ? Standing::LastMaster : Standing::OnlyMachine;
 }
 
-// Returns whether the cluster ends with this machine. The leader can correct `standing`.
+// Tells the leader that this machine leaves. Returns true if this is the only machine, so that the
+// cluster ends. Sets `standing` to MaybeCopy if the leader considers this machine a copy.
 Result<bool> tell_cluster(const accounts::MachineFolder& folder,
                           const accounts::MachineRecord& record, Standing& standing) {
   if (standing == Standing::Copy || standing == Standing::MaybeCopy) return false;
@@ -85,7 +92,9 @@ Result<bool> tell_cluster(const accounts::MachineFolder& folder,
   if (std::cmp_equal(master->status(), kCopyStatus)) standing = Standing::MaybeCopy;
   if (left || standing == Standing::MaybeCopy) return false;
   if (master->status() != 401) return refuse(left.error().message);
-  if (record.has_etcd()) TRY(remove_own_member(folder, record));  // It was removed before.
+  // Status 401 means that the machine's account was already removed, but its etcd member may
+  // remain.
+  if (record.has_etcd()) TRY(remove_own_member(folder, record));
   return false;
 }
 
@@ -123,7 +132,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   TRY(guard_loss("leave", flags, loss_of_leaving(*folder, *record, flags, is_last)));
   const auto ends = tell_cluster(*folder, *record, standing);
   if (!ends && !flags.has("force")) return refuse(ends.error().message + kForceAdvice);
-  // `sudo meseta init` has logged that user in, too.
+  // `sudo meseta init` also logged in the user who ran sudo, so log that user out.
   if (const char* const user = std::getenv("SUDO_USER"); user != nullptr && ends.value_or(false)) {
     static_cast<void>(run_program(
         {.words = {own_program(), "logout", "admin@" + record->place.ip}, .user = user}));
@@ -142,7 +151,9 @@ Result<std::string> leave_cluster(const Flags& flags) {
   if (deletes && folder->has("agent/work") && remove_tree(folder->file("agent/work")) != 0)
     return refuse("cannot remove all of " + folder->file("agent/work"));
   if (ends.value_or(false)) forget_logins_of(*folder);
-  // A master that has left in order must not keep the keys of a cluster that goes on.
+  // Keep the master's files only if the cluster has ended, the leader could not be told, or this
+  // machine may be a copy. A master that has left normally must not keep the keys of a running
+  // cluster.
   const std::string registry = remove_machine_files(
       *folder, {.master = (ends.value_or(true) || standing == Standing::MaybeCopy) && !deletes});
   std::string text =

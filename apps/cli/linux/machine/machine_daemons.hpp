@@ -1,5 +1,5 @@
-// MachineDaemons are etcd, the master and the agent of a machine: as units of systemd, or as
-// children of this process.
+// MachineDaemons starts and stops the daemons of a machine: etcd, the master and the agent. They
+// run either as systemd units or as child processes of this process.
 #pragma once
 
 #include <array>
@@ -13,7 +13,8 @@
 namespace meseta::cli {
 
 enum class Part : std::uint8_t { Etcd, Master, Agent };
-inline constexpr std::array kParts{Part::Etcd, Part::Master, Part::Agent};  // As they start.
+// The daemons in the order in which they start.
+inline constexpr std::array kParts{Part::Etcd, Part::Master, Part::Agent};
 
 [[nodiscard]] std::string part_name(Part part);
 [[nodiscard]] std::vector<std::string> command_of_part(Part part,
@@ -26,20 +27,25 @@ class MachineDaemons {
   MachineDaemons& operator=(const MachineDaemons&) = delete;
   virtual ~MachineDaemons() = default;
 
-  // Unless it runs already.
+  // Starts the daemon, unless it is already running.
   [[nodiscard]] virtual Result<void> start(Part part) = 0;
-  // An error with the end of its log if it was started, and has ended.
+  // Returns an error with the last line of the daemon's log if the daemon was started and has
+  // exited.
   [[nodiscard]] virtual Result<void> check(Part part) = 0;
-  [[nodiscard]] virtual std::string log_of(Part part) const = 0;  // How to read it.
-  // Returns when all have ended. They do not start with the machine any more.
+  // Returns where to find the daemon's log, as a file path or a command.
+  [[nodiscard]] virtual std::string log_of(Part part) const = 0;
+  // Stops all daemons and waits until they have exited. They will also not start when the machine
+  // boots.
   virtual void stop() = 0;
-  // Keeps them running until SIGINT or SIGTERM, if that is for this process to do.
+  // For child processes, restarts daemons that fail until this process receives SIGINT, SIGTERM or
+  // SIGHUP. For systemd units, returns immediately.
   virtual void supervise() = 0;
 };
 
 [[nodiscard]] std::unique_ptr<MachineDaemons> child_daemons(const accounts::MachineFolder& folder);
 [[nodiscard]] std::unique_ptr<MachineDaemons> unit_daemons(const accounts::MachineFolder& folder);
-// Refused: systemd does not run, or lacks the units.
+// Fails if the daemons cannot run as systemd units, for example because systemd is not running or
+// the units are not installed.
 [[nodiscard]] Result<void> check_units(const accounts::MachineFolder& folder);
 
 }  // namespace meseta::cli

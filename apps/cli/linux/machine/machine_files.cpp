@@ -37,7 +37,8 @@ Result<void> write_once(const MachineFolder& folder, const std::string& name,
   return folder.has(name) ? Result<void>() : folder.write(name, text);
 }
 
-// The certificate comes last, so a key without one is never used.
+// Creates the key and the certificate of a certificate authority, unless the certificate exists.
+// The certificate is written last, so a key left by an interrupted run is never used.
 Result<void> make_authority(const MachineFolder& folder, const std::string& purpose,
                             const std::string& certificate, const std::string& key) {
   if (folder.has(certificate)) return {};
@@ -73,7 +74,8 @@ std::string setting_line(const std::string& key, const std::string& value) {
   return key + ": " + json_quoted(value) + "\n";
 }
 
-// Empty if no engine answers, or this program cannot use one.
+// Returns the socket path of the local Docker engine, or an empty string if no engine answers or
+// this installation cannot use Docker.
 std::string socket_of_engine() {
   const char* const named = std::getenv("DOCKER_HOST");
   std::string socket = named != nullptr && std::string_view(named).starts_with("unix://")
@@ -109,7 +111,7 @@ std::string agent_settings(const Flags& flags, const MachineFolder& folder,
 }  // namespace
 
 Result<void> make_machine_folders(const MachineFolder& folder, const MachineRecord& record) {
-  // Tasks of other users pass through that of the agent.
+  // The agent's folder has mode 0755 because tasks of other users must be able to pass through it.
   for (const auto& [name, mode] :
        {std::pair<const char*, mode_t>{"agent", 0755}, {"master", 0700}}) {
     const std::string path = folder.file(name);
@@ -223,7 +225,8 @@ std::string remove_machine_files(const MachineFolder& folder, KeptMachineFiles k
   if (!keeps.master || rename(folder.file("master").c_str(), kept.c_str()) != 0) kept.clear();
   if (!keeps.master) remove_tree(folder.file("master"));
   for (const char* const mark : accounts::kMachineMarks) ::unlink(folder.file(mark).c_str());
-  // The record goes last, so that `meseta leave` can finish what was interrupted.
+  // Delete the record, machine.json, after the other data files, so that `meseta leave` can finish
+  // an interrupted removal.
   for (const std::string name :
        {"agent/agent.yaml", "agent/agent.key", "agent/agent.pem", "agent/notice.json", "ca.pem",
         "credential.json", "agent.log", "master.log", "etcd.log", "pid", "machine.json", "lock"}) {

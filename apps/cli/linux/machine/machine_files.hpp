@@ -1,6 +1,7 @@
-// Machine files are the keys and settings in the folder of a machine (accounts/machine_folder.hpp).
+// This file creates and removes the keys and settings in a machine's folder, which
+// accounts/machine_folder.hpp describes.
 //
-// A file that exists stays as it is, unless a function says otherwise. So each step can be
+// An existing file is left unchanged, unless a function says otherwise. Therefore each step can be
 // repeated, and an operator can edit master.yaml and agent.yaml.
 #pragma once
 
@@ -14,7 +15,8 @@ namespace meseta::cli {
 
 [[nodiscard]] Result<void> make_machine_folders(const accounts::MachineFolder& folder,
                                                 const accounts::MachineRecord& record);
-// Of the first master: the authorities, the key for secrets, and what --store names.
+// Creates the files of a cluster's first master: the certificate authorities, the key for secrets,
+// and a copy of the --store settings.
 [[nodiscard]] Result<void> make_cluster_keys(const Flags& flags,
                                              const accounts::MachineFolder& folder,
                                              const accounts::MachineRecord& record);
@@ -22,33 +24,41 @@ namespace meseta::cli {
                                                  const accounts::MachineFolder& folder,
                                                  const accounts::MachineRecord& record,
                                                  const std::string& private_range);
-// Replaces the certificate of each authority that is not valid now, as an earlier release has made
-// it with a wrong clock. Calls `before` first if there is such a one. Returns a text for the user.
+// Replaces each CA certificate that is not valid at the current time. An earlier release could
+// create such a certificate if the clock was wrong. `before` is called before each replacement.
+// Returns a message for the user, which is empty if nothing was replaced.
 [[nodiscard]] Result<std::string> repair_authorities(const accounts::MachineFolder& folder,
                                                      const std::function<void()>& before);
-// Whether agent.yaml names one, as that of an agent does that has run before it joined.
+// Returns true if agent.yaml sets its own work folder. This is the case for an agent that already
+// ran before the machine joined.
 [[nodiscard]] bool has_own_work_folder(const accounts::MachineFolder& folder);
-// Refuses flags that differ from the files.
+// Fails if --attributes, --resources, --secrets-key or --store differs from what the machine's
+// existing files contain.
 [[nodiscard]] Result<void> check_same_files(const Flags& flags,
                                             const accounts::MachineFolder& folder);
 
 struct EtcdStart {
-  std::string members;     // NAME=URL,...; empty: only this one.
-  bool is_new = false;     // Else a member that has lost its data does not found another cluster.
-  bool is_forced = false;  // It forgets all other members.
+  // The initial members, as NAME=URL,... If it is empty, this machine is the only member.
+  std::string members;
+  // True if etcd may create a new cluster. It is normally false, so that a member that has lost its
+  // data does not create a second cluster.
+  bool is_new = false;
+  bool is_forced = false;  // True if etcd must drop all other members and continue alone.
 };
-// The text of etcd.yaml.
+// Returns the content of etcd.yaml.
 [[nodiscard]] std::string etcd_settings(const accounts::MachineFolder& folder,
                                         const accounts::MachineRecord& record,
                                         const EtcdStart& start);
 
 // KeptMachineFiles says what remove_machine_files() must not delete.
 struct KeptMachineFiles {
-  bool master = false;          // The master's folder is renamed instead.
-  bool agent_settings = false;  // agent.yaml stays, as the operator may have written it.
+  bool master = false;  // If true, the master's folder is renamed instead of deleted.
+  // If true, agent.yaml is kept, because the operator may have written it.
+  bool agent_settings = false;
 };
-// Removes all but `keeps` and the agent's work, which has the volumes. Returns the new name of the
-// master's folder if that is kept.
+// Deletes the machine's files, except those that `keeps` selects and the agent's work folder, which
+// holds the volumes. Returns the new path of the master's folder, or an empty string if that folder
+// was not kept.
 std::string remove_machine_files(const accounts::MachineFolder& folder, KeptMachineFiles keeps);
 
 }  // namespace meseta::cli

@@ -24,7 +24,8 @@ std::set<std::filesystem::path> entries_of_folder(const std::filesystem::path& f
   return entries;
 }
 
-// Returns nothing if the cluster cannot be asked.
+// Returns the volumes and host folders that services have on this machine, or an empty list if the
+// cluster cannot be asked.
 std::vector<HeldData> data_of_machine(const accounts::MachineFolder& folder,
                                       const accounts::MachineRecord& record) {
   if (!record.place.has_agent || !folder.has("master/accounts.json")) return {};

@@ -1,4 +1,4 @@
-// The loss of a machine is what `meseta leave` would delete there, or take out of the cluster.
+// This file describes what `meseta leave` would delete on this machine or remove from the cluster.
 #pragma once
 
 #include "backends/linux/accounts/machine_folder.hpp"
@@ -7,8 +7,9 @@
 
 namespace meseta::cli {
 
-// Only a master's folder has the right to ask the cluster whose volumes these are, and no master
-// may run any more. So the loss also has each volume that lies in the agent's work folder.
+// Returns what is lost when this machine leaves. Each volume in the agent's work folder is listed,
+// with its service if the cluster can be asked. The cluster cannot always be asked, because only a
+// master machine has the right to ask, and no master may be running.
 [[nodiscard]] Loss loss_of_leaving(const accounts::MachineFolder& folder,
                                    const accounts::MachineRecord& record, const Flags& flags,
                                    bool is_last_master);

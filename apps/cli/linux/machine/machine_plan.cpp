@@ -24,13 +24,15 @@ namespace {
 
 constexpr const char* kMachineFolder = "/var/lib/meseta/machine";
 constexpr std::uint64_t kFirstPortMax = UINT16_MAX + 1 - accounts::Machine::kPorts;
-// Tickets last five minutes.
+// The largest allowed difference between this machine's clock and the master's clock. It must be
+// well below the five minutes for which a ticket is valid.
 constexpr std::int64_t kMachineClockSecondsMax = 60;
-// The daemons of a run that was killed may still be ending.
+// How many times to try a port that is in use. The daemons of a previous run that was killed may
+// still be shutting down.
 constexpr int kPortTries = 20;
 constexpr std::chrono::milliseconds kPortPause(50);
 
-// Returns errno, or 0.
+// Tests whether a socket can be bound to the address. Returns 0 on success, and otherwise errno.
 int try_to_listen(const std::string& ip, int port) {
   const Descriptor probe(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const int on = 1;
@@ -46,7 +48,10 @@ int try_to_listen(const std::string& ip, int port) {
 Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>& invited,
                                bool is_master) {
   const auto given = flags.get("ip");
-  if (!given) {  // The second is for examples (RFC 5737), so the default route leads there.
+  // Without --ip, use the local address of the route to the master. The first machine has no
+  // master, so it uses 192.0.2.1, which is reserved for documentation (RFC 5737) and so selects the
+  // default route.
+  if (!given) {
     const std::string& master = invited ? invited->contact.master : "192.0.2.1";
     const std::string ip = ip_towards(master.substr(0, master.find(':')));
     return ip.empty() ? reachable_ip("0.0.0.0") : ip;
@@ -176,7 +181,7 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
   return check_same_files(flags, folder);
 }
 
-// The first line of its output is `etcd Version: 3.4.23`.
+// The version is taken from the first line of `etcd --version`, such as `etcd Version: 3.4.23`.
 Result<void> check_installed_etcd(const std::string& cluster_version) {
   std::string line = run_program({{installed_program("etcd"), "--version"}}).value_or("");
   line.resize(std::min(line.find('\n'), line.size()));

@@ -1,5 +1,5 @@
-// The plan of a machine is what `meseta init` or `join` makes of its flags. Nothing is written
-// here.
+// This file turns the flags of `meseta init` or `meseta join` into the planned configuration of a
+// machine, and checks that plan. It writes no files.
 #pragma once
 
 #include <optional>
@@ -14,24 +14,27 @@ namespace meseta::cli {
 [[nodiscard]] std::vector<Flag> machine_plan_flags();
 [[nodiscard]] Result<accounts::MachineFolder> machine_folder_in(const Flags& flags);
 
-// A cluster to join.
+// The cluster that a machine joins: the join token, and what a master of that cluster has reported.
 struct Invited {
   accounts::Token token;
   FirstContact contact;
 };
 
-// For a new machine. Without `invited` it is the first of its cluster.
+// Returns the record for a new machine. If `invited` is nullopt, the machine is the first machine
+// of a new cluster.
 [[nodiscard]] Result<accounts::MachineRecord> plan_machine(const Flags& flags,
                                                            const std::optional<Invited>& invited);
-// Refuses flags that ask for another machine than the one in the folder.
+// Fails if the flags conflict with the settings with which the machine in `folder` was set up.
 [[nodiscard]] Result<void> check_same_machine(const Flags& flags,
                                               const accounts::MachineFolder& folder,
                                               const accounts::MachineRecord& record);
 [[nodiscard]] Result<void> check_free_ports(const accounts::MachineRecord& record);
-// Refuses unless this machine's etcd can join members of that version.
+// Fails unless the etcd installed on this machine can join a cluster whose members run
+// `cluster_version`.
 [[nodiscard]] Result<void> check_installed_etcd(const std::string& cluster_version);
 
-// 0.0.0.0, unless the machine is only for itself.
+// Returns the IP address to listen on. This is 0.0.0.0, unless the machine was set up with a
+// loopback address, which is then returned.
 [[nodiscard]] std::string listening_ip(const accounts::MachineRecord& record);
 
 }  // namespace meseta::cli

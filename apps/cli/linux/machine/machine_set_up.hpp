@@ -1,4 +1,4 @@
-// The subcommands that make this machine a part of a cluster, and undo that.
+// This file declares the subcommands that add this machine to a cluster and remove it again.
 #pragma once
 
 #include "cli/flags/command.hpp"

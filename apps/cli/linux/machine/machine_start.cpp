@@ -32,13 +32,17 @@ namespace meseta::cli {
 namespace {
 
 constexpr Duration kStepTimeout = seconds(60);
-// A new agent needs a moment to correct the marks of the one before it.
+// How long to ignore the marker files that say that this machine is a copy or was removed. A newly
+// started agent needs a moment to correct the markers that the previous agent left.
 constexpr Duration kMarkPatience = seconds(3);
 constexpr std::chrono::milliseconds kStepPause(50);
-// While this file exists, the cluster may not know the address in the record of this master.
+// The marker file for an address change. While it exists, the cluster may not yet know the address
+// in this master's record.
 constexpr const char* kMovingMark = "master/moving";
 
-// A master also knows of the others by its copy of the accounts, which can lack a new address.
+// Returns the addresses of all masters. A master machine reads them from its local copy of the
+// accounts. That copy can lack this machine's new address, so the address is added if it is
+// missing.
 accounts::Names known_masters(const accounts::MachineFolder& folder,
                               const accounts::MachineRecord& record) {
   const auto copy = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
@@ -61,7 +65,8 @@ Result<void> check_page(const accounts::MachineFolder& folder, const std::string
   return refuse(answer->body.substr(0, answer->body.find('\n')));
 }
 
-// The leader learns of a new candidate a moment later, and until then `meseta doctor` misses it.
+// Waits up to five seconds until the leader lists this master. The leader learns of a new master
+// with a short delay, during which `meseta doctor` would report the master as missing.
 void await_listing(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
   auto master = masters_as_authority(folder, record);
   for (const planning::Stopwatch watch; master && watch.elapsed() < seconds(5);
@@ -251,7 +256,8 @@ Result<void> MachineStart::found_cluster(const std::string& private_range) const
 
 Result<void> MachineStart::join_cluster(const std::string& token_secret,
                                         const std::string& private_range) const {
-  // It may be a voter already, without which the cluster has no leader.
+  // If an earlier run configured etcd, start it first. It may already be a voting member, without
+  // which the cluster cannot elect a leader.
   if (folder.has("master/etcd.yaml")) TRY(daemons.start(Part::Etcd));
   TRY(write_daemon_settings(flags, folder, record, private_range));
   TRY(enroll(token_secret));
@@ -273,7 +279,8 @@ Result<void> MachineStart::renew_own_files() const {
   return {};
 }
 
-// The others cannot call the member before this, but it calls them, and so has its vote.
+// Registers the new peer URL of this machine's etcd member. Until then the other members cannot
+// connect to this member, but it connects to them and so can still vote.
 Result<void> MachineStart::move_member() const {
   return await(Part::Etcd, [&]() -> Result<void> {
     const auto etcd = accounts::EtcdMember::of(folder, record);
@@ -303,7 +310,8 @@ Result<void> MachineStart::start_again() const {
   return record.place.has_agent ? daemons.start(Part::Agent) : Result<void>();
 }
 
-// An agent that has lost its address takes a new one by itself, and then starts again.
+// Waits until the agent is ready. If the machine has lost its IP address, the agent registers a new
+// address by itself. This function then waits for the new address and restarts the agent.
 Result<void> MachineStart::await_agent() const {
   const auto notice = folder.read("agent/notice.json").and_then(accounts::read_notice);
   if (record.is_master || !notice || !notice->refuses_copies ||
@@ -332,7 +340,8 @@ Result<void> MachineStart::await_work() const {
   if (record.is_master) await_listing(folder, record);
   if (!record.place.has_agent) return {};
   const auto reached = master->call("/machines/reach", R"({"part": "agent"})");
-  // An agent behind NAT has an address that is not its own, so that is only wrong if it fails.
+  // An agent behind NAT legitimately uses an address that is not local, so report such an address
+  // only if the leader cannot reach the agent.
   if (!reached && master->status() == 400 && !is_own_ip(record.place.ip)) {
     return refuse("the leader cannot reach this machine at " + record.place.ip +
                   ", which is none of its addresses; name another --ip");
@@ -365,7 +374,8 @@ Result<void> MachineStart::go_on_alone() const {
   daemons.stop();
   TRY(renew_own_files());
   {
-    // The flag is in a file of its own, as each later start with it would drop the members again.
+    // Put `force-new-cluster` into a temporary configuration file, because every later start with
+    // this setting would drop the other members again.
     const accounts::MachineFolder forced(folder.file("master/recovery"));
     TRY(make_folder(forced.file("master")));
     TRY(forced.write("master/etcd.yaml", etcd_settings(folder, record, {.is_forced = true})));
@@ -384,7 +394,8 @@ Result<accounts::Names> MachineStart::recover() const {
   const auto etcd = accounts::EtcdMember::of(folder, record);
   TRY(etcd);
   const auto members = etcd->members();
-  // With one member an earlier run was interrupted, and only the removals are left.
+  // If etcd already has only one member, an earlier recovery was interrupted, and only the removal
+  // of the other machines remains to be done.
   if (!members || members->size() > 1) {
     for (const std::string& address : known_masters(folder, record)) {
       if (check_page(folder, address, "/leaderz"))

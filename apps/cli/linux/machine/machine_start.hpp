@@ -1,10 +1,11 @@
-// MachineStart is the steps from the folder of a machine to daemons that work.
+// MachineStart carries out the steps that lead from a machine's folder to running daemons:
 //
 //     first master   keys --> etcd --> master --> joins its own cluster --> agent
 //     other master   joins --> etcd as a learner --> voter --> master --> agent
 //     agent          joins --> agent
 //
-// Each step can be repeated. So after a kill at any point, the next run goes on.
+// Each step can be repeated, so if the command is killed at any point, the next run continues the
+// setup.
 #pragma once
 
 #include <functional>
@@ -16,16 +17,19 @@
 
 namespace meseta::cli {
 
-// For the holder of the authority's key, as an admin.
+// Returns a connection to the masters with admin rights. It authenticates with the private key of
+// the cluster's certificate authority, which only master machines have.
 [[nodiscard]] Result<MasterQuery> masters_as_authority(const accounts::MachineFolder& folder,
                                                        const accounts::MachineRecord& record);
 [[nodiscard]] Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
                                                      const accounts::MachineRecord& record);
 
-// Returns true if this machine is a copy of a master that still answers at its recorded address.
+// Returns true if this machine is a clone of a master: it does not have the master's recorded IP
+// address, and the original still answers at that address.
 [[nodiscard]] bool is_copy_of_master(const accounts::MachineFolder& folder,
                                      const accounts::MachineRecord& record);
-// Returns the sentence with which a command refuses to run on a copy.
+// Returns the error message for a command that refuses to run because this machine is a clone of
+// another machine.
 [[nodiscard]] std::string copy_refusal(const accounts::MachineRecord& record);
 
 struct MachineStart {
@@ -37,13 +41,15 @@ struct MachineStart {
   [[nodiscard]] Result<void> found_cluster(const std::string& private_range) const;
   [[nodiscard]] Result<void> join_cluster(const std::string& token_secret,
                                           const std::string& private_range) const;
-  // These two are for a machine that is complete.
+  // start_again() starts the daemons of a machine that is already set up, and await_work() waits
+  // until the daemons are ready.
   [[nodiscard]] Result<void> start_again() const;
   [[nodiscard]] Result<void> await_work() const;
-  // Gives the machine the address of --ip, and stops its daemons for that. A master has moved only
-  // after its next start.
+  // Changes the machine's address to the value of --ip, and stops its daemons. For a master, the
+  // cluster learns the new address only at the next start.
   [[nodiscard]] Result<void> move() const;
-  // Makes this master the only one. Returns the names of the others.
+  // Makes this master the only master of the cluster. Returns the names of the other master
+  // machines, which it has removed.
   [[nodiscard]] Result<accounts::Names> recover() const;
 
  private:

@@ -32,7 +32,8 @@ Result<std::string> plan_private_range(const Flags& flags, const accounts::Machi
     if (range) return range->text();
     return refuse("--private-network-range: " + quote_input(*given) + ": " + range.error().message);
   }
-  // The services in a backup have their addresses already.
+  // When a backup is restored, use the default range instead of choosing one, because the services
+  // in the backup already have addresses.
   if (flags.has("from")) return services::IpRange().text();
   return private_network::free_range(ranges_used_by(record)).value_or(services::IpRange()).text();
 }

@@ -1,5 +1,5 @@
-// The private range is the --private-network-range of a cluster that `meseta init` makes. `init`
-// chooses it, and a master that joins takes it over.
+// This file handles --private-network-range, the address range of the private network, during
+// machine setup. `meseta init` chooses the range, and each master that joins later adopts it.
 #pragma once
 
 #include <string>
@@ -11,16 +11,19 @@ namespace meseta::cli {
 
 [[nodiscard]] Flag private_range_flag();
 
-// Returns the range for a new cluster on the machine of `record`.
+// Returns the address range for a new cluster whose first machine is `record`. Without the flag, it
+// prefers a range that does not overlap this machine's networks.
 [[nodiscard]] Result<std::string> plan_private_range(const Flags& flags,
                                                      const accounts::MachineRecord& record);
-// Returns a line that names an overlap of the range with this machine's networks, or an empty text.
+// Returns a warning line if `range` overlaps one of this machine's networks, and otherwise an empty
+// string.
 [[nodiscard]] std::string overlap_report(const std::string& range,
                                          const accounts::MachineRecord& record);
 
-// Returns the line for master.yaml, which is empty for the default range and for an invalid one.
+// Returns the line that sets `range` in master.yaml, or an empty string if the range is the default
+// or is invalid.
 [[nodiscard]] std::string private_range_setting(const std::string& range);
-// Refuses the flag if master.yaml exists and does not have its value.
+// Fails if --private-network-range is given and differs from the range in an existing master.yaml.
 [[nodiscard]] Result<void> check_same_range(const Flags& flags,
                                             const accounts::MachineFolder& folder);
 

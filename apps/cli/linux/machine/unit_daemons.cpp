@@ -1,4 +1,5 @@
-// The units are those of the package. A drop-in gives each the command line of this machine.
+// UnitDaemons runs a machine's daemons with the systemd units that the Meseta package installs. A
+// drop-in file gives each unit the command line for this machine.
 #include <pwd.h>
 #include <unistd.h>
 
@@ -42,7 +43,8 @@ class UnitDaemons final : public MachineDaemons {
     TRY(make_folder(drop_ins.path()));
     if (drop_ins.read("machine.conf").value_or("") != text)
       TRY(drop_ins.write("machine.conf", text, true));
-    TRY(systemctl({"enable", "--now", unit_of(part)}));  // It also reloads the units.
+    // `systemctl enable` also reloads the unit files, so the drop-in takes effect.
+    TRY(systemctl({"enable", "--now", unit_of(part)}));
     return {};
   }
 

@@ -61,7 +61,8 @@ Result<std::string> log_admin_in(const accounts::MachineFolder& folder,
 
 namespace {
 
-// An agent starts without these programs, and then lacks a part of the private network.
+// Returns a line for each missing program that the private network needs. An agent starts without
+// these programs, but parts of the private network then do not work.
 std::string missing_programs_text() {
   struct Needed {
     const char* program;
