@@ -44,7 +44,7 @@ Flags:
 
 int print_mesos_help() { return print_out(kMesosUsage + examples_help("mesos-master"), Met); }
 
-// `meseta help mesos-master`, also with --all.
+// Returns true for a command line such as `meseta help mesos-master`, with or without --all.
 bool asks_for_mesos_help(std::span<const std::string> words) {
   return words.size() > 2 && words[1] == "help" &&
          std::any_of(words.begin() + 2, words.end(), [](const std::string& word) {
@@ -53,7 +53,8 @@ bool asks_for_mesos_help(std::span<const std::string> words) {
          });
 }
 
-// Removes the setting of the command line with this name, and returns its value.
+// Removes the setting called `name` from `settings` and returns its value, or returns nullopt if
+// there is no such setting.
 std::optional<std::string> take_setting(MesosSettings& settings, const std::string& name) {
   const auto found = std::find_if(settings.begin(), settings.end(), [&](const MesosSetting& one) {
     return boost::replace_all_copy(one.name, "_", "-") == name;
@@ -64,7 +65,9 @@ std::optional<std::string> take_setting(MesosSettings& settings, const std::stri
   return value;
 }
 
-// Mesos always serves the v0 protocol. But it believes each claim of an address, by default.
+// Enables --v0-api by default, because Mesos always serves the v0 protocol. Mesos by default
+// accepts any address that a peer claims. Meseta does not, so this warns if the environment
+// explicitly asks for that behavior.
 Result<void> add_v0_default(const CommandLine& line, Flags& flags) {
   const std::string variable = "LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH";
   const char* const match = std::getenv(variable.c_str());
@@ -75,7 +78,8 @@ Result<void> add_v0_default(const CommandLine& line, Flags& flags) {
   return flags.add(*line.find("v0-api"), "true", "");
 }
 
-// Mesos listens on all addresses, with or without authentication.
+// Applies the network defaults of Mesos, which listens on all addresses even without
+// authentication. If authentication is missing, this prints a warning and sets --insecure.
 Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Flags& flags) {
   TRY(flags.add(*line.find("ip"), "0.0.0.0", ""));
   if (flags.get("ip")->starts_with("127.") || flags.has("ssl-require-client-cert")) return {};
@@ -93,7 +97,9 @@ Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Fla
   return flags.add(*line.find("insecure"), "true", "");
 }
 
-// A file that is made of the output needs the password. Others can see a screen.
+// Returns `value` without the user name and password if it is a store URL and stdout is a terminal,
+// where other people could see it. Redirected output keeps the password, because a configuration
+// file needs it.
 std::string without_password(const std::string& name, const std::string& value) {
   const auto url = parse_store_url(value);
   if (!url || url->password.empty() || isatty(STDOUT_FILENO) == 0) return value;

@@ -19,9 +19,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kScriptOutputMax = 1U << 20U;  // Bytes.
+// The maximum size of a script's output, in bytes.
+constexpr std::size_t kScriptOutputMax = 1U << 20U;
 
-// Without what editors add: a byte-order mark and carriage returns.
+// A bash script that sources the file $1 and then prints the environment. It first strips the
+// byte-order mark and the carriage returns that some editors add.
 constexpr const char* kPrintVariables = R"(set -o allexport -o errexit
 . <(sed '1s/^\xEF\xBB\xBF//; s/\r$//' "$1") >&2
 exec /usr/bin/env -0)";
@@ -31,7 +33,7 @@ MesosSetting without_value(const std::string& word, std::string place) {
   return {word.substr(denied ? 3 : 0), denied ? "false" : "true", std::move(place)};
 }
 
-// A missing folder has no files.
+// Returns the setting files in `folder`, or an empty list if the folder does not exist.
 Result<std::vector<std::string>> files_in(const fs::path& folder) {
   std::error_code error;
   if (!fs::is_directory(folder, error)) return {};
@@ -46,7 +48,8 @@ Result<std::string> setting_text_in(const fs::path& file) {
   });
 }
 
-// `attributes/rack` with `a` in it is `rack:a`.
+// Joins the files in an `attributes` or `resources` folder into one setting. For example, the file
+// `attributes/rack` with the content `a` becomes the entry `rack:a`.
 Result<void> read_entries(const fs::path& folder, MesosSettings& to) {
   const auto files = files_in(folder);
   TRY(files);
@@ -111,7 +114,7 @@ Result<std::string> output_of_script(const std::string& script, const std::strin
 Result<void> read_mesos_arguments(std::span<const std::string> arguments, MesosSettings& to) {
   for (const std::string& argument : arguments) {
     if (!argument.starts_with("--") || argument.size() == 2) {
-      // A URL can have a password.
+      // The argument may be a URL with a password, so do not show the part before `@`.
       const std::size_t login = argument.rfind('@');
       const std::string shown =
           login == std::string::npos ? argument : "..." + argument.substr(login);

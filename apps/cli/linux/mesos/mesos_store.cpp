@@ -13,7 +13,7 @@ namespace meseta::cli {
 
 namespace {
 
-// Empty: nothing speaks against it.
+// Returns the reason why --zk must be ignored, or an empty string if --zk can be used as the store.
 Result<std::string> reason_to_ignore_zk(const CommandLine& line, const Flags& flags) {
   if (flags.has("store")) return "--store is set";
   if (flags.has("standby"))
@@ -22,7 +22,8 @@ Result<std::string> reason_to_ignore_zk(const CommandLine& line, const Flags& fl
       flag_text("work-dir", flags.get("work-dir").value_or(line.find("work-dir")->standard));
   TRY(folder);
   std::error_code error;
-  // After the master has used a store, the registry here is outdated. See StoreGuard.
+  // The file `store` shows that this master has used ZooKeeper or etcd, so the registry in this
+  // folder is outdated. See StoreGuard.
   if (std::filesystem::exists(*folder + "/store", error)) return "";
   if (error) return refuse("--work-dir: " + *folder + ": " + error.message());
   if (!holds_registry(*folder)) return "";

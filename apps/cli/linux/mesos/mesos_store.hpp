@@ -1,7 +1,8 @@
-// The store of mesos-master is that of --zk, unless its only master has a registry in its folder.
+// This file chooses where `mesos-master` keeps its registry. It uses the ZooKeeper in --zk, unless
+// it is the only master and already has a registry in its work folder.
 //
-// Earlier releases ran `--zk=URL --quorum=1` on SQLite. Such a master keeps its registry until that
-// is moved, and its ZooKeeper need not exist.
+// Earlier releases used SQLite for `--zk=URL --quorum=1`. Such a master keeps using its SQLite
+// registry until the registry is moved, and the ZooKeeper in its --zk need not exist.
 #pragma once
 
 #include <optional>
@@ -11,7 +12,8 @@
 
 namespace meseta::cli {
 
-// `flags` must have the values of all sources.
+// Sets --store in `flags` to `zk_of_only_master`, or warns that --zk is ignored. `flags` must
+// already contain the values from all sources, such as files and environment variables.
 [[nodiscard]] Result<void> choose_mesos_store(const CommandLine& line,
                                               const std::optional<MesosSetting>& zk_of_only_master,
                                               Flags& flags);

@@ -13,7 +13,8 @@ namespace meseta::cli {
 
 namespace {
 
-// Isolators of Mesos that have other names here. Empty: all containers have that anyway.
+// Maps Mesos isolators to the Meseta isolators that replace them. An empty list means that every
+// Meseta container has the feature without an isolator.
 const std::map<std::string, std::vector<std::string>> kOtherIsolators{
     {"appc/runtime", {}},
     {"cgroups", {"cgroups/cpu", "cgroups/mem"}},
@@ -53,7 +54,8 @@ Result<std::string> masters_of(const std::string& value) {
   return text->find(':') == std::string::npos ? *text + ":5050" : *text;
 }
 
-// The setting with Meseta's name and value. An empty value: there is nothing to set.
+// Returns the setting with its name and value converted for Meseta. An empty value in the result
+// means that no flag needs to be set.
 Result<MesosSetting> converted(const MesosFlag& flag, MesosSetting setting) {
   setting.name = flag.meseta_name();
   Result<std::string> value = setting.value;
@@ -124,7 +126,8 @@ class Translator {
     return {};
   }
 
-  // Several flags of Mesos can lead to one here.
+  // Adds a Meseta flag to the result. Several Mesos flags can map to the same Meseta flag, so the
+  // flag may already be set.
   Result<void> set(MesosSetting setting) {
     const Flag* const flag = line_.find(setting.name);
     if (flag == nullptr) {
@@ -139,10 +142,12 @@ class Translator {
                      [&](const MesosSetting& one) { return one.name == flag->name; });
     if (other == made_.flags.end()) {
       made_.flags.push_back(std::move(setting));
-    } else if (is_bool) {  // These flags require authentication.
+    } else if (is_bool) {
+      // The boolean flags that can be set twice all turn on authentication, so `true` takes
+      // precedence.
       if (setting.value != "false") *other = std::move(setting);
     } else if (other->value != setting.value) {
-      // A URL can have a password.
+      // Do not show a store URL, because it can contain a password.
       const std::string shown = flag->name == "store" ? "another URL" : "'" + other->value + "'";
       return refuse("it sets --" + flag->name + ", which another flag sets to " + shown +
                     "; give one of them");
@@ -153,7 +158,8 @@ class Translator {
   MesosDaemon daemon_;
   const CommandLine& line_;
   bool only_master_ = false;
-  std::map<std::string, std::string> places_;  // By flag: where the setting that counts is from.
+  // For each flag name, the place that supplied the setting that takes precedence.
+  std::map<std::string, std::string> places_;
   MesosTranslation made_;
   std::vector<std::string> errors_;
 };

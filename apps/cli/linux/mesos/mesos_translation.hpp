@@ -1,4 +1,4 @@
-// MesosTranslation is the flags of Meseta that stand for the settings of a daemon of Mesos.
+// MesosTranslation holds the Meseta flags that correspond to the settings of a Mesos daemon.
 #pragma once
 
 #include <optional>
@@ -11,14 +11,17 @@
 namespace meseta::cli {
 
 struct MesosTranslation {
-  MesosSettings flags;  // With the names of Meseta, each once.
+  // The translated flags, with their Meseta names. Each flag appears only once.
+  MesosSettings flags;
   std::vector<std::string> warnings;
-  // With --quorum=1. It is not among `flags`, as the work folder decides whether it counts.
+  // The --zk setting, if --quorum=1 was also given. It is not in `flags`, because the content of
+  // the work folder decides whether it is used.
   std::optional<MesosSetting> zk_of_only_master;
 };
 
-// Flags that only Meseta has pass as they are. The error has a line for each setting that is
-// refused, so that all of them can be mended at once.
+// Translates Mesos settings to Meseta flags. Flags that exist only in Meseta are passed through
+// unchanged. The error has one line for each refused setting, so that the user can fix all of them
+// at once.
 [[nodiscard]] Result<MesosTranslation> translate_mesos(MesosDaemon daemon, const CommandLine& line,
                                                        const MesosSettings& settings);
 
