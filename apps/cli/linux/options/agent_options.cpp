@@ -1,4 +1,5 @@
-// The options of agents. They have the names of Mesos where they mean the same.
+// This file defines the flags of agents. A flag has the same name as in Mesos if it has the same
+// meaning.
 #include <arpa/inet.h>
 
 #include "cli/flags/flag_text.hpp"
@@ -65,14 +66,16 @@ Result<void> read_executor_variables(const std::string& value, Options& to) {
   return store(*json, parse_executor_variables(json->text), to.sandboxes.variables);
 }
 
-// Refuses names that are in truth the beginning of JSON, or of a text in quotes.
+// Fails if the resource or attribute `name` starts with a quote or a bracket, which indicates that
+// the user passed JSON or quoted text by mistake.
 Result<void> check_name(const std::string& flag, const std::string& text, std::string_view name,
                         const char* example) {
   if (std::string_view("\"'{[").find(name.front()) == std::string_view::npos) return {};
   return invalid_value(flag, text, "entries without quotes, such as " + std::string(example));
 }
 
-// Its flag is read after --default-role.
+// Parses --resources. This depends on --default-role, which must therefore come earlier in the
+// table of flags.
 Result<void> read_resources(const std::string& given, Options& to) {
   const std::string text = unquoted(given);
   TRY(store(quoted_value("--resources", text), parse_resources(text, to.default_role),

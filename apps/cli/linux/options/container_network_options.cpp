@@ -1,4 +1,5 @@
-// The options of the isolators `network/cni` and `network/ports`, with the names of Mesos.
+// This file defines the flags of the isolators `network/cni` and `network/ports`. They have the
+// same names as in Mesos.
 #include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"

@@ -1,4 +1,5 @@
-// The options of containers. They have the names of Mesos where they mean the same.
+// This file defines the flags that configure containers. A flag has the same name as in Mesos if it
+// has the same meaning.
 #include <filesystem>
 
 #include "api/fields/default_container.hpp"
@@ -59,7 +60,7 @@ Result<void> read_bounding(const std::string& value, Options& to) {
   return read_capabilities("bounding-capabilities", value, to.containers.bounding);
 }
 
-// As in DOCKER_HOST, or the path alone.
+// Parses --docker-socket, which is either `unix://PATH`, as in DOCKER_HOST, or a plain path.
 Result<void> read_docker_socket(const std::string& value, Options& to) {
   constexpr std::string_view kScheme = "unix://";
   const std::string path = value.starts_with(kScheme) ? value.substr(kScheme.size()) : value;
@@ -72,7 +73,8 @@ Result<void> read_docker_socket(const std::string& value, Options& to) {
   return {};
 }
 
-// A file is read again for each container, as logins expire.
+// Parses --docker-config. If the flag names a file, only the path is stored. The file is read again
+// for each container, because registry logins expire.
 Result<void> read_docker_config(const std::string& value, Options& to) {
   const auto json = json_of_flag("docker-config", value);
   TRY(json);
@@ -107,7 +109,7 @@ OptionFlags gpu_flags() {
   };
 }
 
-// Of images and of the Docker engine.
+// Returns the flags for container images and the Docker engine.
 OptionFlags image_flags() {
   return {
       text_flag({.name = "images-dir",

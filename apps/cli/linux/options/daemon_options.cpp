@@ -1,4 +1,5 @@
-// The options that every daemon has. They have the names of Mesos where they mean the same.
+// This file defines the flags that every daemon has. A flag has the same name as in Mesos if it has
+// the same meaning.
 #include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/authorizer/acls_json.hpp"
@@ -12,7 +13,8 @@ namespace meseta::cli {
 
 namespace {
 
-// `{"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "a"}}}` is `eu/a`.
+// Converts a Mesos DomainInfo to REGION/ZONE, or returns an empty string if it is invalid. For
+// example, `{"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "a"}}}` becomes `eu/a`.
 std::string domain_of_json(const std::string& text) {
   const auto json = parse_json(text);
   const JsonValue* const fault = json ? json->find("fault_domain") : nullptr;

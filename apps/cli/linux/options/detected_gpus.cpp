@@ -29,7 +29,8 @@ bool has_isolator(const DaemonOptions& options, const std::string& name) {
   return ("," + options.isolation + ",").find("," + name + ",") != std::string::npos;
 }
 
-// `process` behind `mesos` never gets a task.
+// Fails if the agent's configuration cannot isolate GPUs. The containerizer `process` is allowed if
+// it is listed after `mesos`, because it then never gets a task.
 Result<void> check_gpu_agent(const DaemonOptions& options) {
   if (options.agents > 1)
     return refuse("--agents: several agents would hand out the same GPUs; expected 1");
@@ -62,7 +63,8 @@ Result<Gpus> gpus_of(const DaemonOptions& options) {
   return Gpus::find(std::move(wanted));
 }
 
-// Gives cards to the entries of --resources, the lowest numbers first.
+// Returns `given`, the value of --resources, with cards from `found` assigned to each `gpus` entry
+// that names no cards. The cards with the lowest numbers are assigned first.
 Result<Resources> with_found_cards(const Resources& given, const Cards& found) {
   if (!found.contains(given.cards()) || given.gpus() > found.total()) {
     return refuse("--resources: gpus: the agent has only " + to_string(found.total()) +

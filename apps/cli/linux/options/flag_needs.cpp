@@ -8,7 +8,8 @@ bool lists_name(const std::string& list, const std::string& name) {
   return ("," + list + ",").find("," + name + ",") != std::string::npos;
 }
 
-// A configuration from Mesos often lists a flag with the value that turns it off.
+// Returns true if the flag is given with a value other than false or zero. Mesos configurations
+// often list a flag with the value that turns it off.
 bool is_turned_on(const Flags& flags, const std::string& name) {
   const std::string value = flags.get(name).value_or("true");
   const bool is_zero =
@@ -43,7 +44,8 @@ const std::vector<FlagNeed>& flag_needs() {
   return kAll;
 }
 
-// Isolators belong to the containerizer `mesos`. Only disk/du also measures the volumes of Docker.
+// Isolators apply only to the containerizer `mesos`. The exception is disk/du, which also measures
+// the volumes of Docker containers.
 std::vector<IdleFlag> idle_flags(const Flags& flags, const std::string& containerizers,
                                  const std::string& isolation) {
   const bool has_docker = lists_name(containerizers, "docker");

@@ -1,4 +1,4 @@
-// The needs of an agent's flags are the isolators and containerizers without which they do nothing.
+// FlagNeed says which isolator or containerizer an agent flag needs in order to have any effect.
 #pragma once
 
 #include <string>
@@ -10,18 +10,22 @@ namespace meseta::cli {
 
 struct FlagNeed {
   std::string flag;
-  std::string isolator;          // Empty: no isolator gives the flag an effect.
-  bool works_in_docker = false;  // True if the Docker containerizer alone gives it an effect.
+  // The isolator that the flag needs, or empty if the flag works only with the Docker
+  // containerizer.
+  std::string isolator;
+  // True if the flag also has an effect with the Docker containerizer, without the isolator.
+  bool works_in_docker = false;
 };
 
 [[nodiscard]] const std::vector<FlagNeed>& flag_needs();
 
 struct IdleFlag {
   std::string flag;
-  std::string needs;  // Such as `--isolation=cgroups/mem`.
+  // The setting that would give the flag an effect, such as `--isolation=cgroups/mem`.
+  std::string needs;
 };
 
-// Returns the flags that are set, and have no effect with the agent's other flags.
+// Returns the flags that are set but have no effect with the given containerizers and isolators.
 [[nodiscard]] std::vector<IdleFlag> idle_flags(const Flags& flags,
                                                const std::string& containerizers,
                                                const std::string& isolation);

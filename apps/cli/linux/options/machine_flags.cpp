@@ -29,7 +29,9 @@ FlagValues agent_values(const accounts::MachineFolder& folder,
           {"credential", "file://" + folder.file("credential.json")},
           {"ssl-cert-file", folder.file("agent/agent.pem")},
           {"ssl-key-file", folder.file("agent/agent.key")},
-          {"container-admins", "*"},  // The gate decides.
+          // Allow all principals here, because the account check of each request decides who may
+          // enter containers.
+          {"container-admins", "*"},
           {"authenticate-http-executors", "true"}};
 }
 
@@ -71,7 +73,8 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
     record = refuse(std::string("the machine has not joined as ") +
                     (is_master ? "a master" : "an agent"));
   if (!record) return refuse("--machine-dir: " + record.error().message);
-  // In a shared store, a copy of a master would stand for election with the original's address.
+  // A master must have its recorded address. With an external store, a clone of a master would
+  // otherwise join the election under the original's address.
   if (is_master && record->store == accounts::StoreKind::Given && !is_own_ip(record->place.ip)) {
     return refuse("--machine-dir: " + record->place.ip +
                   " is no address of this machine; run `meseta join` to see what to do");

@@ -1,5 +1,5 @@
-// Machine flags are what --machine-dir stands for: address, certificates, store and authentication
-// of a daemon that `meseta init` or `join` has set up.
+// This file expands --machine-dir into the flags that it implies: the address, certificates, store
+// and authentication of a daemon that `meseta init` or `meseta join` has set up.
 #pragma once
 
 #include <map>
@@ -16,15 +16,18 @@ using FlagValues = std::map<std::string, std::string>;
 
 [[nodiscard]] Flag machine_dir_flag();
 
-// --store and the flags that go with it. None for SQLite.
+// Returns the values of --store and the related TLS flags for this machine. The result is empty if
+// the registry is in SQLite.
 [[nodiscard]] FlagValues store_values(const accounts::MachineFolder& folder,
                                       const accounts::MachineRecord& record);
 
-// The flags with those added. A master renews its certificates first, as it may have been off for
-// months. A flag that would undo one of them is refused.
+// Returns `flags` with the flags that --machine-dir implies added. Fails if the user gave a flag
+// that would override an implied flag. For a master, it first renews the certificates, because the
+// machine may have been off for months.
 [[nodiscard]] Result<Flags> with_machine_flags(Flags flags, accounts::Server server);
 
-// For a master with that flag, after all other options.
+// If the master runs with --machine-dir, makes the cluster's accounts decide authorization. It must
+// be called after all other options have been read.
 void leave_access_to_accounts(DaemonOptions& options);
 
 }  // namespace meseta::cli

@@ -19,7 +19,8 @@ Result<MasterFlag> parse_master_flag(const std::string& value) {
   }
   const auto addresses = parse_addresses(*text);
   if (addresses) return MasterFlag{.addresses = *addresses, .shown = *text};
-  // It may be a mistyped URL, or a wrong file.
+  // Do not quote the value in the error. It may be a mistyped URL with a password, or the content
+  // of the wrong file.
   if (text->find('@') != std::string::npos || value.starts_with("file://")) {
     return refuse("--master: expected HOST:PORT,..., or one URL that begins with zk:// or etcd://");
   }

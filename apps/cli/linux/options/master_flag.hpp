@@ -14,12 +14,14 @@ inline constexpr const char* kMasterFlagHelp =
     "the masters' --store; or file://PATH of a file with one of these.";
 
 struct MasterFlag {
-  std::vector<std::string> addresses;  // Empty: they are in the store.
+  // The addresses of the masters. If it is empty, the addresses are read from `store`.
+  std::vector<std::string> addresses;
   StoreUrl store;
-  std::string shown;  // Without a login.
+  std::string shown;  // The flag's value for use in messages, without any user name and password.
 };
 
-// Errors begin with the name of the flag, and have no password.
+// Parses the value of --master. Error messages begin with the flag's name and never contain a
+// password.
 [[nodiscard]] Result<MasterFlag> parse_master_flag(const std::string& value);
 
 }  // namespace meseta::cli

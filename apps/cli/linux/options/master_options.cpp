@@ -1,5 +1,5 @@
-// The options of masters, other than those of offers. They have the names of Mesos where they mean
-// the same.
+// This file defines the flags of masters, except for the flags in offer_options.cpp. A flag has the
+// same name as in Mesos if it has the same meaning.
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
@@ -42,7 +42,7 @@ std::string show_removal_limit(const Options& options) {
   return to_string(Quantity{options.policy.recovery_agent_removals_per_million / 10}) + "%";
 }
 
-// `2/1mins`: two agents a minute.
+// Parses --agent-removal-rate-limit. For example, `2/1mins` means two agents per minute.
 Result<void> read_removal_rate(const std::string& text, Options& to) {
   const std::size_t slash = std::min(text.find('/'), text.size());
   const auto count = parse_number("", text.substr(0, slash));
@@ -198,7 +198,8 @@ OptionFlags preemption_options() {
   };
 }
 
-// Here `file://PATH` is that path. Its content would appear in errors.
+// Parses --secrets-key. Unlike in other flags, `file://PATH` stands for the path and not for the
+// file's content, because the content is a key and could appear in error messages.
 Result<void> read_secrets_key(const std::string& value, Options& to) {
   const std::string path = value.starts_with("file://") ? value.substr(7) : value;
   if (path.empty() || path.find('\n') != std::string::npos) {

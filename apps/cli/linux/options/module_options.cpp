@@ -1,4 +1,4 @@
-// The options that select modules of a daemon. They have the names of Mesos.
+// This file defines the flags that select a daemon's modules. They have the same names as in Mesos.
 #include <algorithm>
 #include <sstream>
 #include <utility>
@@ -28,7 +28,8 @@ Result<ModuleInstance<Interface>> created(const std::string& flag, const std::st
   return made;
 }
 
-// Null if there are no names.
+// Creates the modules in `names` and combines them into one object that calls them in order.
+// Returns null if `names` is empty.
 template <class Interface>
 Result<std::shared_ptr<Interface>> chain_of(const std::string& flag,
                                             const std::vector<std::string>& names) {
@@ -52,13 +53,14 @@ Result<void> read_hooks(const std::string& text, Daemon::Options& to) {
 
 Result<void> read_authenticators(const std::string& text, Daemon::Options& to) {
   std::vector<std::string> names = names_in(text);
-  std::erase(names, "basic");  // It is that of --credentials.
+  // `basic` is not a module. It is the built-in authenticator, which uses --credentials.
+  std::erase(names, "basic");
   return chain_of<HttpAuthenticator>("http-authenticators", names).map([&](auto chain) {
     to.security.authenticator = std::move(chain);
   });
 }
 
-// A flag for a module of which each agent creates its own object.
+// Returns a flag that names a module of which each agent creates its own instance.
 template <class Interface>
 OptionFlag per_agent(const std::string& flag, std::string help,
                      Field<std::function<Result<std::shared_ptr<Interface>>()>> field) {
@@ -68,13 +70,15 @@ OptionFlag per_agent(const std::string& flag, std::string help,
       return created<Interface>(flag, name).map([](auto one) { return guarded(std::move(one)); });
     };
     field(to) = make;
-    return make().map([](const auto&) {});  // Shows its errors before the daemon makes anything.
+    // Create one instance now, so that errors are reported before the daemon starts.
+    return make().map([](const auto&) {});
   };
   return parsed_flag({.name = flag, .value = "NAME", .help = std::move(help), .standard = "none"},
                      read, show_nothing);
 }
 
-// Creates the modules among the names. Other names are checked by the daemon.
+// Creates each loaded module that the comma-separated `list` names, and adds it to `to`. Other
+// names are skipped here and are checked by the daemon.
 template <class Interface>
 Result<void> add_loaded(const std::string& flag, const std::string& list,
                         std::map<std::string, std::shared_ptr<const Interface>, std::less<>>& to) {

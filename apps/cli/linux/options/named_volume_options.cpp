@@ -1,4 +1,4 @@
-// The options of volumes of the type DOCKER_VOLUME.
+// This file defines the flags for volumes of the type DOCKER_VOLUME.
 #include "cli/linux/options/option_flags.hpp"
 
 namespace meseta::cli {

@@ -1,4 +1,5 @@
-// The options for the address of a daemon. They have the names of Mesos where they mean the same.
+// This file defines the flags for a daemon's network address. A flag has the same name as in Mesos
+// if it has the same meaning.
 #include <arpa/inet.h>
 
 #include <algorithm>
@@ -11,7 +12,8 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::size_t kHostnameMax = 253;  // Bytes; RFC 1035.
+// The maximum length of a hostname in bytes, from RFC 1035.
+constexpr std::size_t kHostnameMax = 253;
 
 Result<void> read_port(const std::string& text, Daemon::Options& to) {
   const auto port = parse_number("--port", text, 0, UINT16_MAX);

@@ -1,5 +1,5 @@
-// The options that decide what frameworks are offered. They have the names of Mesos where they mean
-// the same.
+// This file defines the flags that decide what frameworks are offered. A flag has the same name as
+// in Mesos if it has the same meaning.
 #include <algorithm>
 #include <string_view>
 
@@ -28,7 +28,7 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
   return parts;
 }
 
-// `eng=2`
+// Parses one role weight, such as `eng=2`. Error messages begin with `name`.
 Result<RoleWeight> parse_weight(const std::string& name, std::string_view text) {
   const std::string place = quoted_value(name, std::string(text));
   const std::size_t equals = std::min(text.find('='), text.size());

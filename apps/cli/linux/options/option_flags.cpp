@@ -19,13 +19,13 @@ std::string name_in_mesos(std::string name) {
   return name;
 }
 
-// For help and errors: `7d`, `15s`.
+// Formats a duration in the short form used in help and error messages, such as `7d` or `15s`.
 std::string brief(Duration span) {
   const bool in_days = span.ns != 0 && span % days(1) == Duration{};
   return in_days ? std::to_string(span / days(1)) + "d" : print_duration(span.ns);
 }
 
-// As Mesos writes it: `10mins`.
+// Formats a duration as Mesos does, such as `10mins`.
 std::string mesos_text(Duration span) {
   constexpr std::array<NamedUnit, 8> kUnits{{{days(7).ns, "weeks"},
                                              {days(1).ns, "days"},
@@ -44,7 +44,7 @@ std::string show_optional(const std::optional<Duration>& span) {
   return span ? mesos_text(*span) : "";
 }
 
-// T: Duration, or one that may be absent.
+// Returns a duration flag. T is Duration or std::optional<Duration>.
 template <class T>
 OptionFlag any_duration_flag(Flag flag, Field<T> field, Span span) {
   flag.value = kDuration;
@@ -190,7 +190,8 @@ Result<void> read_options(const Flags& flags, const OptionFlags& table, Daemon::
       TRY(option.read(*given, to));
     }
     std::string shown = given && !option.has_secret ? *given : option.show(to);
-    // The keys of a secret volume or a credential, and of the login for an image.
+    // Hide JSON that may contain secrets. The key "secret" appears in secret volumes and
+    // credentials, and "config" holds the registry login for an image.
     for (const char* const key : {"\"secret\"", "\"config\""}) {
       if (option.flag.value == kJson && shown.find(key) != std::string::npos) shown.clear();
     }

@@ -1,8 +1,8 @@
-// Option flags: flags that set one option of a daemon each.
+// An OptionFlag is a command-line flag that sets one field of Daemon::Options.
 //
-// A table has everything about them: name, meaning, unit, range, and where the option is. Help
-// takes the defaults from the options themselves. The value `file://PATH` stands for the content of
-// that file.
+// A table of OptionFlags has everything about each flag: its name, help text, unit, range, and the
+// field that it sets. The help takes the default values from the options themselves. In a flag's
+// value, `file://PATH` stands for the content of that file.
 #pragma once
 
 #include <functional>
@@ -19,15 +19,18 @@ namespace meseta::cli {
 
 struct OptionFlag {
   Flag flag;
-  // Sets the option. Errors begin with the flag's name.
+  // Parses `value` and sets the option. Error messages begin with the flag's name.
   std::function<Result<void>(const std::string& value, Daemon::Options& to)> read;
-  // The option as a value of the flag. Empty: it cannot be shown, or is not set.
+  // Formats the option's current value in the flag's syntax. Returns an empty string if the option
+  // is not set or cannot be shown.
   std::function<std::string(Daemon::Options options)> show;
-  bool has_secret = false;  // The page /flags has what `show` says, not what was given.
+  // True if the value can contain a secret. The /flags page then shows the result of `show` instead
+  // of the value that the user gave.
+  bool has_secret = false;
 };
 using OptionFlags = std::vector<OptionFlag>;
 
-// Where an option is.
+// A function that returns a reference to one field of the daemon's options.
 template <class T>
 using Field = T& (*)(Daemon::Options& options);
 
@@ -40,26 +43,29 @@ struct Range {
   std::uint64_t max = UINT32_MAX;
 };
 
-// `10secs`, `5mins`, `500ms`
+// Returns a flag whose value is a duration within `span`, such as `10secs`, `5mins` or `500ms`.
 OptionFlag duration_flag(std::string name, std::string help, Field<Duration> field, Span span);
-// The same for an option that may be absent. `standard` is what help says about that.
+// Returns a duration flag for an optional field. `standard` is the text that the help shows as the
+// default when the field is unset.
 OptionFlag duration_flag(std::string name, std::string help, Field<std::optional<Duration>> field,
                          Span span, std::string standard);
 OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> field, Range range);
-// `4096`, `32MB`
+// Returns a flag whose value is a size in bytes, such as `4096` or `32MB`.
 OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> field, Range range);
 OptionFlag bool_flag(std::string name, std::string help, Field<bool> field);
-// One line of text, such as a name.
+// Returns a flag whose value is one line of text, such as a name.
 OptionFlag text_flag(Flag flag, Field<std::string> field);
-// A value of any other form. `parse` makes its own errors.
+// Returns a flag with a custom parser. `parse` must produce complete error messages, including the
+// flag's name.
 OptionFlag parsed_flag(Flag flag,
                        std::function<Result<void>(const std::string&, Daemon::Options&)> parse,
                        std::function<std::string(Daemon::Options)> show);
 
-// For options that cannot be shown.
+// The `show` function for options whose value cannot be shown.
 [[nodiscard]] inline std::string show_nothing(const Daemon::Options& /*options*/) { return {}; }
 
-// Stores what a parser of the engine returned. Its error is told as `place: error`.
+// Assigns a successful parse result to `to`. If parsing failed, returns the error in the form
+// `place: error`.
 template <class T>
 [[nodiscard]] Result<void> store(const std::string& place, Result<T> parsed, T& to) {
   if (!parsed) return refuse(place + ": " + parsed.error().message);
@@ -67,35 +73,37 @@ template <class T>
   return {};
 }
 
-// The table with its flags under this heading in help.
+// Returns `table` with all of its flags placed under `heading` in the help.
 [[nodiscard]] OptionFlags in_group(const std::string& heading, OptionFlags table);
 [[nodiscard]] OptionFlags joined(std::initializer_list<OptionFlags> tables);
 
-// The line with those flags added. `standard` has the command's defaults.
+// Returns `line` with the flags of `table` added. The default values in the help are taken from
+// `standard`.
 [[nodiscard]] CommandLine with_options(CommandLine line, const OptionFlags& table,
                                        const Daemon::Options& standard);
-// Sets the options whose flags were given, and stores the values of all in `to.flags`.
+// Sets each option of `table` whose flag was given. It also records the values of all these options
+// in `to.flags`, for the /flags page.
 [[nodiscard]] Result<void> read_options(const Flags& flags, const OptionFlags& table,
                                         Daemon::Options& to);
 
-// Stores the values of the other flags of the line in `to.flags`, if they were given or are true or
-// false. Those in JSON can be secrets, so only their files are named.
+// Records in `to.flags` the remaining flags of `line`, if they were given or are boolean. For a
+// JSON flag only the file name is recorded, because the JSON can contain secrets.
 void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Options& to);
 
-// `eng=2,ops=1`. Errors begin with `name`.
+// Parses a list of role weights, such as `eng=2,ops=1`. Error messages begin with `name`.
 [[nodiscard]] Result<std::vector<RoleWeight>> parse_weights(const std::string& name,
                                                             const std::string& text);
 
-// The options of every daemon, of masters, and of agents.
+// These functions return the flags of every daemon, of masters, and of agents.
 [[nodiscard]] OptionFlags daemon_options();
 [[nodiscard]] OptionFlags master_options();
 [[nodiscard]] OptionFlags agent_options();
-// Of `meseta master` alone.
+// Returns the flags for ZooKeeper and etcd, which only `meseta master` has.
 [[nodiscard]] OptionFlags store_options();
-// Refuses or warns of flags that are for another kind of store than that of `options`.
+// Refuses or warns about flags that do not apply to the kind of store that `options` selects.
 [[nodiscard]] Result<void> check_store_choice(const Flags& flags, const Daemon::Options& options);
-// Parts of the above: the address of a daemon, the offers of a master, and an agent's containers
-// and sandboxes.
+// The following functions each return one group of flags. daemon_options(), master_options() and
+// agent_options() are assembled from these groups.
 [[nodiscard]] OptionFlags network_options();
 [[nodiscard]] OptionFlags offer_options();
 [[nodiscard]] OptionFlags container_options();
@@ -107,17 +115,20 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags v0_options();
 [[nodiscard]] OptionFlags master_v0_options();
 [[nodiscard]] OptionFlag java_library_option();
-// The libmesos.so that was built or installed with this program. Empty: there is none.
+// Returns the path of the libmesos.so that was built or installed with this program, or an empty
+// string if there is none.
 [[nodiscard]] std::string shipped_java_library();
-// Also parts of the above: the flags that select modules.
+// These two functions return the flags that select modules, for every daemon and for agents.
 [[nodiscard]] OptionFlags daemon_module_options();
 [[nodiscard]] OptionFlags agent_module_options();
-// Refuses or warns of the fields of --default-container-info that `containerizers` do not apply.
+// Refuses or warns about fields of --default-container-info that the configured containerizers
+// would not apply.
 [[nodiscard]] Result<void> check_default_container(const Daemon::Options& options);
-// Creates the modules that `isolation` and `containerizers` name.
+// Creates the modules that --isolation and --containerizers name, and adds them to `options`.
 [[nodiscard]] Result<void> add_container_modules(Daemon::Options& options);
 
-// `32MB`, or a number of bytes. None: another text, or more than `max`.
+// Parses a size such as `32MB`, or a plain number of bytes. Returns nullopt if the text is invalid
+// or the size exceeds `max`.
 [[nodiscard]] std::optional<std::uint64_t> parse_bytes(const std::string& text, std::uint64_t max);
 
 }  // namespace meseta::cli

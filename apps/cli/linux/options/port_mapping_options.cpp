@@ -1,4 +1,5 @@
-// The options of the isolator `network/port_mapping`, with the names of Mesos.
+// This file defines the flags of the isolator `network/port_mapping`. They have the same names as
+// in Mesos.
 #include "backends/linux/containers/isolators/network/port_mapping/bandwidth.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/filter_layout.hpp"
 #include "cli/linux/options/option_flags.hpp"
@@ -23,7 +24,7 @@ Duration& rate_interval(Daemon::Options& o) { return o.containers.port_mapping.r
 
 constexpr Range kRates{0, port_mapping::kRateMax};
 
-// Returns a flag that takes `auto` in addition to the sizes that `size` takes.
+// Returns a version of the flag `size` that also accepts the value `auto`.
 template <BandwidthLimit PortMappingOptions::*Way>
 OptionFlag or_automatic(const OptionFlag& size) {
   const auto read = [size](const std::string& text, Daemon::Options& to) {

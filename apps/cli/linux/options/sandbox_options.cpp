@@ -1,4 +1,5 @@
-// The options of sandboxes and of the fetcher cache. They have the names of Mesos.
+// This file defines the flags for sandboxes and the fetcher cache. They have the same names as in
+// Mesos.
 #include <algorithm>
 #include <climits>
 #include <utility>
@@ -15,7 +16,8 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::int64_t kWholeDiskMilli = 1'000;
-constexpr std::uint64_t kSizeMax = std::uint64_t{1} << 44U;  // Of a file, on most disks.
+// 16 TiB, the maximum size of a file on most disks.
+constexpr std::uint64_t kSizeMax = std::uint64_t{1} << 44U;
 
 std::int64_t& stdout_size(Daemon::Options& o) { return o.sandboxes.stdout_bytes_max; }
 std::int64_t& stderr_size(Daemon::Options& o) { return o.sandboxes.stderr_bytes_max; }
@@ -50,7 +52,8 @@ std::string show_headroom(const Daemon::Options& options) {
   return to_string(Quantity{options.sandbox_gc.headroom_milli});
 }
 
-// Shorter times are valid because Mesos and earlier releases accept them.
+// Returns the --gc-delay flag. Values below the minimum of one minute only cause a warning, because
+// Mesos and earlier releases accept them.
 OptionFlag delay_flag() {
   OptionFlag flag = duration_flag("gc-delay",
                                   "Longest time to keep the sandbox of an ended task. It gets "

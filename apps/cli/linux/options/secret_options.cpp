@@ -1,4 +1,5 @@
-// The options that say where an agent gets and keeps the secrets of tasks.
+// This file defines the flags that say where an agent gets the secrets of tasks and where it keeps
+// them.
 #include <filesystem>
 #include <utility>
 

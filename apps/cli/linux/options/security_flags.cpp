@@ -42,8 +42,10 @@ List tls_flags() {
   return flags;
 }
 
-// For daemons, to authenticate clients. `credentials` is the name that Mesos gives to that flag,
-// `required` has flags for clients that only masters have, and `change` is what operators can do.
+// Returns the flags with which a daemon authenticates its clients. `credentials` is the name of the
+// flag for the list of credentials, which in Mesos differs between masters and agents. `required`
+// holds additional flags that only masters have. `change` says in the help text what operators can
+// change.
 List authentication_flags(const std::string& credentials, const List& required,
                           const std::string& change) {
   List flags{{.name = credentials,
@@ -113,7 +115,8 @@ Result<void> read_sites(const Flags& flags, const std::string& flag,
   return {};
 }
 
-// An agent has a certificate of the same authority, and must not get the secret of another.
+// Returns true if the server must present a master's certificate. Agents have certificates from the
+// same CA, so without this check an agent could pose as a master and obtain the client's secret.
 bool asks_only_masters(const Flags& flags) {
   return !login_in(flags).empty() || (flags.has("machine-dir") && flags.has("master"));
 }
@@ -126,8 +129,8 @@ Result<void> read_admins(const Flags& flags, Security& security) {
   return read_principals(flags, "container-admins", security, security.containers.admins);
 }
 
-// Refuses a daemon that other computers can reach if it would not authenticate all clients that can
-// change something or read sandboxes.
+// Fails if other machines can reach the daemon and could change something or read sandboxes without
+// authentication, unless --insecure is given.
 Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) {
   const Security& security = options.security;
   const bool certified = security.caller.tls && security.caller.tls->options().require_client;
@@ -150,10 +153,11 @@ Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) 
                 ", or allow that with --insecure");
 }
 
-// Secrets should be readable only by the user that needs them.
+// Warns if the file with the secrets of the flag `name` is readable by all users.
 void warn_of_readers(const Flags& flags, const std::string& name) {
   std::string path = file_of_json_flag(flags.get(name).value_or(""));
-  const auto config = flags.get("config");  // Which can contain the secrets themselves.
+  // The secrets can also be written directly in the configuration file.
+  const auto config = flags.get("config");
   if (path.empty() && config && flags.source(name).starts_with(*config + ":")) path = *config;
   struct stat status {};
   if (path.empty() || stat(path.c_str(), &status) != 0 || (status.st_mode & S_IROTH) == 0) return;
@@ -161,7 +165,8 @@ void warn_of_readers(const Flags& flags, const std::string& name) {
            ": other users can read the secrets; run `chmod o= " + path + "`");
 }
 
-// Reads the flag into `to`, if it was given. If it names a file, `file` can read that again.
+// Reads the JSON flag `name` into `to`, if the flag was given. If the flag names a file, `file` is
+// set to an object that can reload that file.
 template <class T>
 Result<void> read_secrets(const Flags& flags, const std::string& name,
                           Result<T> (*parse)(std::string_view), T& to,
@@ -234,8 +239,9 @@ Result<Caller> caller_of(const Flags& flags) {
   TRY(read_secrets(flags, "credential", authorization_of, caller.authorization,
                    caller.credential_file));
   if (!flags.has("ssl-enabled")) {
-    // --ssl-enabled=false is for one command, so the other flags may stay in the file. But whoever
-    // requires certificates of clients must not go without TLS by mistake.
+    // An explicit --ssl-enabled=false overrides the configuration for one command, so the other TLS
+    // flags may remain set. --ssl-require-client-cert is still refused, so that a daemon that
+    // requires client certificates never runs without TLS by mistake.
     const bool off = flags.get("ssl-enabled").has_value();
     for (const char* const name : {"ssl-require-client-cert", "ssl-cert-file", "ssl-key-file",
                                    "ssl-ca-file", "ssl-verify-server-cert"}) {

@@ -1,6 +1,6 @@
-// Security flags: authentication and TLS, of daemons and of their clients.
+// This file defines and reads the authentication and TLS flags of daemons and their clients.
 //
-// They have the names of Mesos.
+// The flags have the same names as in Mesos.
 #pragma once
 
 #include "backends/linux/daemon/process/daemon.hpp"
@@ -8,21 +8,24 @@
 
 namespace meseta::cli {
 
-// The line with the security flags added that a master, an agent, or a mere client has.
+// with_master_security(), with_agent_security() and with_client_security() return `line` with the
+// security flags of a master, an agent or a client added.
 [[nodiscard]] CommandLine with_master_security(CommandLine line);
-// For a process with agents: which clients may run programs through their operator API.
+// Returns `line` with the flags added that decide which clients may run programs through an agent's
+// operator API. It is for processes that run agents.
 [[nodiscard]] CommandLine with_container_access(CommandLine line);
 [[nodiscard]] CommandLine with_agent_security(CommandLine line);
 [[nodiscard]] CommandLine with_client_security(CommandLine line);
 
-// --insecure, --allowed-hosts and --allowed-origins.
+// Returns the definitions of --insecure, --allowed-hosts and --allowed-origins.
 [[nodiscard]] std::vector<Flag> exposure_flags();
 [[nodiscard]] Result<void> read_known_sites(const Flags& flags, KnownSites& sites);
 
-// The credential and the TLS settings with which to connect to a daemon.
+// Returns the credential and the TLS settings that the flags give for connecting to a daemon.
 [[nodiscard]] Result<Caller> caller_of(const Flags& flags);
 
-// Refuses a daemon that other computers can reach if it does not authenticate its clients.
+// Reads a daemon's security flags into `options`. Fails if other machines could connect to the
+// daemon without authentication, unless --insecure is given.
 [[nodiscard]] Result<void> read_security(const Flags& flags, Daemon::Options& options);
 
 }  // namespace meseta::cli

@@ -33,7 +33,8 @@ Result<StoreAccess> store_access(const Flags& flags, StoreUrl url) {
   constexpr std::array kNames{"store-ca-file", "store-cert-file", "store-key-file", "store-tls"};
   const auto* const given =
       std::find_if(kNames.begin(), kNames.end(), [&](const char* name) { return flags.has(name); });
-  // --store-tls=false is for one command, so the other flags may stay in the file.
+  // An explicit --store-tls=false overrides the configuration for one command, so the other TLS
+  // flags may remain set and are ignored.
   const bool off = flags.get("store-tls") && !flags.has("store-tls");
   if (off || given == kNames.end()) return StoreAccess{.url = std::move(url)};
   std::string flag = *given;

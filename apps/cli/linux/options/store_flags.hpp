@@ -1,4 +1,4 @@
-// Store flags: TLS between etcd and a daemon or a command.
+// This file defines and reads the --store-* flags, which configure TLS for connections to etcd.
 #pragma once
 
 #include "backends/linux/io/coordination/coordinator.hpp"
@@ -8,7 +8,8 @@ namespace meseta::cli {
 
 [[nodiscard]] CommandLine with_store_flags(CommandLine line);
 
-// Refuses the flags unless the URL is one of etcd. Errors begin with the name of a flag.
+// Returns `url` together with the TLS settings from the --store-* flags. Fails if these flags are
+// given and `url` is not an etcd URL. Error messages begin with the name of a flag.
 [[nodiscard]] Result<StoreAccess> store_access(const Flags& flags, StoreUrl url);
 
 }  // namespace meseta::cli

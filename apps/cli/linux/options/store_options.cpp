@@ -1,4 +1,5 @@
-// The options of masters that keep election and registry in ZooKeeper or etcd.
+// This file defines the flags of masters that use ZooKeeper or etcd for the leader election and the
+// registry.
 #include <boost/algorithm/string/trim.hpp>
 
 #include "cli/flags/exit_status.hpp"
@@ -70,7 +71,8 @@ Result<void> check_store_choice(const Flags& flags, const Daemon::Options& optio
   }
   warn_if_given(flags, "session-timeout", "it needs --store; with --standby, use --leader-timeout");
   if (flags.get("quorum").value_or("1") == "1") return {};
-  // A variable can be meant for a master of Mesos on this machine.
+  // If the value comes from an environment variable, only warn, because the variable may be meant
+  // for a Mesos master on this machine.
   if (!flags.source("quorum").ends_with("_QUORUM")) {
     return refuse("--quorum: it needs --store; add that, or leave this out");
   }

@@ -48,7 +48,8 @@ Result<void> add_teams(const Flags& flags, accounts::Server server, DaemonOption
   auto& policy = options.policy.authorization_policy;
   if (is_master) policy = accounts::team_policy(security.teams, policy);
   if (is_master) options.policy.allocator.teams = accounts::team_terms(*security.teams);
-  // The daemon lets each of them enter only its own tasks.
+  // Allow each team to run programs in containers. The daemon separately restricts each team to its
+  // own tasks.
   for (const auto& [principal, team] : security.teams->all)
     security.containers.admins.insert(principal);
   return {};

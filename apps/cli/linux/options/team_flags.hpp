@@ -1,4 +1,5 @@
-// Team flags: --teams keeps teams apart in a cluster that was set up by hand.
+// This file implements --teams, which isolates teams from each other in a cluster that was set up
+// without `meseta init`.
 #pragma once
 
 #include "backends/linux/accounts/routes.hpp"
@@ -9,7 +10,8 @@ namespace meseta::cli {
 
 [[nodiscard]] Flag teams_flag();
 
-// After all other options. It refuses a daemon that a team could use without its credential.
+// Applies --teams to `options`. It must be called after all other options have been read. Fails if
+// a team could bypass its limits by using the daemon without a credential.
 [[nodiscard]] Result<void> add_teams(const Flags& flags, accounts::Server server,
                                      DaemonOptions& options);
 

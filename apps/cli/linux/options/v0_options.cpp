@@ -1,4 +1,5 @@
-// The options of the v0 protocol, and of the library with which JVM frameworks run.
+// This file defines the flags for the v0 protocol and for libmesos, the library that JVM frameworks
+// use.
 #include <unistd.h>
 
 #include <algorithm>
@@ -17,7 +18,8 @@ namespace {
 constexpr const char* kV0Group = "The v0 protocol";
 constexpr std::size_t kV0NetworksMax = 256;
 
-// An address with bits after its prefix is refused: the network would be wider than it looks.
+// Parses an IPv4 address or a network such as 10.1.0.0/16. An address with nonzero bits after the
+// prefix is rejected, because the network would be larger than it appears.
 std::optional<V0Options::Network> parse_v0_network(const std::string& text) {
   const std::size_t slash = text.find('/');
   const auto ip = parse_ipv4(text.substr(0, slash));
@@ -52,7 +54,8 @@ Result<void> read_java_library(const std::string& text, Daemon::Options& to) {
   if (!std::filesystem::is_regular_file(text, error)) {
     return invalid_value("--java-library", text, "a file that exists, or none");
   }
-  to.java_library = std::filesystem::absolute(text, error);  // Tasks start in other folders.
+  // Store an absolute path, because tasks run in other working directories.
+  to.java_library = std::filesystem::absolute(text, error);
   return {};
 }
 
@@ -119,7 +122,8 @@ OptionFlag java_library_option() {
 
 std::string shipped_java_library() {
   const std::filesystem::path programs = std::filesystem::path(path_of_init()).parent_path();
-  // In a build, and in an installation.
+  // The first folder is the location in a build tree, and the second is the location in an
+  // installation.
   for (const char* const folder : {"libmesos/lib", "../lib/meseta/libmesos"}) {
     const std::filesystem::path file = (programs / folder / "libmesos.so").lexically_normal();
     if (access(file.c_str(), R_OK) == 0) return file;
