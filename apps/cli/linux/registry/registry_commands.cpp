@@ -33,7 +33,8 @@ std::string registry_summary(const RegistryContent& content) {
          counted(registry.frameworks().size(), "framework") + ")";
 }
 
-// No master would lead with them.
+// Fails if the ACLs or the whitelist saved in the registry cannot be parsed, because no master
+// could become the leader with such a registry.
 Result<void> check_saved_settings(const RegistryPlace& place, const RegistryEntries& entries) {
   for (const auto& [name, text] : entries) {
     const std::size_t end = text.find('\n');
@@ -86,7 +87,8 @@ Result<void> fill_target(std::string_view command, RegistryPlace& place, Registr
                     "; --replace overwrites it");
     }
   }
-  // The first release knew neither ids of clusters, nor other stores than folders.
+  // Registries of the first release have no cluster id and exist only in folders. The following
+  // lines choose a cluster id, and select the current encoding if the target is ZooKeeper or etcd.
   ClusterIdentity known = present ? present->identity : ClusterIdentity();
   if (!known.id.valid() && place.is_folder()) known = read_identity(place.name());
   const auto identity = next_identity(content.identity, false, {.known = known}, place.name());
@@ -166,7 +168,9 @@ Result<std::string> restore_registry(const Flags& flags) {
          accounts_of_backup(content->entries);
 }
 
-// The registry has the secrets of services only in encrypted form, and their key lies beside it.
+// Copies the secrets key from `from` to `to` if services have secrets and both places are folders.
+// Returns a message that says what was done, or what the user must do. The registry holds these
+// secrets only in encrypted form, and the key is in a separate file.
 std::string pass_key_on(const RegistryPlace& from, const RegistryPlace& to,
                         const RegistryEntries& entries) {
   const bool has_secrets = std::ranges::any_of(entries, [](const auto& entry) {
@@ -190,7 +194,8 @@ Result<std::string> copy_registry(const Flags& flags) {
   RegistryPlace& to = places->back();
   if (from.name() == to.name()) return refuse(from.name() + ": FROM and TO are the same place");
   if (from.is_folder()) {
-    TRY(source_content(from, flags));  // A wrong folder gets no lock file.
+    // Check the source before it is locked, so that no lock file is created in a wrong folder.
+    TRY(source_content(from, flags));
   }
   TRY(from.exclude_masters());
   auto content = source_content(from, flags);

@@ -1,4 +1,4 @@
-// The registry commands are `meseta registry backup`, `restore` and `copy`.
+// This file declares the commands `meseta registry backup`, `restore` and `copy`.
 #pragma once
 
 #include <vector>

@@ -28,7 +28,7 @@ namespace {
 
 constexpr const char* kKeyFile = "/secrets.key";
 
-// It has no servers if the text is a folder.
+// Parses `text` as a store URL. If `text` names a folder, the result has no servers.
 Result<StoreUrl> url_of_place(const std::string& text) {
   if (!looks_like_url(text)) return StoreUrl();
   const auto content = flag_text("", text);
@@ -49,7 +49,9 @@ std::string running_masters(const std::vector<Coordinator::ElectionEntry>& elect
   return names.empty() ? counted(election_entries.size(), "node") : names;
 }
 
-// The files have the mode 0600, so a master of another user could not open those that root makes.
+// When this process runs as root, transfers the registry files that root owns to the owner of the
+// folder. The files have mode 0600, so a master that runs as that user could not open them
+// otherwise.
 Result<void> give_to_owner(const std::string& folder, std::uint32_t number) {
   struct stat owner {};
   if (geteuid() != 0 || stat(folder.c_str(), &owner) != 0 || owner.st_uid == 0) return {};
@@ -170,7 +172,9 @@ Result<RegistryContent> RegistryPlace::read() const {
 }
 
 Result<void> RegistryPlace::replace(const RegistryContent& content) const {
-  const auto replaced = store()->replace(content);  // The database is closed after this line.
+  // The temporary store closes the database at the end of this line, before written() changes the
+  // owner of its files.
+  const auto replaced = store()->replace(content);
   return written(replaced);
 }
 

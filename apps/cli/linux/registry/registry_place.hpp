@@ -1,6 +1,7 @@
-// RegistryPlace is a work folder, or a path in ZooKeeper or etcd, as a command sees it.
+// RegistryPlace gives the `meseta registry` commands access to a place that can hold a registry: a
+// master's work folder, or a path in ZooKeeper or etcd.
 //
-// Errors begin with the name of the place, which has no password.
+// Error messages begin with the name of the place, which never contains a password.
 #pragma once
 
 #include <memory>
@@ -14,29 +15,34 @@
 
 namespace meseta::cli {
 
-// Also if it is mistyped. Such a text may have a password.
+// Returns true if `text` looks like a URL, even a mistyped one. Such a text may contain a password.
 [[nodiscard]] bool looks_like_url(const std::string& text);
 
 class RegistryPlace {
  public:
-  // Each text is a folder, a URL, or file://PATH of a file with a URL. Does not connect yet.
+  // Returns one place for each text, which is a folder, a URL, or `file://PATH` of a file that
+  // contains a URL. No connection is made yet.
   [[nodiscard]] static Result<std::vector<RegistryPlace>> all_of(
       const std::vector<std::string>& texts, const Flags& flags);
 
   [[nodiscard]] const std::string& name() const { return name_; }
   [[nodiscard]] bool is_folder() const { return !client_; }
 
-  // An error that names the masters that run here. Makes a missing folder, and holds its lock.
+  // Fails if masters are running on this place, and names them in the error. For a folder, it
+  // creates the folder if necessary and holds its lock while this object exists.
   [[nodiscard]] Result<void> exclude_masters();
 
-  // See registry_store.hpp. The last two come after exclude_masters().
+  // These three functions forward to RegistryStore (see registry_store.hpp). replace() and
+  // mark_moved() may be called only after exclude_masters().
   [[nodiscard]] Result<RegistryContent> read() const;
   [[nodiscard]] Result<void> replace(const RegistryContent& content) const;
   [[nodiscard]] Result<void> mark_moved(const std::string& to, Epoch epoch) const;
 
-  // Returns the path of the key for secrets that a master has made in this folder, or nothing.
+  // Returns the path of the secrets key file in this folder, or an empty string if there is no such
+  // file or the place is not a folder.
   [[nodiscard]] std::string key_file() const;
-  // Copies that file into this folder. It never overwrites another key.
+  // Copies the secrets key file of `other` into this folder. Fails if this folder already has a
+  // different key.
   [[nodiscard]] Result<void> take_key_of(const RegistryPlace& other) const;
 
  private:
