@@ -49,8 +49,9 @@ Result<std::vector<std::uint32_t>> calibration_sizes(const std::string& text) {
   return sizes;
 }
 
-// This process has the connections to all masters. A master uses at most half of its files for
-// them.
+// Fails if the limit on open files is too low for the cluster sizes. This process holds the agent
+// connections to all masters, and each master can use at most half of its file limit for
+// connections.
 Result<void> check_calibration_files(const std::vector<std::uint32_t>& sizes) {
   constexpr std::size_t kOtherFiles = 300;
   raise_file_limit();
@@ -71,7 +72,8 @@ std::string calibration_method(const planning::CalibrationOptions& options) {
          ": processor time of the deciding thread for bursts of messages, protobuf, no TLS";
 }
 
-// So that the masters and their folders are removed first.
+// Runs the measurement. On SIGINT, SIGTERM or SIGHUP it first stops the masters and removes their
+// folders, and only then lets the signal end the process.
 Result<planning::CostSamples> measure_until_signal(planning::CalibrationOptions options) {
   for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
     const auto before = std::signal(number, [](int came) { calibration_signal = came; });

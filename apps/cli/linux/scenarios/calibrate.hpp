@@ -1,4 +1,5 @@
-// `meseta calibrate` measures what a master spends on messages, and writes a profile for scenarios.
+// `meseta calibrate` measures how much CPU time a master spends on each kind of message, and writes
+// a cost profile for scenarios.
 #pragma once
 
 #include "cli/flags/command.hpp"

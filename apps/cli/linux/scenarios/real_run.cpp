@@ -20,7 +20,8 @@ namespace meseta::cli {
 
 namespace {
 
-// Blocks SIGINT and SIGTERM while it exists. They are delivered afterwards.
+// Blocks SIGINT and SIGTERM while it exists. Signals that arrive in the meantime are delivered when
+// it is destroyed.
 class BlockedSignals {
  public:
   BlockedSignals() {
@@ -38,7 +39,8 @@ class BlockedSignals {
   sigset_t before_{};
 };
 
-// Tells a VictimWatch from the events of agents what a simulated launcher tells it directly.
+// RealVictims derives task launches and ends from the agents' events and reports them to a
+// VictimWatch, which tracks preempted tasks. In a simulation, the launcher reports them directly.
 class RealVictims {
  public:
   explicit RealVictims(const Census& census) : watch_(census) {}
@@ -82,7 +84,8 @@ class RealVictims {
   std::map<TaskId, Task> tasks_;
 };
 
-// The same for a MoneyBook.
+// RealMoney derives task launches and ends from the agents' events and reports them to a MoneyBook,
+// which computes the cost of the run.
 class RealMoney {
  public:
   RealMoney(const Scenario& scenario, const Census& census) : book_(scenario, census) {}
@@ -107,7 +110,8 @@ class RealMoney {
   std::map<TaskId, Ref<TaskInfo>> tasks_;
 };
 
-// Passes the events on to the histories and the recorder. Agents show in theirs what tasks do.
+// RealWatch forwards each engine event to the history files and the recorder. It derives the start
+// and end of tasks from the events of agents.
 class RealWatch final : public Observer {
  public:
   RealWatch(planning::RunHistories& histories, planning::RunRecorder* recorder,
@@ -118,7 +122,7 @@ class RealWatch final : public Observer {
         victims_(victims),
         money_(money) {}
 
-  // Before the first event.
+  // Sets the world that is observed. It must be called before the first event.
   void watch(RealWorld& world) { world_ = &world; }
 
   void handled(const Handled& what, std::span<const Want> wants) override {
@@ -167,8 +171,8 @@ class RealWatch final : public Observer {
   planning::RunHistories& histories_;
   planning::RunRecorder* recorder_;
   const Census& census_;
-  RealVictims* victims_;  // Null without preemption.
-  RealMoney* money_;      // Null without prices.
+  RealVictims* victims_;  // The tracker of preempted tasks, or null if preemption is disabled.
+  RealMoney* money_;      // The tracker of costs, or null if the scenario has no prices.
   RealWorld* world_ = nullptr;
   bool begun_ = false;
   Lookup<NodeId, std::uint32_t> agents_;
@@ -199,7 +203,9 @@ Result<planning::RunOutcome> run_for_real(const planning::RunPlan& plan, const R
                                           planning::RunHistories& histories,
                                           planning::Progress& progress) {
   const planning::Stopwatch watch;
-  std::optional<BlockedSignals> blocked(std::in_place);  // So that the folder is removed.
+  // Block signals until the world has started, so that an early Ctrl-C does not leave the temporary
+  // folder behind.
+  std::optional<BlockedSignals> blocked(std::in_place);
   const auto work = TemporaryFolder::make();
   TRY(work);
   planning::Tally tally(framework_count(plan.scenario));

@@ -1,6 +1,8 @@
-// The backend `linux` of `meseta run`: runs the tasks of a scenario as processes on this computer.
+// This file provides the `linux` backend of `meseta run`, which runs the tasks of a scenario as
+// real processes on this machine.
 //
-// Only the program `meseta` has it, as programs with policies of their own do not link the daemons.
+// Only the `meseta` program has this backend, because user programs with their own policies do not
+// link the daemons.
 #pragma once
 
 #include "planning/run/backend.hpp"

@@ -76,7 +76,9 @@ Result<planning::ImportOptions> import_options(const Flags& flags) {
   return options;
 }
 
-// Mesos and earlier releases refuse these pages. The import then names the rules as a loss.
+// Adds the master's services and the agents' abilities to `reader`. Mesos and earlier releases
+// refuse these requests, which is not an error. The import then reports that the placement rules
+// were left out.
 Result<void> read_services_of_master(MasterQuery& master, planning::SnapshotReader& reader) {
   std::optional<std::vector<planning::AbilityGroup>> groups;
   const auto abilities = master.get("/abilities");
@@ -111,7 +113,8 @@ Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& r
   return {};
 }
 
-// Neither file gets its name before both are written.
+// Writes the scenario and its task list. Neither file appears under its final name until the
+// content of both has been written.
 Result<void> write_imported(const planning::ImportedScenario& made,
                             const planning::ImportOptions& options) {
   const auto scenario = OutputFile::create(options.scenario_path);

@@ -1,4 +1,4 @@
-// `meseta scenario from` is the command that writes a scenario of a real cluster.
+// `meseta scenario from` is the command that writes a scenario that models a real cluster.
 #pragma once
 
 #include <vector>
