@@ -19,7 +19,9 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::size_t kSourcePartBytes = 256U << 10U;
-constexpr const char* kSpoolFolder = "/var/tmp";  // The usual folder is often in memory.
+// The default folder for the temporary copy of a pipe. /tmp is not used, because it is often kept
+// in memory.
+constexpr const char* kSpoolFolder = "/var/tmp";
 
 bool write_to_spool(int file, std::string_view bytes) {
   while (!bytes.empty()) {
@@ -47,7 +49,8 @@ Result<ArchiveSource> ArchiveSource::open(const std::string& path) {
   source.file_ =
       Descriptor(path.empty() ? dup(STDIN_FILENO) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (source.file_.get() < 0) return refuse(source.name_ + ": " + strerror(errno));
-  // A tape, and a file that is read from its middle, are treated as pipes too.
+  // Anything other than a regular file at offset 0 is treated as a pipe. This includes a tape, and
+  // a file that has been partly read.
   struct stat about {};
   source.is_pipe_ = fstat(source.file_.get(), &about) != 0 || !S_ISREG(about.st_mode) ||
                     lseek(source.file_.get(), 0, SEEK_CUR) != 0;

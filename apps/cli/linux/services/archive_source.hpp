@@ -1,7 +1,7 @@
 // An ArchiveSource is the file or the pipe from which `meseta data import` reads its archive.
 //
-// The archive is read twice: once to check and measure it while the service still runs, and once to
-// send it. So the content of a pipe is first kept in a temporary file, which has no name.
+// The archive is read twice: first to check and measure it while the service is still running, and
+// then to send it. The content of a pipe is therefore first copied to an unnamed temporary file.
 #pragma once
 
 #include <string>
@@ -14,24 +14,26 @@ namespace meseta::cli {
 
 class ArchiveSource {
  public:
-  // An empty path means the standard input.
+  // Opens the archive at `path`, or the standard input if `path` is empty.
   [[nodiscard]] static Result<ArchiveSource> open(const std::string& path);
 
   [[nodiscard]] bool is_pipe() const { return is_pipe_; }
-  // Waits for the first bytes, and refuses an input that has none.
+  // Waits until the first bytes arrive. Fails if the input is empty.
   [[nodiscard]] Result<void> await_start();
-  // Reads a pipe to its end. It must follow await_start(), and precede survey().
+  // If the source is a pipe, copies all of it to a temporary file. It must be called after
+  // await_start() and before survey().
   [[nodiscard]] Result<void> store();
-  // Refuses an archive that no agent would take. next_part() starts at the beginning afterwards.
+  // Reads the whole archive and returns a summary of its contents. Fails if an agent would reject
+  // the archive. Afterwards, next_part() starts again at the beginning.
   [[nodiscard]] Result<ArchiveContents> survey();
-  // The result is empty at the end.
+  // Returns the next chunk of the archive, or an empty string at the end.
   [[nodiscard]] Result<std::string> next_part();
 
  private:
-  std::string name_;  // For errors.
+  std::string name_;  // The name of the source for error messages.
   Descriptor file_;
   bool is_pipe_ = false;
-  std::string first_;  // What await_start() has read, until it is used.
+  std::string first_;  // The chunk that await_start() has read, kept until next_part() returns it.
 };
 
 }  // namespace meseta::cli

@@ -16,7 +16,8 @@ bool is_taken_down(const services::ServiceStatus& service) {
   return service.state == "stopping" || service.state == "down";
 }
 
-// The service itself, or one that it waits for. Null if that has no canary.
+// Returns `service` if it has a canary, or else the first service with a canary in the chain of
+// dependencies that `service` is waiting for. Returns null if there is none.
 const services::ServiceStatus* canary_before(const services::ServiceStatus* service,
                                              const ServicesView& view) {
   for (std::size_t step = 0; service != nullptr && step < view.services.size(); ++step) {
@@ -68,7 +69,8 @@ ChangeGoal::ChangeGoal(const services::Change& change,
     if (!of_all && !aims_.contains(effect.service)) continue;
     Aim& aim = aims_[effect.service];
     if (effect.version != 0) aim.version = effect.version;
-    // If the file omits `instances`, the service keeps the count from `meseta scale`.
+    // Use the count that the scheduler reports. If the file omits `instances`, the service keeps
+    // the count from `meseta scale`.
     if (kind_ == GoalKind::Up && aim.instances && effect.instances != 0)
       aim.instances = effect.instances;
   }
@@ -95,14 +97,15 @@ std::optional<ChangeEnd> ChangeGoal::judge(const ServicesView& view) {
     const services::ServiceStatus* const service = view.find(name);
     if (const std::string how = deviation(service, aim); !how.empty())
       return ChangeEnd::overtaken(name, how);
-    // A run that the schedule has begun is no part of the change.
+    // Do not wait for jobs that run on a schedule, because such a run is not part of the change.
     if (aim.follows || (aim.scheduled && (service->next_run != kTimeMax || service->failed)))
       continue;
     complete = complete && service->settled && service->state != "running";
     if (const auto* const canary = canary_before(service, view)) {
       canaries.insert(canary->name);
     } else if (has_failed(*service) && (failed == nullptr || service->failed)) {
-      failed = service;  // The cause comes before those that wait for it.
+      // Prefer a service that has failed itself over one that only waits for a failed service.
+      failed = service;
     }
   }
   if (failed != nullptr) return ChangeEnd{false, advice_on_failure(*failed)};
@@ -111,7 +114,8 @@ std::optional<ChangeEnd> ChangeGoal::judge(const ServicesView& view) {
 }
 
 std::optional<ChangeEnd> ChangeGoal::judge_removal(const ServicesView& view) const {
-  // After the last service, the next `meseta up` must not meet a scheduler that is ending.
+  // If the last service was removed, also wait until the scheduler has ended, so that the next
+  // `meseta up` does not find a scheduler that is shutting down.
   bool complete = !view.ending;
   for (const auto& [name, aim] : aims_) {
     complete = complete && !view.has_unknown_instance(name);
@@ -129,7 +133,9 @@ std::optional<ChangeEnd> ChangeGoal::judge_removal(const ServicesView& view) con
 
 std::string ChangeGoal::deviation(const services::ServiceStatus* service, Aim& aim) {
   if (service == nullptr || is_taken_down(*service)) return "was taken down";
-  // An update that is undone has its earlier number again.
+  // A failed update is rolled back, which restores the earlier number of instances. That is not
+  // another change, so compare the numbers only for `meseta scale` or if the service has not
+  // failed.
   const bool counts = kind_ == GoalKind::Scale || !service->failed;
   if (counts && aim.instances.value_or(service->wanted) != service->wanted) {
     return "was scaled to " + std::to_string(service->wanted);
@@ -146,7 +152,7 @@ std::string ChangeGoal::deviation(const services::ServiceStatus* service, Aim& a
 }
 
 bool ChangeGoal::has_failed(const services::ServiceStatus& service) const {
-  // An update that has failed earlier does not keep a service from scaling.
+  // For `meseta scale`, ignore an earlier failed update, because it does not prevent scaling.
   if (kind_ == GoalKind::Scale) return service.state == "failing";
   if (service.state == "waiting") return service.settled;
   return service.failed && service.state != "reverting";

@@ -1,5 +1,6 @@
-// A ChangeGoal is what a stored change must bring about. It tells from each view whether the change
-// is complete, has failed, or was overtaken by another one.
+// A ChangeGoal is the state that services must reach after a change, such as `meseta up`, has been
+// stored. Given the current status of the services, it decides whether the change is complete, has
+// failed, or was superseded by another change.
 #pragma once
 
 #include <map>
@@ -14,7 +15,7 @@ namespace meseta::cli {
 
 struct ChangeEnd {
   bool complete = false;
-  std::string message;  // Can be empty if it is complete.
+  std::string message;  // The message for the user. It can be empty if the change is complete.
 
   [[nodiscard]] static ChangeEnd overtaken(const std::string& service, const std::string& how);
 };
@@ -23,23 +24,26 @@ class ChangeGoal {
  public:
   ChangeGoal(const services::Change& change, const std::vector<services::ChangeEffect>& effects);
 
-  // Nothing: it goes on.
+  // Returns how the change has ended according to `view`, or nullopt if it is still in progress.
   [[nodiscard]] std::optional<ChangeEnd> judge(const ServicesView& view);
   [[nodiscard]] std::vector<const services::ServiceStatus*> subjects_in(
       const ServicesView& view) const;
-  // Some version is that of the first view, so another change may have made it.
+  // Returns true if the target version of some service was not known and was taken from the first
+  // view. That version could then come from a different change.
   [[nodiscard]] bool assumes_versions() const { return assumes_versions_; }
 
  private:
   struct Aim {
-    std::uint32_t version = 0;  // 0: not known yet.
+    // The version that the service must reach, or 0 if it is not known yet.
+    std::uint32_t version = 0;
     std::optional<std::uint32_t> instances;
     bool scheduled = false;
-    bool follows = false;  // It runs after a job with a schedule.
+    bool follows = false;  // True if this job runs after a job that has a schedule.
   };
 
   [[nodiscard]] std::optional<ChangeEnd> judge_removal(const ServicesView& view) const;
-  // What another change has done to it. Empty: nothing.
+  // Describes how another change has moved `service` away from `aim`, such as `was scaled to 3`.
+  // Returns an empty string if it has not.
   [[nodiscard]] std::string deviation(const services::ServiceStatus* service, Aim& aim);
   [[nodiscard]] bool has_failed(const services::ServiceStatus& service) const;
 

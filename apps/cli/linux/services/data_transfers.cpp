@@ -1,4 +1,4 @@
-// `meseta data move`, `export` and `import`: copy the files of one volume.
+// `meseta data move`, `meseta data export` and `meseta data import` copy the files of one volume.
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -24,7 +24,8 @@
 namespace meseta::cli {
 namespace {
 
-// Prints how many bytes have passed, now and then.
+// ByteCount counts transferred bytes and prints the total to stderr at growing intervals of up to
+// 30 seconds.
 class ByteCount {
  public:
   void add(std::size_t bytes) {
@@ -48,7 +49,8 @@ Result<int> move_data(const Flags& flags) {
   return transfer->await_end();
 }
 
-// Returns why it has failed, or nothing.
+// Downloads the archive from the agent and writes it to `file`. Returns the reason for a failure,
+// or an empty string on success.
 std::string download_archive(const HttpClient& agent, int file) {
   ByteCount count;
   const auto take = [&](std::string_view part) -> ErrorOr<void> {
@@ -65,7 +67,8 @@ std::string download_archive(const HttpClient& agent, int file) {
   return answer->status == 200 ? "" : answer->body.substr(0, answer->body.find('\n'));
 }
 
-// A file gets its name when it is complete.
+// Exports a volume as a tar archive. A regular file is written under a temporary name, and is
+// renamed only when the archive is complete.
 Result<int> export_data(const Flags& flags) {
   std::string path = flags.get("file").value_or("");
   if (path.empty() && isatty(STDOUT_FILENO) != 0)
@@ -75,7 +78,8 @@ Result<int> export_data(const Flags& flags) {
     return refuse("--copy: expected the id of an old copy, as in `meseta data list`");
   std::error_code ignored;
   const bool is_file = std::filesystem::is_regular_file(path, ignored);
-  if (is_file) path = std::filesystem::canonical(path, ignored);  // A link stays one.
+  // Resolve symbolic links, so that the rename replaces the target and not the link.
+  if (is_file) path = std::filesystem::canonical(path, ignored);
   const bool replaces = is_file || (!path.empty() && !std::filesystem::exists(path, ignored));
   std::string draft = path + ".XXXXXX";
   Interruption interruption;
@@ -102,7 +106,8 @@ Result<int> export_data(const Flags& flags) {
         (fsync(file.get()) != 0 || rename(draft.c_str(), path.c_str()) != 0))
       failure = path + ": " + strerror(errno);
     interruption.on_signal(remove_draft);
-    // The reader of a pipe sees the end now, as the instance may wait for it.
+    // Close the output now, so that the reader of a pipe sees the end of the archive. The
+    // instance's restart may be waiting for that reader.
     file = Descriptor(open("/dev/null", O_WRONLY | O_CLOEXEC));
     dup2(file.get(), STDOUT_FILENO);
     return transfer->await_end(failure);
@@ -125,7 +130,8 @@ Result<ImportFacts> import_facts_in(const Flags& flags) {
   return facts;
 }
 
-// All that can be known in advance is checked before the instance is stopped.
+// Imports a tar archive into a volume. Everything that can be checked in advance is checked before
+// the instance is stopped.
 Result<int> import_data(const Flags& flags) {
   auto facts = import_facts_in(flags);
   TRY(facts);
@@ -153,13 +159,14 @@ Result<int> import_data(const Flags& flags) {
   ByteCount count;
   const auto answer = (*agent)->upload({.method = "POST", .path = "/data/archive"}, [&] {
     auto part = source->next_part();
-    // An end of the body would tell the agent that the archive is whole.
+    // Exit immediately on a read error. Ending the request body normally would tell the agent that
+    // the archive is complete.
     if (!part) std::_Exit(bad_input(without_controls(part.error().message)));
     count.add(part->size());
     return *std::move(part);
   });
   interruption.on_signal({});
-  // Without an answer the scheduler tells whether it has succeeded.
+  // If the agent did not answer, the scheduler's status decides whether the import succeeded.
   return transfer->await_end(
       answer && answer->status != 200 ? answer->body.substr(0, answer->body.find('\n')) : "");
 }

@@ -21,7 +21,8 @@ std::string instances_word(const services::Terms& terms) {
   return terms.everywhere ? "all" : std::to_string(terms.instances);
 }
 
-// Values of variables are never shown: they can be secrets.
+// Returns the keys that the change modifies for the service `name`, some with their old and new
+// values. The values of environment variables are never shown, because they can be secrets.
 std::vector<std::string> previewed_differences(const ChangePreview& preview,
                                                const std::string& name) {
   if (!preview.keys.contains(name)) return {};
@@ -60,7 +61,8 @@ std::string previewed_lines(const ChangePreview& preview) {
   std::istringstream lines(preview.lines);
   for (std::string line; std::getline(lines, line);) {
     const auto keys = previewed_differences(preview, line.substr(0, line.find(':')));
-    // The scheduler's own list lacks the values, and the keys that make no new version.
+    // Replace the scheduler's list of changed keys, which lacks the values and omits keys that do
+    // not create a new version.
     if (!keys.empty())
       line = services::without_changed_keys(line) + "; changes " + separated(keys, ", ");
     text += report_line(line);
@@ -114,7 +116,7 @@ Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
                     : MasterQuery::of(flags, preview.masters);
   TRY(master);
   const auto view = link.look(Detail::Brief, "");
-  // A folder that is not made yet has no view.
+  // A state folder that does not exist yet has no masters and no view, which is not an error.
   if (!preview.masters.empty()) TRY(view);
   change.state = *preview.after;
   change.owner = {.name = flags.get("framework").value_or(services::kFrameworkName),
@@ -162,8 +164,9 @@ Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& 
   TRY(time_max);
   auto preview = link.preview(asked);
   TRY(preview);
-  // The needs of a service depend on whether it is from Compose, which a master's copy does not
-  // say.
+  // Copy the Compose project from the file into the preview. What a service needs from agents
+  // depends on whether it comes from a Compose file, and the master's preview does not include
+  // that.
   for (const services::ServiceSpec& spec : asked.change.stack.services) {
     if (services::Service* const service =
             preview->after ? preview->after->find(spec.name) : nullptr)

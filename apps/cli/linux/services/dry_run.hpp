@@ -1,5 +1,5 @@
-// A dry run is `meseta up --dry-run`: it prints what a file would change, simulates that on the
-// present state of the cluster, and changes nothing.
+// This file implements `meseta up --dry-run`. It prints what a services file would change, and
+// simulates the change on the current state of the cluster without applying it.
 #pragma once
 
 #include "cli/linux/services/scheduler_link.hpp"
@@ -7,10 +7,10 @@
 namespace meseta::cli {
 
 [[nodiscard]] CommandLine with_dry_run_flags(CommandLine line);
-// Refuses these flags without --dry-run.
+// Fails if a flag that applies only to dry runs is given without --dry-run.
 [[nodiscard]] Result<void> check_dry_run_flags(const Flags& flags);
 
-// Returns the exit status.
+// Previews and simulates the change `asked`, prints the report, and returns the exit status.
 [[nodiscard]] Result<int> dry_run(const Flags& flags, SchedulerLink& link,
                                   const AskedChange& asked);
 

@@ -1,4 +1,5 @@
-// A DryRunReport is the answers of a dry run, for people and for the exit status.
+// DryRunReport holds the results of a dry run, both as text for the user and as the answers that
+// determine the exit status.
 #pragma once
 
 #include <string>
@@ -8,11 +9,13 @@
 namespace meseta::cli {
 
 struct DryRunReport {
-  enum class Answer : std::uint8_t { Yes, Unknown, No };  // A later one is worse.
+  // The values are ordered from best to worst.
+  enum class Answer : std::uint8_t { Yes, Unknown, No };
 
   std::string text;
   Answer fits = Answer::Unknown;
-  Answer spares = Answer::Unknown;  // It preempts nothing.
+  // Whether the change can be applied without preempting any task.
+  Answer spares = Answer::Unknown;
   Answer survives = Answer::Unknown;
   Answer sees_all = Answer::Unknown;
 };

@@ -21,8 +21,8 @@ ComposeChoice choice_alone(const Flags& flags) {
   return choice;
 }
 
-// Returns the namespace in which services of the file may have been deployed from it alone, or an
-// empty text.
+// `alone` is the Compose file read without override files. Returns the namespace in which its
+// services may have been deployed that way, or an empty string if there is none.
 Result<std::string> space_of_earlier_reading(const Flags& flags, const services::Stack& alone) {
   for (const std::string& space : {alone.space, alone.earlier_space}) {
     if (space.empty()) continue;
@@ -40,8 +40,8 @@ Result<std::string> space_of_earlier_reading(const Flags& flags, const services:
   return "";
 }
 
-// Returns a path in the container at which the service would no longer see the data that it sees
-// now, or an empty text.
+// Returns a container path at which the service would not see the same data in `after` as in
+// `before`, or an empty string if all mounts keep their data.
 std::string lost_mount(const services::Service& before, const services::Service& after) {
   const auto mounts = services::mounts_of(after.name, after.target.task);
   for (const services::DataMount& mount : services::mounts_of(before.name, before.target.task)) {
@@ -60,7 +60,8 @@ std::string lost_mount(const services::Service& before, const services::Service&
   return "";
 }
 
-// Refuses a file that cannot update the services in `space` and leave them on their data.
+// Fails unless the file `read` can update the services in the namespace `space` while all of them
+// keep their current data.
 Result<void> check_stays_on_data(const Flags& flags, const Result<StackFile>& read,
                                  const std::string& space) {
   TRY(read);
@@ -107,7 +108,8 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
     complain(without_controls(file.name + ": an earlier release has left out " + inputs +
                               ", which this update applies"));
   }
-  // The deployment can also be from the merged files, as after `docker compose config`.
+  // If the file alone does not match the deployment either, use the merged files. The deployment
+  // may have been made from them, for example with `docker compose config`.
   if (stays || !check_stays_on_data(flags, alone, space))
     return without_obstacles(std::move(whole));
   complain(without_controls("warning: " + file.name + " is deployed without " + inputs +

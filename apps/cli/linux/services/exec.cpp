@@ -1,4 +1,4 @@
-// `meseta exec`: runs a command in the container of a task, as a session of its agent.
+// `meseta exec` runs a command in the container of a task, through a session on the task's agent.
 #include <sys/wait.h>
 
 #include <cstdio>
@@ -26,7 +26,9 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr int kAfterSignal = 128;  // Plus its number, as in the shell.
+// If a signal ends the command, the exit status is this value plus the signal number, as in a
+// shell.
+constexpr int kAfterSignal = 128;
 
 CommandLine exec_line() {
   return {
@@ -53,7 +55,7 @@ CommandLine exec_line() {
       .takes_command = true};
 }
 
-// The first line of what an agent answers.
+// Returns an error that quotes the first line of the agent's response.
 tl::unexpected<Refusal> agent_refusal(const std::string& body) {
   return refuse("the agent of the task: " + without_controls(body.substr(0, body.find('\n'))));
 }
@@ -84,7 +86,8 @@ struct ExecSession {
     return std::move(answer->body);
   }
 
-  // If it fails, so does the output, or the command has ended.
+  // Streams `input` to the command. Errors are ignored, because they mean either that the output
+  // stream fails too or that the command has ended.
   void send_input(ExecInput& input) const {
     const HttpRequest request = input_call();
     std::string first = request.body;
@@ -96,7 +99,8 @@ struct ExecSession {
   }
 };
 
-// Of a service: the oldest healthy instance, or else one that runs.
+// Returns the task in which to run the command. If the argument names a service, this is its oldest
+// healthy instance, or any running instance if none is healthy.
 Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
   const std::string& name = flags.argument();
   const auto framework = framework_of_task(master, flags);
@@ -117,7 +121,8 @@ Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
   if (tasks->empty() && !service->suggestion.empty())
     return refuse(without_controls("unknown service '" + name + "'" + service->suggestion));
   if (tasks->empty() && status.name != name) return task;
-  std::map<std::string, std::string> running;  // By instance.
+  // The id of the running task to enter, keyed by the id of its instance.
+  std::map<std::string, std::string> running;
   for (const ServiceTask& one : *tasks) {
     const bool is_meant = one.id == one.instance || name.find('.') != std::string::npos;
     if (one.running && is_meant) running[one.instance] = one.id;
@@ -162,7 +167,7 @@ Result<void> print_session(RecordStream& output) {
   }
 }
 
-// Returns the status of waitpid(2).
+// Runs the command and returns its wait status, in the format of waitpid(2).
 Result<int> run_session(const Flags& flags) {
   const ExecInput::Options options{.interactive = flags.has("interactive"),
                                    .terminal = flags.has("tty")};
@@ -177,7 +182,8 @@ Result<int> run_session(const Flags& flags) {
   auto output =
       session->agent.listen(ExecSession::call(api::session_call(session->container, command)));
   if (!output) return agent_refusal(output.error().message);
-  // The answer to the real input is read only at its end, too late for a refusal.
+  // First send an input call without data, to see whether the agent refuses input. The response to
+  // the real input call is read only after all input is sent, which is too late.
   if (options.interactive) {
     TRY(session->ask(session->input_call()));
   }
@@ -186,7 +192,8 @@ Result<int> run_session(const Flags& flags) {
   std::thread sender([&] { session->send_input(input); });
   const Result<void> printed = print_session(**output);
   raw.reset();
-  // The sender may be waiting for an agent that no longer answers.
+  // On an error, exit without joining the sender thread, which may be blocked on an agent that has
+  // stopped answering.
   if (!printed) std::_Exit(bad_input(printed.error().message));
   input.stop();
   sender.join();

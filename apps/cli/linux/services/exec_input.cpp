@@ -54,7 +54,9 @@ api::ProcessIo ExecInput::read_stdin() {
     io.data.assign(part.data(), static_cast<std::size_t>(size));
     in_line_ = io.data.back() != '\n';
   } else if (options_.terminal) {
-    io.data.assign(in_line_ ? 2 : 1, '\x04');  // Ctrl-D means the end only at the start of a line.
+    // Signal the end of input with Ctrl-D. It means end of file only at the start of a line, so
+    // send it twice in the middle of a line.
+    io.data.assign(in_line_ ? 2 : 1, '\x04');
   }
   return io;
 }

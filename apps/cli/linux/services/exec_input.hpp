@@ -1,4 +1,5 @@
-// ExecInput is what `meseta exec` sends to its command: stdin, and sizes of the terminal.
+// ExecInput produces the input that `meseta exec` sends to the remote command: data from stdin, and
+// changes of the terminal size.
 #pragma once
 
 #include <optional>
@@ -8,21 +9,22 @@
 
 namespace meseta::cli {
 
-// That of this process's terminal, or 24 rows of 80 columns.
+// Returns the size of this process's terminal, or 24 rows and 80 columns if there is no terminal.
 [[nodiscard]] api::WindowSize own_window();
 
 class ExecInput {
  public:
   struct Options {
-    bool interactive = false;  // Else stdin is not read.
-    bool terminal = false;     // The command has one.
+    // True if stdin is forwarded to the command. Otherwise stdin is not read.
+    bool interactive = false;
+    bool terminal = false;  // True if the command runs with a terminal.
   };
-  // It blocks SIGWINCH, so it must be made before other threads are.
+  // The constructor may block SIGWINCH, so it must run before other threads are started.
   explicit ExecInput(Options options);
 
-  // Waits for the next record. None: there are no more.
+  // Waits for the next input record and returns it, or returns nullopt if there is no more input.
   [[nodiscard]] std::optional<api::ProcessIo> next();
-  void stop() const;  // Any thread may call it.
+  void stop() const;  // Makes next() return nullopt. It can be called from any thread.
 
  private:
   [[nodiscard]] api::ProcessIo read_stdin();
@@ -30,8 +32,8 @@ class ExecInput {
   Options options_;
   Descriptor resized_;
   Descriptor stopped_;
-  bool ended_ = false;    // Stdin has.
-  bool in_line_ = false;  // Its last byte was not a newline.
+  bool ended_ = false;    // True once stdin has reached its end.
+  bool in_line_ = false;  // True if the last byte read from stdin was not a newline.
 };
 
 }  // namespace meseta::cli

@@ -1,4 +1,5 @@
-// The link to a scheduler that has a state folder.
+// FolderLink is the SchedulerLink to a scheduler that runs outside the master and keeps its state
+// in a state folder.
 #include <algorithm>
 #include <chrono>
 #include <thread>
@@ -17,7 +18,9 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kReportPause{50};
-constexpr Duration kAnswerTimeout = minutes(1);  // A scheduler that hangs is replaced by then.
+// How long to wait for the scheduler's answer. This is long enough for a standby to replace a
+// scheduler that hangs.
+constexpr Duration kAnswerTimeout = minutes(1);
 constexpr Duration kTakeoverTimeout = seconds(5);
 
 bool keeps_its_version(const services::Service& service, const services::Stack& stack) {
@@ -112,7 +115,8 @@ class FolderLink final : public SchedulerLink {
     }
     forget_addressed_namespaces();
     ChangeRequest request{asked.change, asked.facts};
-    // The format of a request cannot say that the file names no size.
+    // Resolve the volume sizes against the stored state before sending, because the request format
+    // cannot express that the file gives no size.
     if (const auto present = stored()) {
       if (auto plan = services::plan_data(asked.change.stack, present->state))
         request.change.stack = std::move(plan->stack);
@@ -147,7 +151,8 @@ class FolderLink final : public SchedulerLink {
 
   Result<StoredChange> await_answer(const std::string& request) {
     for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kReportPause)) {
-      // A crash of the computer can leave a damaged report, until a scheduler writes the next.
+      // Treat an unreadable report as empty. A machine crash can leave a damaged report until a
+      // scheduler writes the next report.
       for (const ChangeAnswer& answer : folder_->report().value_or(ServicesReport()).answers) {
         if (answer.request != request) continue;
         if (answer.refused) return refuse(answer.text);
@@ -160,7 +165,8 @@ class FolderLink final : public SchedulerLink {
     }
   }
 
-  // Also for a short time without one: it may be starting, or be restarted.
+  // Returns true if a scheduler runs, or ran within the last kTakeoverTimeout. The delay allows for
+  // a scheduler that is starting or restarting.
   bool scheduler_runs() {
     if (folder_->has_scheduler()) seen_ = planning::Stopwatch();
     return seen_.elapsed() < kTakeoverTimeout;

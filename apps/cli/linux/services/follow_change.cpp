@@ -17,7 +17,8 @@ namespace {
 
 constexpr const char* kUsualWait = "10m";
 
-// The services are those of the file if the same file would change none of them.
+// Checks that the running services really match the file, by confirming that submitting the file
+// again would change nothing. Returns `end` if so, and otherwise a failure.
 ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd end) {
   const auto preview = link.preview(asked);
   if (!preview) return {false, "cannot confirm that the change holds: " + preview.error().message};

@@ -1,4 +1,5 @@
-// follow_change() is the part of a command that asks for a change, and waits until it is complete.
+// follow_change() submits a change to a scheduler of services and waits until the change is
+// complete.
 #pragma once
 
 #include "cli/linux/services/scheduler_link.hpp"
@@ -8,8 +9,9 @@ namespace meseta::cli {
 [[nodiscard]] CommandLine with_wait(CommandLine line);
 [[nodiscard]] Result<Duration> wait_in(const Flags& flags);
 
-// Prints the answer, and then the progress. Returns the exit status: Missed if the change has
-// failed or was overtaken, or if the time to `wait` is over.
+// Submits the change, and prints the scheduler's answer and then the progress. Returns the exit
+// status, which is Missed if the change failed, was superseded by another change, or did not
+// complete within `wait`.
 [[nodiscard]] Result<int> follow_change(SchedulerLink& link, const AskedChange& asked,
                                         Duration wait);
 

@@ -75,7 +75,8 @@ Result<ImportPlan> FollowedTransfer::plan(ImportFacts facts) {
   const auto is_other = [&](const services::VolumeStatus& one) {
     return is_in_place(one) && one.index != before_.index && !index_;
   };
-  // The master says why there is no volume to replace.
+  // If there is no single volume to replace, return an empty plan. The master then refuses the
+  // import and explains why.
   if (before_.id.empty() || std::ranges::any_of(service_.volumes, is_other)) return ImportPlan();
   if (facts.volume_name.empty()) facts.volume_name = volume_name_;
   facts.volume = before_;
@@ -93,7 +94,7 @@ Result<void> FollowedTransfer::begin(services::Change::Subject subject) {
     before_ = found == service_.volumes.end() ? services::VolumeStatus() : *found;
   }
   const bool moves = kind_ == TransferKind::MoveData;
-  // A move can also follow or call off a transfer that is under way.
+  // Skip the check for a move that joins or cancels a running transfer.
   if (!moves || (!service_.transfers && subject.to != before_.hostname))
     TRY(check_agent_is_there());
   if (!moves) subject.key = accounts::hash_of(secret_ = new_secret());
@@ -152,7 +153,8 @@ Result<int> FollowedTransfer::await_end(const std::string& broken) {
     return is_in_place(one) && one.index == before_.index && one.id != before_.id;
   };
   const bool is_replaced = std::ranges::any_of(status_.volumes, is_new);
-  // A move that was under way may have replaced the volume before this command has looked.
+  // If this command joined a running move, that move may have replaced the volume before the
+  // command first read the status. This is not a failure.
   const bool has_failed = !status_.transfers && replaces_ && !is_replaced &&
                           !(joins_ && to_.empty() && status_.transfer_failure.empty());
   if (!broken.empty()) return missed(broken);
@@ -190,7 +192,7 @@ int FollowedTransfer::missed(const std::string& why) {
   return Missed;
 }
 
-// Reads the state of the service before the transfer.
+// Reads the service's status and records it as the state before the transfer.
 Result<void> FollowedTransfer::look_before() {
   const auto view = link_->look(Detail::Brief, name_);
   TRY(view);
@@ -205,7 +207,8 @@ Result<void> FollowedTransfer::look_before() {
   return {};
 }
 
-// A move to the agent that has the volume calls any transfer off.
+// Returns the change that cancels a transfer of any kind. It is a move to the agent that already
+// has the volume.
 services::Change FollowedTransfer::calling_off() const {
   const auto own = std::ranges::find_if(service_.volumes, [&](const auto& one) {
     return is_in_place(one) && one.index == before_.index;
@@ -215,8 +218,9 @@ services::Change FollowedTransfer::calling_off() const {
           .subjects = {{.name = name_, .index = before_.index, .to = hostname}}};
 }
 
-// The scheduler waits a while for an agent that is only disconnected, or that a new leader
-// expects.
+// Fails if the agent that has the volume is unreachable or unknown. An agent that is only
+// disconnected, or that has yet to reregister with a new leader, is accepted, because the scheduler
+// waits some time for such an agent.
 Result<void> FollowedTransfer::check_agent_is_there() const {
   if (before_.hostname.empty()) return {};
   MasterQuery masters = link_->own_masters()->copy();
@@ -231,7 +235,7 @@ Result<void> FollowedTransfer::check_agent_is_there() const {
                 ", which is away; try again when `meseta agents` lists it as active");
 }
 
-// Returns 0 if the volume is not measured.
+// Returns the number of bytes that the volume uses, or 0 if it has not been measured.
 std::uint64_t FollowedTransfer::used_bytes() const {
   MasterQuery masters = link_->own_masters()->copy();
   const auto all = ask_for_use(masters, "instances=false&namespace=" + percent_encoded(space_) +
@@ -244,7 +248,8 @@ std::uint64_t FollowedTransfer::used_bytes() const {
   return 0;
 }
 
-// It can be the id of an agent.
+// Returns the hostname of the agent whose id or hostname is `name`, or `name` itself if that agent
+// cannot be found.
 std::string FollowedTransfer::hostname_in(const std::string& name) const {
   MasterQuery masters = link_->own_masters()->copy();
   if (name.empty()) return name;
@@ -252,7 +257,8 @@ std::string FollowedTransfer::hostname_in(const std::string& name) const {
   return agent ? agent->hostname : name;
 }
 
-// It has the secret of the transfer in place of the user's.
+// Returns a client for `agent` that authenticates with the transfer's secret instead of the user's
+// credential.
 Result<HttpClient> FollowedTransfer::client_of(MasterQuery& masters,
                                                const KnownAgent& agent) const {
   auto client = masters.agent_in(agent.entry);
@@ -262,7 +268,8 @@ Result<HttpClient> FollowedTransfer::client_of(MasterQuery& masters,
 
 Result<void> FollowedTransfer::look(bool waits) {
   const auto view = waits ? link_->watch() : link_->look(Detail::Brief, name_);
-  if (!view && !waits) return {};  // The next leader goes on with it.
+  // Ignore a failed request, because the next leader continues the transfer.
+  if (!view && !waits) return {};
   TRY(view);
   if (view->silent) return {};
   const services::ServiceStatus* const service = view->find(name_);

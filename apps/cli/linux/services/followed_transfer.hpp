@@ -1,5 +1,5 @@
-// A FollowedTransfer is a move, an export or an import as a command sees it, from its request to
-// its end.
+// FollowedTransfer is the command's side of a move, export or import of a volume. It requests the
+// transfer from the scheduler and follows it until it ends.
 #pragma once
 
 #include <cstdio>
@@ -22,22 +22,29 @@ inline constexpr const char* kTransferWait = "1d";
 
 class FollowedTransfer {
  public:
-  // Finds the scheduler and the service. It changes nothing. The transfer prints to `out`.
+  // Looks up the scheduler and the service that the flags name, without changing anything. The
+  // returned object prints its progress to `out`.
   [[nodiscard]] static Result<FollowedTransfer> find(const Flags& flags, TransferKind kind,
                                                      std::FILE* out);
-  // In a pipe the export can end a moment after its last byte, and would be in the import's way.
+  // Waits up to ten seconds for a running transfer of the service to end. When an export is piped
+  // into an import, the export can end shortly after its last byte and would block the import.
   [[nodiscard]] Result<void> await_export();
-  // `facts` need only what is known of the archive and of the flags.
+  // Returns the plan for an import. The caller sets only the fields of `facts` that come from the
+  // archive and the flags, and this function adds the facts about the volume.
   [[nodiscard]] Result<ImportPlan> plan(ImportFacts facts);
-  // Asks the scheduler for the transfer. `subject` needs only what is special to its kind.
+  // Asks the scheduler to start the transfer. The caller sets only the fields of `subject` that are
+  // specific to the kind of transfer, and this function adds the service and the index.
   [[nodiscard]] Result<void> begin(services::Change::Subject subject);
-  // Returns the agent, as soon as it waits for the request. Without one the transfer has ended, or
-  // is called off, so that it does not stop the instance for a client that has left.
+  // Waits until the agent is ready to send or receive the archive, and returns a client for that
+  // agent. Returns nullopt if the transfer has ended or --wait has expired. In the second case the
+  // transfer is cancelled, so that it does not stop the instance after this command has exited.
   [[nodiscard]] Result<std::optional<HttpClient>> await_agent();
-  // Returns the exit status. `broken`: why the client's part has failed, or empty.
+  // Waits until the transfer has ended, and returns the exit status. `broken` is the reason why
+  // this command's download or upload failed, or empty if it did not fail.
   [[nodiscard]] Result<int> await_end(const std::string& broken = "");
-  // So that the instance need not wait until the scheduler has missed the client. It has a link of
-  // its own.
+  // Returns a function that cancels the transfer, so that the instance need not wait until the
+  // scheduler notices that the client is gone. The function opens its own connection to the
+  // scheduler.
   [[nodiscard]] std::function<void()> call_off(const Flags& flags) const;
   [[nodiscard]] std::string failure() const;
   static int missed(const std::string& why);
@@ -57,12 +64,15 @@ class FollowedTransfer {
   TransferKind kind_ = TransferKind::MoveData;
   std::string space_;
   std::string name_;
-  std::string volume_name_;  // The argument of the command, if that is not the name of the service.
+  // The command's argument if it names a Compose volume instead of a service, and otherwise empty.
+  std::string volume_name_;
   std::optional<std::uint32_t> index_;
   std::string secret_;
-  services::ServiceStatus service_;  // As it was before the transfer.
+  services::ServiceStatus service_;  // The status of the service before the transfer.
   services::VolumeStatus before_;
-  std::uint32_t healthy_before_ = UINT32_MAX;  // If it was not settled anyway.
+  // The number of healthy instances before the transfer if the service was not settled then, and
+  // otherwise UINT32_MAX. Reaching this number again also ends the wait.
+  std::uint32_t healthy_before_ = UINT32_MAX;
   std::string to_;
   bool replaces_ = false;
   bool live_ = false;

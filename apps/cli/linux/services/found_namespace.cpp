@@ -17,12 +17,15 @@ namespace meseta::cli {
 
 namespace {
 
-// The user may have no cluster in mind, and must not wait long for a silent address.
+// The timeout for checking whether any master runs. It is short because the user may not intend to
+// use a cluster at all.
 constexpr const char* kFirstAnswerTimeout = "3s";
-// A list of the folder needs no master, and is most wanted while none answers.
+// The timeout for the hint about namespaces when a state folder is listed. It is very short because
+// the listing needs no master, and is most useful when no master answers.
 constexpr const char* kListHintTimeout = "500ms";
 
-// A master that runs is then awaited as usual, also through an election.
+// Fails quickly if no master is running. A master that is in an election counts as running, and
+// later requests wait for it with the usual timeout.
 Result<void> check_a_master_runs(Flags flags) {
   TRY(flags.add(MasterQuery::timeout_flag(), kFirstAnswerTimeout, ""));
   const auto master = MasterQuery::of(flags);
@@ -30,7 +33,9 @@ Result<void> check_a_master_runs(Flags flags) {
   MasterFinder& finder = *master->finder();
   const auto leader = finder.leader(finder.options().timeout);
   if (!leader) return leader.error().electing ? Result<void>() : refuse(leader.error().message);
-  if (finder.has_choice()) return {};  // The finder probes all but a single address.
+  // With several addresses or a store, the finder has already contacted the leader. It returns a
+  // single address without checking it.
+  if (finder.has_choice()) return {};
   TRY(finder.client(*leader).ask({.method = "GET", .path = "/health"}));
   return {};
 }
@@ -75,7 +80,8 @@ bool default_folder_is_unused(const Flags& flags) {
   if (is_folder_given(flags)) return false;
   if (!path) return true;
   const auto folder = StateFolder::open(*path);
-  // A folder that cannot be read may have services, so its error must be shown.
+  // Only a folder that does not exist counts as unused. A folder that cannot be read may have
+  // services, so its error must reach the user.
   if (!folder) return access(path->c_str(), F_OK) != 0 && errno == ENOENT;
   const auto report = folder->report();
   if (!report || !report->services.empty() || folder->has_scheduler()) return false;
@@ -104,7 +110,8 @@ std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
     return std::nullopt;
   auto master = MasterQuery::of(flags);
   const auto report = folder->report();
-  // MESETA_MASTER must not lead a command that is meant for the folder to another cluster.
+  // Search only the folder's own cluster. MESETA_MASTER must not redirect a command that is meant
+  // for the folder to another cluster.
   if (!master || !report || !share_a_master(report->framework.masters, master->finder()->shown()))
     return std::nullopt;
   Flags asking = flags;

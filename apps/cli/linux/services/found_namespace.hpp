@@ -1,5 +1,6 @@
-// A command can use a namespace although nothing names it. These functions read the default folder
-// and ask the masters; namespace_search.hpp has the decision.
+// This file finds a namespace for a command whose flags and environment name none. Its functions
+// read the default state folder and query the masters. The rules for the choice are in
+// namespace_search.hpp.
 #pragma once
 
 #include <optional>
@@ -10,16 +11,18 @@
 
 namespace meseta::cli {
 
-// No flag or variable names a folder, and the default one has neither services nor a scheduler.
+// Returns true if no flag or environment variable names a state folder, and the default state
+// folder has neither services nor a scheduler.
 [[nodiscard]] bool default_folder_is_unused(const Flags& flags);
 
-// Asks the masters that `meseta up` would use, and says on stderr which namespace it takes.
+// Asks the masters that `meseta up` would use for their namespaces, chooses one, and prints the
+// choice to stderr.
 [[nodiscard]] Result<NamespaceClient> find_namespace(const Flags& flags,
                                                      const SoughtScheduler& sought);
 
-// For a default folder that is in use, but has none of the sought services. Nothing: the command
-// stays with the folder. Only the folder's own cluster is asked. On stderr it says which namespace
-// it takes, or which others there are.
+// Looks for the requested services in a namespace when the default state folder is in use but has
+// none of them. Only the folder's own cluster is asked. Returns nullopt if the command should keep
+// using the folder. It prints to stderr which namespace it chose, or which namespaces would match.
 [[nodiscard]] std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
                                                                   const SoughtScheduler& sought);
 

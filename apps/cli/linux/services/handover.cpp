@@ -1,4 +1,5 @@
-// `meseta handover`: gives the services of a state folder to the cluster, while they run.
+// `meseta handover` moves the services of a state folder into a namespace of the cluster, without
+// stopping them.
 #include "backends/linux/io/coordination/master_finder.hpp"
 #include "backends/linux/services/master/handed_state.hpp"
 #include "cli/flags/exit_status.hpp"
@@ -42,7 +43,8 @@ const CommandLine kHandoverLine{
                .help = "Give an unfinished handover up, so that `meseta up` can use the folder "
                        "again. Refused if the cluster has the services."}}};
 
-// The namespace that runs the framework. Empty after a dry run, unless it was handed over before.
+// Sends the folder's state to the master, and returns the namespace that has taken over the
+// framework. With `dry_run` the result is empty, unless the framework was already handed over.
 Result<std::string> offer_services(NamespaceClient& masters, const StoredServices& stored,
                                    bool dry_run) {
   std::string body;
@@ -60,7 +62,8 @@ Result<std::string> offer_services(NamespaceClient& masters, const StoredService
 Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std::string>& trial,
                                   int status) {
   if (!folder.begun()) return refuse("no handover of " + folder.path() + " has begun");
-  // Only these refusals show that the cluster does not have the services.
+  // Among the errors, only the statuses 400 and 409 prove that the cluster has not taken over the
+  // services.
   if (!trial && status != 400 && status != 409) return trial;
   if (trial && !trial->empty()) {
     return refuse("the namespace '" + *trial + "' has the services; run `meseta handover`");

@@ -18,7 +18,8 @@ namespace meseta::cli {
 
 namespace {
 
-// Earlier programs take it for the format of another version.
+// The content of `state` and `report` after a handover. Earlier releases interpret this line as the
+// file format of another version.
 constexpr const char* kHandedOverLine = "meseta services of a namespace\n";
 constexpr const char* kStateFence = "/state.new/";
 constexpr std::chrono::milliseconds kSchedulersEndPause{50};
@@ -55,7 +56,8 @@ Result<StoredServices> HandoverFolder::load() const {
 Result<void> HandoverFolder::freeze() const {
   const std::string fence = path() + "/state.new";
   while (!has(kStateFence)) {
-    // A scheduler may be writing this file. It has not acted on it yet.
+    // A scheduler may be writing `state.new` at this moment. Removing the file is safe, because the
+    // scheduler has not acted on that state yet.
     if ((::unlink(fence.c_str()) != 0 && errno != ENOENT) ||
         (mkdir(fence.c_str(), S_IRWXU) != 0 && errno != EEXIST)) {
       return refuse(fence + ": " + strerror(errno));
@@ -77,8 +79,9 @@ Result<void> HandoverFolder::seal() const {
   return about_folder(path(), rename_durably(path() + "/state.gone", path() + "/state"));
 }
 
-// A scheduler stores the answer to each request. A standby that could not read the state would keep
-// trying to lead, so this comes before seal().
+// Submits an empty request. A scheduler must store its answer to each request, which fails after
+// freeze(), so it exits. This must be called before seal(), because a standby that cannot read the
+// state would keep trying to become the leader.
 bool HandoverFolder::end_schedulers(Duration wait) const {
   const auto request = folder_.submit({});
   for (const planning::Stopwatch watch; folder_.has_scheduler() && watch.elapsed() < wait;) {

@@ -1,13 +1,14 @@
-// A HandoverFolder is a state folder on its way to the cluster. Each step can be repeated.
+// HandoverFolder changes a state folder while its services are handed over to the cluster. Each of
+// these steps can be repeated:
 //
-//     freeze    `state.new` becomes a folder, so no scheduler can replace `state` any more
+//     freeze    `state.new` becomes a folder, so that no scheduler can replace `state`, and
 //               `state` is copied to `state.handover`
-//     seal      `state` gets a format that no program reads
-//     (the master takes the state)
-//     finish    the mark is written, and the copy with its secrets is removed
+//     seal      `state` is overwritten with a format that no program can read
+//     (the master takes over the state)
+//     finish    the HandoverMark is written, and the copy, which has secrets, is removed
 //
-// A scheduler stores its state before it acts, and ends if it cannot store it. So this ends
-// schedulers of all releases, on all computers, and none starts again.
+// A scheduler stores its state before it acts, and exits if it cannot store the state. These steps
+// therefore stop the schedulers of all releases on all machines, and keep them from starting again.
 #pragma once
 
 #include "backends/linux/services/folder/state_folder.hpp"
@@ -17,7 +18,7 @@ namespace meseta::cli {
 
 class HandoverFolder {
  public:
-  // Refuses a folder that another handover works on.
+  // Locks the folder for a handover. Fails if another handover is in progress.
   [[nodiscard]] static Result<HandoverFolder> lock(StateFolder folder);
 
   [[nodiscard]] const std::string& path() const { return folder_.path(); }
@@ -25,7 +26,8 @@ class HandoverFolder {
   [[nodiscard]] Result<StoredServices> load() const;
 
   [[nodiscard]] Result<void> freeze() const;
-  // False if one is left after this time, which can change nothing.
+  // Makes the folder's schedulers exit, and waits up to `wait` for that. Returns false if a
+  // scheduler is still running. After freeze(), such a scheduler cannot change anything.
   [[nodiscard]] bool end_schedulers(Duration wait) const;
   [[nodiscard]] Result<void> seal() const;
   [[nodiscard]] Result<void> finish(const HandoverMark& mark) const;

@@ -18,7 +18,9 @@ Result<std::optional<HandoverMark>> read_handover_mark(const std::string& folder
     if (access((folder + kLeavingState).c_str(), F_OK) != 0) return std::nullopt;
     return refuse("the handover of " + folder + " is unfinished; run `meseta handover` again");
   }
-  TRY(StateFolder::open(folder));  // The mark decides where credentials and secrets are sent.
+  // Opening the folder checks that only this user can write to it. This matters because the mark
+  // decides where credentials and secrets are sent.
+  TRY(StateFolder::open(folder));
   HandoverMark mark;
   std::istringstream lines(*text);
   std::getline(std::getline(lines, mark.space), mark.masters);

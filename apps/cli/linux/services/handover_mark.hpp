@@ -1,5 +1,5 @@
 // A HandoverMark is the file `namespace` in a state folder whose services the cluster has taken
-// over. Its lines are the namespace and the masters.
+// over. Its first line is the name of the namespace, and its second line names the masters.
 #pragma once
 
 #include <optional>
@@ -9,15 +9,16 @@
 
 namespace meseta::cli {
 
-// This folder has the state from the start of a handover until its end.
+// The subfolder of a state folder that holds a copy of the state while a handover is in progress.
 inline constexpr const char* kLeavingState = "/state.handover";
 
 struct HandoverMark {
   std::string space;
-  std::string masters;  // As for --master.
+  std::string masters;  // The cluster's masters, in the syntax of --master.
 };
 
-// Nothing if the folder is missing or has no mark. An unfinished handover is an error.
+// Reads the mark in `folder`. Returns nullopt if the folder does not exist or has no mark, and an
+// error if a handover is unfinished.
 [[nodiscard]] Result<std::optional<HandoverMark>> read_handover_mark(const std::string& folder);
 [[nodiscard]] Result<void> write_handover_mark(const std::string& folder, const HandoverMark& mark);
 

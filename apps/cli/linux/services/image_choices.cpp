@@ -21,7 +21,8 @@ using ChoiceKind = services::ImageChoice::Kind;
 
 constexpr std::size_t kLookupsAtOnceMax = 16;
 constexpr Duration kLookupTimeout = seconds(15);
-constexpr Duration kHintTimeout = seconds(1);  // For a digest that is only reported.
+// The timeout for looking up a digest that is only reported to the user and not deployed.
+constexpr Duration kHintTimeout = seconds(1);
 
 std::vector<ChosenImage> images_of(const services::Change& change, const PresentImages& present) {
   std::vector<ChosenImage> images;
@@ -36,7 +37,7 @@ std::vector<ChosenImage> images_of(const services::Change& change, const Present
 
 bool has_digest(const std::string& name) { return name.find('@') != std::string::npos; }
 
-// Empty: the name has none.
+// Returns the registry in the image name `name`, or an empty string if the name includes none.
 std::string registry_named_by(const std::string& name) {
   const std::string none = "none.invalid";
   const auto image = parse_image_reference(name, none);
@@ -48,7 +49,8 @@ bool pulls_only_if_missing(const Flags& flags, const PresentImage& present) {
   return present.only_if_missing && !has_digest(present.name);
 }
 
-// A silent registry is awaited once, whatever the number of its images.
+// Looks up the digest of each image in `names`, several at a time. After a registry has timed out,
+// its remaining images fail immediately.
 std::map<std::string, Result<std::string>> digests_of(const std::set<std::string>& names,
                                                       const std::string& registry,
                                                       Duration timeout) {
@@ -84,7 +86,8 @@ void warn_unresolved(const ChosenImage& image, const std::string& why,
                                      "that is in no registry, add --pull missing")));
 }
 
-// Only the image of the program is pinned. Another tag than `latest` seldom moves.
+// Warns about sidecars and steps that use the tag `latest`, because only the main program's image
+// is pinned to a digest. Other tags get no warning, because they rarely change.
 void warn_of_unpinned_companions(const Flags& flags, const services::ServiceSpec& spec,
                                  const PresentImage& present) {
   if (present.keeps_version || pulls_only_if_missing(flags, present)) return;

@@ -1,18 +1,19 @@
-// choose_images() is how `meseta up` and `restart` decide which image each name stands for.
+// choose_images() resolves the image names of services to specific images for `meseta up` and
+// `meseta restart`.
 #pragma once
 
 #include "cli/linux/services/scheduler_link.hpp"
 
 namespace meseta::cli {
 
-// The line with --pull and --docker-registry.
+// Returns `line` with --pull and --docker-registry added.
 [[nodiscard]] CommandLine with_image_flags(CommandLine line);
 
-// Returns the registry of images whose name has none.
+// Returns the registry to use for image names that do not include a registry.
 [[nodiscard]] Result<std::string> default_registry_in(const Flags& flags);
 
-// Sets the images of the facts. It asks the registries, and warns of each tag of a new version that
-// it cannot resolve.
+// Sets `asked.facts.images`, and asks the registries for the digests of tags. Prints a warning for
+// each tag that a new service version uses and that cannot be resolved.
 [[nodiscard]] Result<void> choose_images(const Flags& flags, SchedulerLink& link,
                                          AskedChange& asked);
 

@@ -40,7 +40,8 @@ bool is_whole_volume(const services::ServiceStatus& service, const ArchiveConten
          std::ranges::any_of(service.folders, is_in_it);
 }
 
-// Returns null if the archive replaces the whole volume as it is.
+// Returns the folder of the service's volume that the archive replaces, or null if the archive
+// replaces the whole volume.
 Result<const FolderStatus*> folder_to_replace(const services::ServiceStatus& service,
                                               const ImportFacts& facts) {
   const std::string name = "'" + service.name + "'";
@@ -65,8 +66,8 @@ Result<const FolderStatus*> folder_to_replace(const services::ServiceStatus& ser
                 ", and the archive does not say which one it is for; name one with --volume");
 }
 
-// Returns the path of the folder's files in an export of a volume with folders. The result is empty
-// for any other archive.
+// If the archive is an export of a volume with folders, returns the path inside the archive that
+// holds the files for `folder`. Returns an empty string for any other archive.
 Result<std::string> place_in_export(const FolderStatus& folder, const ArchiveContents& contents) {
   if (!contents.is_export || !contents.folders) return "";
   const std::set<std::string>& names = *contents.folders;
@@ -80,8 +81,9 @@ Result<std::string> place_in_export(const FolderStatus& folder, const ArchiveCon
                 folder.name + "'");
 }
 
-// `tar -c /var/lib/mysql` in a container and `docker cp` put the files below the path where they
-// are mounted, or below its last name. Docker itself keeps them in a folder `_data`.
+// Returns true if `top`, the archive's only top folder, merely wraps the files and should be
+// stripped. `tar -c /var/lib/mysql` in a container and `docker cp` put the files below the mount
+// path or its last component. Docker itself keeps them in a folder `_data`.
 bool is_only_a_wrapper(const std::string& top, const FolderStatus& folder) {
   return folder.path.ends_with("/" + top) || ("/" + top).ends_with("/_data");
 }
@@ -122,7 +124,8 @@ Result<ImportPlan> plan_import(const services::ServiceStatus& service, const Imp
     const auto place = place_in_export(**folder, *facts.contents);
     TRY(place);
     part.from = *place;
-    // Only the whole volume is measured, so all of it counts for the folders that stay.
+    // Add space for the folders that are kept. Only the whole volume is measured, so its total
+    // usage serves as an upper bound.
     if (part.from.empty() && service.folders.size() > 1) bytes += facts.used_bytes;
     const std::string& top = facts.contents->top;
     if (!top.empty() && is_only_a_wrapper(top, **folder)) part.from = top;

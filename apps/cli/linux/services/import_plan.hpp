@@ -1,14 +1,16 @@
-// An ImportPlan is what `meseta data import` makes of an archive and of the name that it was given:
-// which part of the volume the archive replaces, and how much space that needs.
+// An ImportPlan says which part of a volume `meseta data import` replaces with an archive, and how
+// much space that needs. This depends on the archive's layout and on what the user names:
 //
-//     the user names   the archive is                    it replaces
-//     a service        anything, for a plain volume      the whole volume
-//     a service        of the form NAME/data/...         the whole volume with its folders
-//     a service        plain files                       the only folder, or that of its own name
-//     a volume         an export with that folder        that folder, by its part of the archive
-//     a volume         plain files                       that folder
+//     the user names   the archive contains          it replaces
+//     a service        anything                      the whole volume, if that has no folders
+//     a service        paths like NAME/data/...      the whole volume, with all its folders
+//     a service        plain files                   the only folder, or the folder that has
+//                                                    the service's name
+//     a volume         an export with that folder    that folder, with its part of the archive
+//     a volume         plain files                   that folder
 //
-// A user's "volume" is one of Compose, which is a folder in the volume of a service.
+// A "volume" that the user names is a Compose volume, which is stored as a folder inside the
+// service's persistent volume.
 #pragma once
 
 #include <cstdint>
@@ -23,20 +25,25 @@
 namespace meseta::cli {
 
 struct ImportFacts {
-  std::string volume_name = {};  // Empty: the user has named only the service.
+  // The Compose volume that the user named, or empty if the user named only the service.
+  std::string volume_name = {};
   services::VolumeStatus volume = {};
-  std::optional<ArchiveContents> contents = {};  // Nothing: the archive was not read in advance.
-  std::uint64_t stated_bytes = 0;                // What the user says that it needs in that case.
-  std::uint64_t used_bytes = 0;                  // What the volume holds now. 0: it is unknown.
+  // The summary of the archive, or nullopt if the archive was not read in advance.
+  std::optional<ArchiveContents> contents = {};
+  // The size from --unpacked-size, which is used if `contents` is nullopt.
+  std::uint64_t stated_bytes = 0;
+  // The number of bytes that the volume currently uses, or 0 if that is unknown.
+  std::uint64_t used_bytes = 0;
 };
 
 struct ImportPlan {
   services::ArchiveRequest archive;
-  std::vector<std::string> notes;  // Sentences for the user.
+  std::vector<std::string> notes;  // Notes and warnings to print for the user.
 };
 
-// Returns the service that keeps the volume which the argument of the command names. The result is
-// empty if the argument names a service with data, which comes first, or no volume.
+// If `argument` names a Compose volume, returns the service that stores this volume. Returns an
+// empty string if there is no such volume, or if `argument` names a service with data, which takes
+// precedence.
 [[nodiscard]] Result<std::string> keeper_of_volume(
     const std::vector<services::ServiceStatus>& services, const std::string& argument);
 

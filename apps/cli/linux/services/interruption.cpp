@@ -11,7 +11,7 @@ sigset_t interrupting_signals() {
   sigset_t signals;
   sigemptyset(&signals);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
-    struct sigaction action {};  // One that is ignored, as under nohup, stays so.
+    struct sigaction action {};  // Leave out signals that are ignored, such as SIGHUP under nohup.
     if (sigaction(signal, nullptr, &action) == 0 && action.sa_handler != SIG_IGN)
       sigaddset(&signals, signal);
   }

@@ -1,4 +1,5 @@
-// An Interruption lets a command clean up when Ctrl-C or SIGTERM ends it, whatever it waits for.
+// Interruption lets a command clean up when SIGINT, SIGTERM or SIGHUP ends it, even while the
+// command is blocked.
 #pragma once
 
 #include <atomic>
@@ -10,14 +11,14 @@ namespace meseta::cli {
 
 class Interruption {
  public:
-  // It must come before any other thread.
+  // The constructor blocks the signals, so it must run before any other thread is started.
   Interruption();
   ~Interruption();
   Interruption(const Interruption&) = delete;
   Interruption& operator=(const Interruption&) = delete;
 
-  // Replaces the clean-up, which runs on another thread. Then the signal ends the process. A second
-  // signal does that at once.
+  // Sets the function that runs, on another thread, when a signal arrives. After the function
+  // returns, the signal ends the process. A second signal ends the process immediately.
   void on_signal(std::function<void()> clean_up);
 
  private:

@@ -1,4 +1,5 @@
-// `meseta listings`: keeps the listings of a file current with the instances of a namespace.
+// `meseta listings` keeps the listings of a services file, such as a proxy configuration, up to
+// date with the instances in a namespace.
 #include <unistd.h>
 
 #include <algorithm>
@@ -26,7 +27,8 @@ namespace {
 
 constexpr Duration kListingsRetry = milliseconds(500);
 constexpr Duration kListingsStep = milliseconds(10);
-constexpr Duration kListingsRenewal = seconds(1);  // Of the lease, while a reload takes long.
+// How often the client renews its lease with the master while a reload is in progress.
+constexpr Duration kListingsRenewal = seconds(1);
 constexpr std::size_t kListingsProblemMax = 1000;
 
 const CommandLine kListingsLine{
@@ -54,7 +56,8 @@ class ListingsClient {
   ListingsClient(NamespaceClient masters, std::vector<services::Listing> listings)
       : masters_(std::move(masters)), listings_(std::move(listings)) {}
 
-  // Returns only if the first answer is a refusal. Later ones may be an operator's mistake.
+  // Keeps the listings up to date. It returns only if the master refuses the client before it has
+  // sent any addresses. Later refusals are retried, because they may be an operator's mistake.
   Refusal run() {
     for (;;) {
       const Result<Json> taken = masters_.post("listings", claim());
@@ -117,7 +120,8 @@ class ListingsClient {
   std::string problem_;
 };
 
-// The secrets and files of the services are not read, so the proxy's computer need not have them.
+// Runs `meseta listings`. The secrets and files that the services refer to are not read, so they
+// need not exist on the proxy's machine.
 Result<void> keep_listings(const Flags& flags) {
   const std::string& path = flags.argument();
   const auto text = DiskFiles().read(path);

@@ -145,7 +145,7 @@ void LogChoice::hide_of_run(const std::vector<Launch>& all,
   for (const services::InstanceEnd& end : subject_.status->journal.ends) {
     if (end.failed) failed.insert(end.task);
   }
-  std::set<std::string> causes;  // The last attempts of the indexes that have failed.
+  std::set<std::string> causes;  // The last attempt of each index, if that attempt failed.
   std::set<std::uint32_t> indexes;
   const std::vector<Launch> newest_first(all.rbegin(), all.rend());
   for (const Launch& one : newest_first) {
@@ -172,7 +172,7 @@ std::vector<ServiceTask> LogChoice::of_run(const std::vector<ServiceTask>& liste
   for (const Launch& one : all) wanted.insert(one.task);
   const std::set<std::string> running = present();
   if (run() != nullptr && run()->ended == kTimeMax && !subject_.index) {
-    // An earlier release has launched these.
+    // Add running instances that the journal does not list, which an earlier release launched.
     for (const std::string& instance : running) {
       if (wanted.insert(instance).second) all.push_back({instance});
     }
@@ -223,11 +223,13 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
   const bool is_forgotten =
       end != nullptr && std::ranges::count(listed, end->task, &ServiceTask::instance) == 0 &&
       (latest == listed.end() || launch_of(latest->instance) < launch_of(end->task));
-  // An update that fails stops its other new instances, which can be later than the cause.
+  // If the service has failed, show the last instance in the journal. A failed update stops its
+  // other new instances, so the newest task need not be the cause.
   const bool is_cause = end != nullptr && subject_.status->failed;
   if (is_cause) shown.insert(end->task);
   if (is_forgotten) {
-    // The failure of a version that has been replaced since is of no interest.
+    // Search for the forgotten instance only if it is still relevant. The failure of a version that
+    // has since been replaced is not.
     const services::ServiceStatus& status = *subject_.status;
     const bool matters =
         is_cause || none_runs || status.instances.size() < status.wanted ||
@@ -237,7 +239,8 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
   } else if (latest != listed.end()) {
     if (none_runs || failed.contains(latest->instance)) shown.insert(latest->instance);
   } else if (none_runs && subject_.may_have_run && !subject_.index) {
-    // The journal does not have the ends that the scheduler has asked for.
+    // The journal does not record instances that the scheduler stopped on purpose, so ask the
+    // agents for the latest sandbox.
     const auto last = search_.latest_instance(subject_.name.substr(0, subject_.name.find('.')));
     if (last && !present().contains(last->first))
       static_cast<void>(recall(last->first, last->second));
@@ -260,13 +263,16 @@ std::vector<ServiceTask> LogChoice::of_service(std::vector<ServiceTask> listed) 
   for (const ServiceTask& task : listed) {
     if (hidden_.contains(task.instance)) continue;
     tasks.push_back(task);
-    if (subject_.index) known_.try_emplace(task.instance);  // Its index outlasts its status.
+    // Remember the instance, so that has_index() still accepts it after it has disappeared from the
+    // service's status.
+    if (subject_.index) known_.try_emplace(task.instance);
   }
   return tasks;
 }
 
 Result<std::vector<ServiceTask>> LogChoice::tasks() {
-  // First the status: the list must have all tasks of a run that has ended.
+  // Fetch the status before the tasks. If the status says that a run has ended, the task list is
+  // then sure to be complete.
   auto now = !is_first_ && (is_job() || subject_.index) ? subject_.look() : subject_.status;
   auto listed = service_tasks(master_, subject_.framework, subject_.name);
   TRY(listed);

@@ -1,10 +1,10 @@
-// A LogChoice says which tasks of a service or a job `meseta logs` shows.
+// LogChoice selects the tasks of a service or a job whose output `meseta logs` shows.
 //
-//     a service    The running instances. The last ended instance, if it failed or if none runs.
-//                  If an update has failed, also the last failed instance.
-//     a job        The instances of one run. If the run has failed, only its failed indexes.
+//     a service    The running instances. Also the last instance that ended, if it failed or if
+//                  no instance runs. After a failed update, also the last failed instance.
+//     a job        The instances of one run. If the run failed, only its failed indexes.
 //
-// The master's list of tasks is completed by the journal, for instances that it has forgotten.
+// Instances that the master has forgotten are found through the service's journal.
 #pragma once
 
 #include <cstdint>
@@ -24,11 +24,15 @@
 namespace meseta::cli {
 
 struct LogSubject {
-  std::string framework;  // Its id.
-  std::string name;       // `web`, or `web.logs` for a sidecar or a step.
+  std::string framework;  // The id of the framework that runs the service.
+  // The name that the user gave: `web` for a service, or `web.logs` for one of its sidecars or
+  // steps.
+  std::string name;
   std::optional<services::ServiceStatus> status;
-  bool may_have_run = false;  // So all agents are asked if nothing else tells of an instance.
-  // The status as it is now. Nothing: the service is gone.
+  // True if the service may have had instances. All agents are then searched if neither the master
+  // nor the journal knows an instance.
+  bool may_have_run = false;
+  // Fetches the service's current status. It returns nullopt if the service has been removed.
   std::function<Result<std::optional<services::ServiceStatus>>()> look;
   std::optional<std::uint32_t> run;
   std::optional<std::uint32_t> index;
@@ -36,7 +40,8 @@ struct LogSubject {
 
 class LogChoice {
  public:
-  static constexpr std::size_t kEndedMax = 100;  // Instances of a run that had ended at the start.
+  // The maximum number of instances to show that had already ended when the command started.
+  static constexpr std::size_t kEndedMax = 100;
 
   LogChoice(MasterQuery& master, SandboxSearch& search, LogSubject subject,
             const LogOptions& options)
@@ -46,15 +51,17 @@ class LogChoice {
         follow_(options.follow),
         has_window_(options.has_window()) {}
 
-  // Refuses a run or an index that the subject does not have.
+  // Fails if --run or --index names a run or an index that the service or job does not have.
   [[nodiscard]] Result<void> check() const;
-  // The oldest first. Each call but the first also has the tasks that have begun since.
+  // Returns the selected tasks, oldest first. Later calls also include tasks that have started
+  // since the first call.
   [[nodiscard]] Result<std::vector<ServiceTask>> tasks();
-  // As of the latest tasks(): the run has ended, so no task will be added.
+  // Returns true if the job's run had ended at the latest call of tasks(), so that no more tasks
+  // will appear.
   [[nodiscard]] bool is_complete() const;
-  // Returns a sentence if the chosen run of a job has failed, and otherwise an empty text.
+  // Returns a message if the selected run of a job has failed, and otherwise an empty string.
   [[nodiscard]] std::string failure_of_run() const;
-  // Why instances are missing.
+  // Returns and clears the messages that explain why the output of some instances cannot be found.
   [[nodiscard]] std::vector<std::string> take_problems() { return std::exchange(problems_, {}); }
 
  private:
@@ -74,19 +81,24 @@ class LogChoice {
   [[nodiscard]] bool has_index(const std::string& instance) const;
   [[nodiscard]] const services::InstanceEnd* end_of(const std::string& instance) const;
   [[nodiscard]] std::set<std::string> present() const;
-  // Adds the tasks of an instance that the master has forgotten to `known_`.
+  // Searches the agents for an instance that the master has forgotten, and adds its tasks to
+  // `known_`.
   [[nodiscard]] Result<void> recall(const std::string& instance, std::string hostname = "");
 
   MasterQuery& master_;
   SandboxSearch& search_;
   LogSubject subject_;
   bool follow_;
-  bool has_window_;  // So instances that have ended may have lines in it.
+  // True if --since or --until is given. Instances that have ended are then shown too, because they
+  // may have lines in that period.
+  bool has_window_;
   bool is_first_ = true;
   bool is_gone_ = false;
-  std::uint32_t run_ = 0;                                            // 0: it is still to come.
-  std::set<std::string> hidden_;                                     // Instances.
-  std::map<std::string, std::map<std::string, ServiceTask>> known_;  // By instance and by id.
+  // The number of the selected run of a job, or 0 if that run has not started yet.
+  std::uint32_t run_ = 0;
+  std::set<std::string> hidden_;  // The ids of the instances whose output is not shown.
+  // The tasks found so far, keyed first by instance id and then by task id.
+  std::map<std::string, std::map<std::string, ServiceTask>> known_;
   std::vector<std::string> problems_;
 };
 

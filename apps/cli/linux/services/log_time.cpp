@@ -22,7 +22,8 @@ std::string take_digits(std::string_view& text) {
   return digits;
 }
 
-// The nanoseconds of `.25`, or 0 if the text does not begin so.
+// Removes a leading fraction of a second, such as `.25`, from `text` and returns it in nanoseconds.
+// Returns 0 if `text` does not start with a fraction.
 std::int64_t take_fraction(std::string_view& text) {
   if (text.size() < 2 || text[0] != '.' || text[1] < '0' || text[1] > '9') return 0;
   text.remove_prefix(1);
@@ -51,7 +52,9 @@ std::optional<std::int64_t> parse_calendar_time(const std::string& text) {
   }
   std::string_view zone = after;
   const std::int64_t fraction = parts == 3 ? take_fraction(zone) : 0;
-  std::tm normal = given;  // Both functions turn 30 February into a day of March.
+  // mktime() and timegm() normalize an invalid date such as 30 February. Work on a copy, so that
+  // this can be detected below.
+  std::tm normal = given;
   normal.tm_isdst = -1;
   const std::time_t time = zone.empty() ? std::mktime(&normal) : timegm(&normal);
   if (!zone.empty()) {

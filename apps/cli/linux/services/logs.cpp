@@ -1,4 +1,4 @@
-// `meseta logs`: prints the output of a task, which the agent that ran it sends.
+// `meseta logs` prints the output of a task or a service, which it reads from the agents.
 #include <algorithm>
 #include <chrono>
 #include <deque>
@@ -59,7 +59,8 @@ const CommandLine kLogsLine{
         namespace_flag(),
         framework_flag()}};
 
-// Time for another master to be elected and to hear of the task.
+// How long to keep following a task that the master does not report. This allows time for a new
+// leader to be elected and to learn of the task.
 constexpr std::chrono::minutes kFailover{1};
 constexpr std::uint64_t kTailLinesMax = 1'000'000;
 
@@ -99,13 +100,16 @@ Result<LogSubject> log_subject_in(const Flags& flags) {
   return subject;
 }
 
-// It is stopped, removed, or a job. Not one that waits for its first instance, or a mistyped name.
+// Returns true if the service may have had instances in the past: it is stopped or removed, or it
+// is a job that has run. Returns false for a service that waits for its first instance, and for a
+// mistyped name.
 bool may_have_run(const NamedService& service) {
   if (!service.status) return service.space && service.suggestion.empty();
   return service.status->job ? !service.status->runs.empty() : service.status->wanted == 0;
 }
 
-// `hear` updates a task that has not ended.
+// Prints the output of one task. While the output is followed, `hear` is called regularly to
+// refresh the task's state.
 Result<void> print_task(TaskOutput output, const std::string& name, KnownTask task,
                         LogOptions options, const std::function<Result<void>(KnownTask&)>& hear) {
   if (!task.started) options.tail.reset();
@@ -135,7 +139,9 @@ Result<void> print_task(TaskOutput output, const std::string& name, KnownTask ta
       printed = lines.empty() ? output.print(stream.file, stream.to) : lines[i].outcome();
       if (stream.may_lack((lines.empty() ? output : lines[i].output()).status())) printed = {};
     }
-    if (last) return printed;  // Before that an error may mean that the task has not started yet.
+    // Report an error only in the last round. An earlier error may just mean that the task has not
+    // started yet.
+    if (last) return printed;
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
     TRY(hear(task));
   }
@@ -158,7 +164,8 @@ Result<void> print_known_task(MasterQuery& master, const std::string& name, cons
                     });
 }
 
-// `unknown`: what the master has said of it.
+// Prints the output of a task that the master does not know, by searching the agents for its
+// sandbox. `unknown` is the master's error message for the task.
 Result<void> print_forgotten_task(MasterQuery& master, const std::string& name,
                                   const NamedService& service, const LogOptions& options,
                                   const std::string& unknown) {

@@ -16,7 +16,8 @@ namespace meseta::cli {
 
 namespace {
 
-// A framework whose state folder was lost keeps its name until its failover timeout.
+// Returns the id of the framework called `name`, and prefers a connected framework. A framework
+// whose state folder was lost keeps the same name until its failover timeout expires.
 Result<std::string> find_scheduler(MasterQuery& master, const std::string& name) {
   const auto page = master.summary("frameworks", "/state-summary");
   TRY(page);
@@ -27,12 +28,15 @@ Result<std::string> find_scheduler(MasterQuery& master, const std::string& name)
   return connected.size() == 1 ? connected.front() : find_framework(master, name);
 }
 
-// `web` for `web.17` and for the sidecar `web.logs`.
+// Returns the service name in the command's argument, such as `web` for the instance `web.17` or
+// the sidecar `web.logs`.
 std::string service_in_argument(const Flags& flags) {
   return flags.argument().substr(0, flags.argument().find('.'));
 }
 
-// --framework counts more than MESETA_NAMESPACE, as these commands are for all tasks.
+// Returns the namespace in which to look for a task, or an empty string if there is none.
+// --framework takes precedence over MESETA_NAMESPACE, because `logs`, `exec` and `why` work on the
+// tasks of any framework.
 Result<std::string> namespace_of_task(const Flags& flags) {
   if (!flags.has("framework")) {
     return namespace_in(flags).map(
@@ -64,7 +68,9 @@ Result<NamedService> named_in(const MasterQuery& master, const std::string& spac
                               const std::string& name) {
   NamespaceClient client(master.copy(), space);
   auto page = client.get(name);
-  if (client.unknown()) page = client.get("", "instances=false");  // Its tasks outlast it.
+  // If the service has been removed, fetch the namespace instead, because the service's tasks can
+  // still be found in its framework.
+  if (client.unknown()) page = client.get("", "instances=false");
   TRY(page);
   return named_in(view_from(*page), name);
 }

@@ -11,23 +11,34 @@
 namespace meseta::cli {
 
 struct NamedService {
-  std::string framework;  // Its id. A name, if the master knows no such framework.
-  std::optional<services::ServiceStatus> status;  // Nothing: only tasks can tell of it.
-  std::vector<std::string> problems;              // Of its scheduler.
-  std::string suggestion;  // If there is no status: `; did you mean 'web'?`, or empty.
-  std::optional<std::string> space = {};  // Of its scheduler; empty for a folder. Nothing: unknown.
+  // The id of the service's framework, or its name if the master knows no such framework.
+  std::string framework;
+  // The service's status, or nullopt if no scheduler reports it. The service can then be found only
+  // through its tasks.
+  std::optional<services::ServiceStatus> status;
+  std::vector<std::string> problems;  // The problems that the service's scheduler reports.
+  // If there is no status, a hint such as `; did you mean 'web'?` to append to an error. Otherwise
+  // it is empty.
+  std::string suggestion;
+  // The namespace of the service. It is an empty string for a state folder, and nullopt if it is
+  // unknown.
+  std::optional<std::string> space = {};
 };
 
-// The id or name of the framework among whose tasks the argument is sought. Empty: any.
+// Returns the id or name of the framework in which to look for the task that the command's argument
+// names. An empty result means any framework.
 [[nodiscard]] Result<std::string> framework_of_task(MasterQuery& master, const Flags& flags);
 
-// Says that these frameworks all run a task with this id, and how to choose one.
+// Returns a message that says that all of `frameworks` run a task with the id `name`, and how to
+// select one of them.
 [[nodiscard]] std::string several_tasks_text(const MasterQuery& master, const std::string& name,
                                              const std::vector<std::string>& frameworks);
 
-// Without a namespace: in the framework of a folder, or else in the only namespace that has it.
+// Finds the service that the command's argument names. If no namespace is given, it looks in the
+// state folder's framework, and then in the only namespace that has such a service.
 [[nodiscard]] Result<NamedService> find_service(MasterQuery& master, const Flags& flags);
-// Its status as it is now. Nothing: it is gone.
+// Fetches the current status of the service that the command's argument names, or returns nullopt
+// if the service has been removed. An empty `space` means the state folder.
 [[nodiscard]] Result<std::optional<services::ServiceStatus>> present_status(
     const MasterQuery& master, const Flags& flags, const std::string& space);
 

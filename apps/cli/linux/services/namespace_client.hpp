@@ -1,9 +1,10 @@
-// A NamespaceClient is the connection of a command to one namespace, by the routes of
+// NamespaceClient is a command's connection to one namespace. It uses the HTTP routes in
 // docs/reference/services_api.md.
 //
-// It finds the leader as any MasterQuery. Once a master has answered, it also waits for one that
-// restarts: a request is repeated until --request-timeout is over. So a change needs a
-// `request_id`. An answer is valid until the next request.
+// It finds the leader in the same way as MasterQuery. Once a master has answered, it also waits for
+// a master that restarts, by retrying each request until --request-timeout expires. A request that
+// changes something must therefore have a `request_id`. A returned Json value is valid until the
+// next request.
 #pragma once
 
 #include <string>
@@ -17,27 +18,31 @@ namespace meseta::cli {
 [[nodiscard]] Flag namespace_flag();
 
 struct NamedNamespace {
-  std::string name;    // Empty: none is named.
-  std::string source;  // For errors: `--namespace` or `MESETA_NAMESPACE`.
+  std::string name;  // The name of the namespace, or empty if none was given.
+  // Where the name came from, for error messages: `--namespace` or `MESETA_NAMESPACE`.
+  std::string source;
 };
 [[nodiscard]] Result<NamedNamespace> namespace_in(const Flags& flags);
 
 class NamespaceClient {
  public:
-  // With an empty `space`, get() lists all namespaces.
+  // Creates a client for the namespace `space`. If `space` is empty, get() lists all namespaces.
   NamespaceClient(MasterQuery master, std::string space);
 
   [[nodiscard]] const std::string& space() const { return space_; }
   [[nodiscard]] MasterQuery& master() { return master_; }
 
-  // Unsupported: the master has no namespaces.
+  // Fetches the status of the namespace, or only of `service` if that is given. The error kind is
+  // Unsupported if the master does not support namespaces.
   [[nodiscard]] ErrorOr<Json> get(const std::string& service = "", const std::string& query = "");
-  // `action`: the last part of the route, such as `scale`.
+  // Sends `json` to the namespace in a POST request. `action` is the last part of the route, such
+  // as `scale`.
   [[nodiscard]] Result<Json> post(const std::string& action, const std::string& json);
 
-  // Why the latest request has failed.
+  // Returns true if the latest request failed because no leader answered.
   [[nodiscard]] bool unanswered() const { return master_.status() == 0; }
-  [[nodiscard]] bool unknown() const { return unknown_; }  // The namespace, or the service.
+  // Returns true if the latest request failed because the namespace or the service does not exist.
+  [[nodiscard]] bool unknown() const { return unknown_; }
 
  private:
   [[nodiscard]] ErrorOr<Json> ask(HttpRequest request, const std::string& last);

@@ -1,4 +1,5 @@
-// The link to the scheduler of a namespace, which the leading master runs.
+// NamespaceLink is the SchedulerLink to the scheduler of a namespace, which runs in the leading
+// master.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -20,12 +21,14 @@ namespace meseta::cli {
 
 namespace {
 
-// In the order of Change::Kind.
+// The route for each kind of change, indexed by Change::Kind.
 constexpr std::array kChangeRoutes{"up",        "scale",       "restart",     "rollback", "down",
                                    "promote",   "delete-data", "forget-data", "resume",   "resume",
                                    "move-data", "import-data", "export-data"};
 constexpr std::chrono::milliseconds kWatchPause{25};
-constexpr std::chrono::microseconds kWatchPausePerService{200};  // Each answer has all of them.
+// The pause between two polls grows with the number of services, because each response lists all
+// services.
+constexpr std::chrono::microseconds kWatchPausePerService{200};
 
 void write_asked_file(const AskedChange& asked, JsonWriter& json) {
   std::error_code ignored;
@@ -131,7 +134,8 @@ StoredChange answered_change(Json answer) {
                        effects ? effects_from(*effects) : std::vector<services::ChangeEffect>());
 }
 
-// Nothing if this program is too old for it.
+// Decodes the state under `key` in the response to a dry run. Returns nullopt if the state cannot
+// be decoded, as when the master is newer than this program.
 std::optional<services::State> previewed_state(Json answer, std::string_view key) {
   const auto bytes = from_base64(text_in(answer, key));
   if (!bytes) return std::nullopt;
@@ -162,7 +166,8 @@ class NamespaceLink final : public SchedulerLink {
   Result<ServicesView> watch() override {
     std::string query = "instances=false";
     if (revision_) std::this_thread::sleep_for(pause_);
-    // A master that holds the answer back must not seem silent.
+    // Ask the master to wait up to a second for a change, but only if the request timeout is long
+    // enough that the wait is not mistaken for an unresponsive master.
     if (revision_ && client_.master().finder()->options().timeout > seconds(2)) {
       query += "&wait=1&revision=" + percent_encoded(*revision_);
     }
@@ -218,7 +223,8 @@ class NamespaceLink final : public SchedulerLink {
   }
 
   Result<StoredChange> submit(const AskedChange& asked) override {
-    // Tells a master that is not there from one that fails while it has the change.
+    // First check that a master answers. This distinguishes an unreachable master, where nothing
+    // has changed, from a master that fails while it processes the change.
     if (const auto page = client_.get("", "instances=false"); client_.unanswered()) TRY(page);
     const auto answer = client_.post(kChangeRoutes.at(static_cast<std::size_t>(asked.change.kind)),
                                      change_body(asked, false));

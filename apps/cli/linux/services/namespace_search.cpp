@@ -10,7 +10,8 @@ namespace {
 
 constexpr std::size_t kAdvisedNamespacesMax = 10;
 
-// The names of the namespaces with all these services. If no service is named, each one fits.
+// Returns the names of the namespaces that have all of `services`. If `services` is empty, every
+// namespace matches.
 std::vector<std::string> namespaces_with(const std::vector<VisibleNamespace>& visible,
                                          const std::vector<std::string>& services) {
   std::vector<std::string> names;
@@ -48,7 +49,8 @@ Result<std::string> pick_namespace(const NamespaceSearch& search) {
   const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
   if (search.removes)
     return refuse(missing_name_text(search.masters, candidates.empty() ? all : candidates));
-  // If it lacks the service, the master says so, and suggests a similar name.
+  // Use the only namespace even if it lacks the service. The master then reports that and suggests
+  // a similar name.
   if (all.size() == 1) return all.front();
   if (candidates.size() == 1) return candidates.front();
   const std::string with = with_services(search);

@@ -1,13 +1,14 @@
-// A NamespaceSearch is what a command knows when it names neither a namespace nor a folder, and the
-// default folder lacks its services. From that it takes a namespace, or says why it takes none.
+// This file chooses a namespace for a command that names neither a namespace nor a state folder,
+// when the default state folder does not have the command's services. NamespaceSearch holds the
+// input for that choice. The rules are:
 //
-//   1. It takes the only namespace that the caller sees, or else the only one with all services
-//      that the command names.
-//   2. A command that removes services or data, or that scales a service to 0, takes none. A wrong
-//      guess would hit somebody else's application.
-//   3. If it finds nothing, its refusal names the folder and the masters.
+//   1. The command uses the only namespace that the caller can see, or else the only namespace
+//      that has all services that the command names.
+//   2. No namespace is chosen for a command that removes services or data, or that scales a
+//      service to 0. A wrong guess would affect somebody else's application.
+//   3. If no namespace is found, the error names the state folder and the masters.
 //
-// It does no I/O. found_namespace.hpp reads the folder and asks the masters.
+// This file does no I/O. found_namespace.hpp reads the folder and queries the masters.
 #pragma once
 
 #include <string>
@@ -23,28 +24,34 @@ struct VisibleNamespace {
 };
 
 struct NamespaceSearch {
-  std::string folder;  // Empty: there is none, as HOME is not set.
+  // The path of the default state folder, or empty if there is none because HOME is not set.
+  std::string folder;
   std::string masters;
-  // An error says why the masters have listed none.
+  // The namespaces that the caller can see, or the error from asking the masters.
   Result<std::vector<VisibleNamespace>> visible;
   std::vector<std::string> services;  // The services that the command names.
   bool removes = false;
 };
 
-// For a default folder without any services.
+// Returns the namespace to use when the default state folder has no services at all, or an error
+// that says why none is chosen.
 [[nodiscard]] Result<std::string> pick_namespace(const NamespaceSearch& search);
 
-// For a default folder with other services. The command stays with it unless a namespace is taken.
+// The result of a search when the default state folder has services, but not those that the command
+// names. The command uses the namespace `taken`, or the folder if `taken` is empty.
 struct OtherNamespaces {
   std::string taken;
-  std::string hint;  // If namespaces fit, but none is taken.
+  // A hint for the user if some namespaces match but none was chosen. Otherwise it is empty.
+  std::string hint;
 };
 [[nodiscard]] OtherNamespaces other_namespaces(const NamespaceSearch& search);
 
-// Returns the refusal of a command that must not guess, although these namespaces would fit.
+// Returns the error message for a command that must not guess its namespace. `names` are the
+// namespaces that the user could name.
 [[nodiscard]] std::string missing_name_text(const std::string& masters,
                                             const std::vector<std::string>& names);
-// How to choose among these, as `add --namespace blog or shop`.
+// Returns advice on how to select one of the namespaces `names`, such as `add --namespace blog or
+// shop`.
 [[nodiscard]] std::string namespace_advice(const std::vector<std::string>& names);
 
 }  // namespace meseta::cli

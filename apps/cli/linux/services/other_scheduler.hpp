@@ -1,5 +1,6 @@
-// Another scheduler is one that has the name which a state folder is about to take. Masters accept
-// any number of frameworks with one name, so each service would run twice.
+// This file detects whether another scheduler already uses the framework name that a state folder
+// is about to use. Masters accept any number of frameworks with the same name, so each service
+// would otherwise run twice.
 #pragma once
 
 #include <string>
@@ -8,7 +9,8 @@
 
 namespace meseta::cli {
 
-// A text that says how to reach it. Empty: there is none, or no master says so.
+// Returns a message that says how to reach the scheduler that already uses the framework name
+// `name`. Returns an empty string if there is no such scheduler, or if the masters cannot be asked.
 [[nodiscard]] std::string other_scheduler(const MasterQuery& masters, const std::string& name);
 
 }  // namespace meseta::cli

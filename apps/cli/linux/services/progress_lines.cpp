@@ -13,7 +13,8 @@ constexpr std::size_t kOwnLinesMax = 10;
 constexpr std::size_t kPromptLinesMax = 8;
 constexpr Duration kLinePauseMax = seconds(30);
 
-// The rest of a line that begins with a name, without that name in a command.
+// Returns a line of the form `NAME: ...` without the leading service name. If the name also appears
+// in a quoted command, it is replaced there by `NAME`.
 std::string without_its_name(const std::string& line) {
   const std::size_t colon = line.find(": ");
   if (colon == std::string::npos) return line;

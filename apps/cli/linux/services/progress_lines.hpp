@@ -1,6 +1,6 @@
-// ProgressLines are what a command prints while it follows a change. They are few, whatever the
-// number of services and instances: many services share a line, and a line that keeps changing is
-// printed less and less often.
+// ProgressLines produces the progress output of a command that waits for a change. The output stays
+// short for any number of services and instances: many services are summarized in one line, and a
+// line that keeps changing is printed at growing intervals.
 #pragma once
 
 #include <map>
@@ -11,14 +11,16 @@
 
 namespace meseta::cli {
 
-// Of lines such as `web: stops`, it makes one of many that differ only in the name.
+// Shortens a text whose lines have the form `web: stops`. If more than ten lines differ only in the
+// service name, they are replaced by one line.
 [[nodiscard]] std::string folded_lines(const std::string& lines);
 
 class ProgressLines {
  public:
   using Services = std::vector<const services::ServiceStatus*>;
 
-  // What is new. `last`: nothing is held back.
+  // Returns the lines that have changed and are due to be printed. If `last` is true, all changed
+  // lines are returned without delay.
   [[nodiscard]] std::string next(const Services& services, Duration elapsed, bool last);
 
  private:
@@ -29,7 +31,9 @@ class ProgressLines {
     Duration due;
   };
 
-  std::map<std::string, Printed> printed_;  // By service. The shared line has no name.
+  // The last line printed for each service, keyed by service name. The summary line has the empty
+  // key.
+  std::map<std::string, Printed> printed_;
 };
 
 }  // namespace meseta::cli

@@ -25,7 +25,8 @@ bool is_unchanged(const ChangePreview& preview, const services::Stack& stack) {
          });
 }
 
-// Returns true if the file mounts a volume that the service has.
+// Returns true if any service in `stack` mounts a Compose volume that the deployed `service`
+// stores.
 bool names_data_of(const services::Stack& stack, const services::ServiceStatus& service) {
   const auto is_its = [&](const std::string& source) {
     return std::ranges::count(service.folders, source, &services::FolderStatus::source) > 0;
@@ -36,8 +37,9 @@ bool names_data_of(const services::Stack& stack, const services::ServiceStatus& 
   });
 }
 
-// 0.3.0 chose another namespace for some files. `runs_in` returns true if this very file is
-// deployed in the namespace of the link.
+// Returns the namespace in which the project is deployed or should be deployed. Release 0.3.0 chose
+// a different namespace for some files, so that namespace is checked too. `runs_in` must return
+// true if exactly this file is deployed in the namespace of the given link.
 Result<std::string> namespace_of_project(const Flags& flags, const services::Stack& stack,
                                          const std::function<bool(SchedulerLink&)>& runs_in) {
   const std::string& earlier = stack.earlier_space;
@@ -128,7 +130,8 @@ Result<void> fit_to_cluster(const Flags& flags, StackFile& file) {
   }
   if (*knows && flags.has("take-over")) overrides.emplace_back("project.take_over=true");
   const auto space = namespace_of_project(flags, file.stack, [&](SchedulerLink& link) {
-    // Services without a project lack the keys that only this release writes.
+    // Convert the file as for an earlier master before comparing. Services that were deployed
+    // without a project lack the keys that only this release writes.
     StackFile older = file;
     std::erase(older.file.overrides, "project.take_over=true");
     if (*knows && !file.compose_text.empty() && !convert_for_earlier_master(flags, older))

@@ -1,5 +1,5 @@
-// The choice of a project is how `up` and `down` find the deployment that a Compose file means.
-// docs/reference/compose.md has the rules.
+// This file lets `meseta up` and `meseta down` find the deployed project that a Compose file refers
+// to. docs/reference/compose.md has the rules.
 #pragma once
 
 #include <optional>
@@ -14,24 +14,27 @@ namespace meseta::cli {
 [[nodiscard]] ComposeChoice compose_choice_in(const Flags& flags);
 [[nodiscard]] AskedChange change_of_file(const StackFile& file);
 
-// Adds what the flags say about the project, and chooses the namespace in which it is deployed. For
-// a master that knows no projects, it converts the file again.
+// Adds the project settings from the flags to `file`, and chooses the namespace for the project. If
+// the master is too old to support projects, the Compose file is converted again without a project.
 [[nodiscard]] Result<void> fit_to_cluster(const Flags& flags, StackFile& file);
-// Returns a sentence for each other namespace that seems to have the data of a project that is new
-// in its own, as after its folder was renamed.
+// If the project is new in its namespace, returns a warning for each other namespace that appears
+// to hold the project's data. This happens, for example, after the project's folder was renamed.
 [[nodiscard]] std::vector<std::string> data_under_other_names(SchedulerLink& link,
                                                               const services::Stack& stack,
                                                               const ChangePreview& preview);
-// Returns the obstacles of a Compose file that still hold in the state after the change.
+// Returns the obstacles of a Compose file, which are reasons why it would not work, that remain in
+// the state `after` the change. An obstacle is resolved if the service has data mounted at the
+// affected path.
 [[nodiscard]] std::vector<std::string> obstacles_without_cure(
     const StackFile& file, const std::optional<services::State>& after);
-// Refuses a Compose file that has such obstacles.
+// Fails if obstacles_without_cure() finds any reason why the Compose file would not work, and
+// prints these reasons.
 [[nodiscard]] Result<void> check_cures(const StackFile& file,
                                        const std::optional<services::State>& after);
 
 [[nodiscard]] Result<std::string> namespace_to_take_down(const Flags& flags,
                                                          const services::Stack& stack);
-// Refuses a file that names a service of another project.
+// Fails if a service in `stack` is already deployed as part of another project.
 [[nodiscard]] Result<void> check_own_project(const services::Stack& stack,
                                              const ServicesView& view);
 

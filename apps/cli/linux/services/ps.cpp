@@ -1,4 +1,4 @@
-// `meseta ps`, `history` and `data list`: show the services and jobs, or one of them.
+// `meseta ps`, `meseta history` and `meseta data list` show all services and jobs, or one of them.
 #include <algorithm>
 
 #include "backends/linux/io/os/percent.hpp"
@@ -20,7 +20,8 @@ namespace {
 
 enum class ServiceTable : std::uint8_t { Services, History, Data };
 
-// Only advice needs the use. All else is worth showing without it.
+// Adds the measured resource usage to `views`. A failure to get the usage is an error only with
+// --advise, because the other output is useful without it.
 Result<std::vector<ServicesView>> with_use(std::vector<ServicesView> views, const Flags& flags,
                                            const Result<MasterQuery>& masters, Detail detail) {
   const bool advises = flags.has("advise");
@@ -83,14 +84,16 @@ std::string views_json(const std::vector<ServicesView>& views, bool of_cluster) 
   return shown_json(text + "\n");
 }
 
-// An empty list must not suggest that nothing runs.
+// Prints a note if a scheduler with a state folder runs services in the cluster, so that an empty
+// list does not suggest that nothing runs.
 void mention_other_scheduler(const Flags& flags) {
   const auto master = MasterQuery::of(flags);
   const std::string other = master ? other_scheduler(*master, services::kFrameworkName) : "";
   if (!other.empty()) complain(other);
 }
 
-// Empty unless this framework of the page /frameworks has instances of a state folder.
+// Returns a warning if `framework`, a disconnected framework from the /frameworks page, has
+// instances that were launched from a state folder. Otherwise returns an empty string.
 std::string unwatched_instances_text(Json framework) {
   const auto has_timeout = [&](Duration timeout) {
     return static_cast<std::int64_t>(number_in(framework, "failover_timeout")) ==
@@ -111,7 +114,9 @@ std::string unwatched_instances_text(Json framework) {
          text_in(framework, "id") + "`, and run `meseta up` with their files";
 }
 
-// A registry that lacks a handover has such a framework in place of the namespace.
+// Prints a warning for each disconnected framework that still has instances, and returns true if
+// there was any. Such a framework appears instead of a namespace if the registry has no record of a
+// handover.
 bool mention_unwatched_instances(MasterQuery master, const std::vector<ServicesView>& shown) {
   const auto all = master.summary("frameworks", "/state-summary");
   if (!all) return false;

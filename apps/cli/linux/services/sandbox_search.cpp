@@ -56,7 +56,8 @@ std::optional<std::vector<std::string>> SandboxSearch::browse(Candidate& agent,
     });
   };
   auto answer = ask(framework_);
-  // An agent of the previous release may know it by another id.
+  // An agent of the previous release may know the framework by an id in the older format, so try
+  // that id too.
   if (answer && answer->status == 404) answer = ask(api::earlier_framework_id(framework_));
   if (answer && answer->status == 404) return std::nullopt;
   simdjson::dom::parser parser;

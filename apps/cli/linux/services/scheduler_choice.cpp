@@ -29,7 +29,8 @@ bool names_masters(const Flags& flags) {
 
 bool names_folder(const Flags& flags) { return flags.has("state-dir") || flags.has("framework"); }
 
-// With a login, commands mean its cluster, and no state folder.
+// Returns true if a login is in use and no state folder is named. Commands then work on the login's
+// cluster and ignore the default state folder.
 bool follows_login(const Flags& flags) {
   return !login_in(flags).empty() && !names_folder(flags) && !is_folder_given(flags);
 }
@@ -43,7 +44,8 @@ Result<std::optional<HandoverMark>> mark_in(const Flags& flags) {
   return path ? read_handover_mark(*path) : std::nullopt;
 }
 
-// A folder keeps its cluster after the handover, whatever MESETA_MASTER says.
+// Returns a connection to the masters for a state folder that was handed over. The folder stays
+// bound to the cluster in its mark, even if MESETA_MASTER names another cluster.
 Result<MasterQuery> marked_masters(const Flags& flags, const HandoverMark& mark, bool has_file) {
   if (!flags.has("master")) return MasterQuery::of(flags, mark.masters);
   if (names_masters(flags) || share_a_master(mark.masters, shown_masters(flags)))
@@ -86,7 +88,8 @@ ChosenLink in_place_of_unused_folder(const Flags& flags, const SoughtScheduler& 
   return chosen_folder(flags, sought);
 }
 
-// For a command that has --master, but names neither a namespace nor a service.
+// Returns the error message for a command that selects a cluster but names neither a namespace nor
+// a service.
 std::string missing_namespace_text(const Flags& flags) {
   std::vector<std::string> names;
   for (const ServicesView& view :
@@ -214,7 +217,8 @@ Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail de
   const auto master = MasterQuery::of(flags);
   TRY(master);
   auto views = all_namespaces(*master, detail);
-  if (mark_in(flags).value_or(std::nullopt)) return views;  // Its last report is out of date.
+  // Skip a folder that was handed over, because its last report is out of date.
+  if (mark_in(flags).value_or(std::nullopt)) return views;
   auto own = folder_link(folder_at_masters(flags))->look(detail, "");
   if (!own || own->services.empty()) return views;
   if (failed_as(views, ErrorKind::Unsupported)) views.emplace();

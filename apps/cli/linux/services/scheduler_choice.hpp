@@ -1,5 +1,5 @@
-// The choice of a scheduler is what a command makes of its flags, its environment and its file:
-// a namespace, or a state folder. docs/reference/services.md has the rules.
+// This file decides from a command's flags, environment and services file whether the command works
+// on a namespace or on a state folder. docs/reference/services.md has the rules.
 #pragma once
 
 #include <memory>
@@ -11,33 +11,46 @@
 
 namespace meseta::cli {
 
-// The line with --namespace, and the flags of a connection and of a state folder.
+// Returns `line` with --namespace, the connection flags and the state folder flags added.
 [[nodiscard]] CommandLine with_scheduler_choice(CommandLine line);
 
-// The namespace for a file that names none. Empty: there is none.
+// Returns the namespace to use for a services file that names none, or an empty string if there is
+// no default namespace.
 [[nodiscard]] Result<std::string> default_namespace(const Flags& flags);
-// The same if a flag, a variable or the login names it.
+// Returns the namespace that --namespace, MESETA_NAMESPACE or the login names, or an empty string
+// if none of them does.
 [[nodiscard]] std::string chosen_namespace(const Flags& flags);
-// Empty if the flags have no login, name a folder, or the login has none.
+// Returns the default namespace of the login in use. Returns an empty string if there is no login,
+// if the login has no namespace, or if the flags name a state folder.
 [[nodiscard]] std::string namespace_of_login(const Flags& flags);
-// Nothing: the command means a folder. `of_file`: the namespace of its file, or empty.
+// Returns a client for the namespace that the command works on, or nullopt if the command works on
+// a state folder. `of_file` is the namespace that the services file names, or empty.
 [[nodiscard]] Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
                                                                       const std::string& of_file);
-// The command line names masters, and nothing names a namespace or a folder.
+// Returns true if the command line or the login selects a cluster, and nothing names a namespace or
+// a state folder.
 [[nodiscard]] bool means_whole_cluster(const Flags& flags);
 
 struct SoughtScheduler {
-  std::vector<std::string> services;  // They tell the scheduler, if nothing names it.
+  // The services that the command names. They are used to find the scheduler if no namespace or
+  // state folder is given.
+  std::vector<std::string> services;
   std::string of_file;
   bool changes = false;
-  bool removes = false;       // It removes services or data, or stops all instances of a service.
-  bool may_be_empty = false;  // The command succeeds in a folder that has no services.
-  bool lists_all = false;     // A person reads its list, and could take that for all services.
+  // True if the command removes services or data, or stops all instances of a service.
+  bool removes = false;
+  // True if the command succeeds on a state folder that has no services.
+  bool may_be_empty = false;
+  // True if the command prints a list for a person, who might assume that it shows all services in
+  // the cluster.
+  bool lists_all = false;
 };
-// For all commands but `up`.
+// Returns a link to the scheduler that the command works on. All commands except `meseta up` use
+// this function.
 [[nodiscard]] Result<std::unique_ptr<SchedulerLink>> chosen_scheduler(
     const Flags& flags, const SoughtScheduler& sought);
-// The namespaces at --master, and the user's own folder if it has services there.
+// Returns the views of all visible namespaces in the cluster, and of the user's state folder if
+// that has services in the same cluster.
 [[nodiscard]] Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail detail);
 
 }  // namespace meseta::cli

@@ -1,5 +1,6 @@
-// A SchedulerLink is how a command reaches a scheduler of services: through the masters for a
-// namespace, or through its state folder. All else in the commands is the same for both.
+// A SchedulerLink is the interface through which a command reaches a scheduler of services. The
+// scheduler of a namespace is reached through the masters, and any other scheduler through its
+// state folder. The rest of each command works the same way for both.
 #pragma once
 
 #include <map>
@@ -16,7 +17,7 @@
 
 namespace meseta::cli {
 
-// The login for one registry, and the services that have an image from there.
+// The login for one image registry, and the services that use images from that registry.
 struct AskedLogin {
   std::string registry;
   RegistryLogin login;
@@ -26,40 +27,54 @@ struct AskedLogin {
 struct AskedChange {
   services::Change change;
   services::ChangeFacts facts;
-  ServicesFile file;  // Of Up, as are the sources.
+  // The services file, followed by the texts of the files that it refers to. Both are set only for
+  // a change of the kind Up.
+  ServicesFile file;
   SourceTexts sources;
-  std::vector<AskedLogin> logins = {};  // Only a namespace takes these two.
+  // The registry logins to store, and whether to remove the stored logins. Only a namespace
+  // supports these two fields.
+  std::vector<AskedLogin> logins = {};
   bool forgets_logins = false;
 };
 
-// What an Up would do. The states of a namespace lack the values of variables and texts of files.
+// ChangePreview describes what `meseta up` would change. For a namespace, `before` and `after` omit
+// the values of environment variables and the contents of files.
 struct ChangePreview {
   std::string lines;
-  std::map<std::string, std::vector<std::string>> keys;  // That differ, for services that exist.
-  std::optional<services::State> before;  // Nothing: it is from a later version of Meseta.
+  // For each service that already exists, the keys whose values would change.
+  std::map<std::string, std::vector<std::string>> keys;
+  // The scheduler's state before the change, or nullopt if a later version of Meseta has encoded
+  // it.
+  std::optional<services::State> before;
   std::optional<services::State> after;
-  std::string masters;  // Empty: the folder has none yet.
-  // Sentences about data that the services would no longer see. A user hears them first.
+  // The addresses of the masters, or empty if the state folder has not used a cluster yet.
+  std::string masters;
+  // Messages about data that the services would lose access to. They are shown to the user before
+  // the change is made.
   std::vector<std::string> left_behind;
-  std::string user = {};      // The user of tasks that name none. Empty: it is unknown.
-  bool takes_logins = false;  // True if the scheduler can store logins for registries.
+  // The user that tasks run as if they name none, or empty if it is unknown.
+  std::string user = {};
+  bool takes_logins = false;  // True if the scheduler can store logins for image registries.
 };
 
 struct PresentImage {
   std::string name;
   std::string digest;
   bool only_if_missing = false;
-  bool keeps_version = false;  // In the change that is asked for.
+  // True if the requested change does not create a new version of the service.
+  bool keeps_version = false;
 };
-using PresentImages = std::map<std::string, PresentImage>;  // By service.
+// The current image of each service, keyed by service name.
+using PresentImages = std::map<std::string, PresentImage>;
 
-// What a scheduler answers when it has stored a change.
+// The scheduler's answer after it has stored a change.
 struct StoredChange {
   std::string lines;
   std::vector<services::ChangeEffect> effects = {};
 };
 
-// Takes the effects from the lines if the scheduler has named none, as those before 0.4.0 do not.
+// Builds a StoredChange. If `effects` is empty, they are parsed from `lines`, because schedulers
+// before 0.4.0 do not report effects separately.
 [[nodiscard]] inline StoredChange stored_change(std::string lines,
                                                 std::vector<services::ChangeEffect> effects) {
   if (effects.empty()) effects = services::effects_in_answer(lines);
@@ -73,13 +88,16 @@ class SchedulerLink {
   SchedulerLink& operator=(const SchedulerLink&) = delete;
   virtual ~SchedulerLink() = default;
 
-  // For questions, as `the namespace shop at HOST:PORT`.
+  // Returns a description of the scheduler for messages, such as `the namespace shop at HOST:PORT`.
   [[nodiscard]] virtual std::string shown() = 0;
-  [[nodiscard]] virtual MasterQuery* own_masters() { return nullptr; }  // Null for a folder.
+  // Returns the connection to the masters for a namespace, or null for a state folder.
+  [[nodiscard]] virtual MasterQuery* own_masters() { return nullptr; }
   [[nodiscard]] virtual Result<MasterQuery> masters(const Flags& flags) = 0;
-  // Only `service`, which must exist, or all. A namespace that does not exist has no services.
+  // Returns the current status of `service`, which must exist, or of all services if `service` is
+  // empty. A namespace that does not exist is reported as having no services.
   [[nodiscard]] virtual Result<ServicesView> look(Detail detail, const std::string& service) = 0;
-  // A brief view. Each call but the first waits a moment for news.
+  // Returns a brief view of all services, for polling. Each call except the first waits briefly for
+  // changes.
   [[nodiscard]] virtual Result<ServicesView> watch() = 0;
   [[nodiscard]] virtual bool takes_digests() const { return true; }
   [[nodiscard]] virtual Result<PresentImages> images(const AskedChange& asked) = 0;
@@ -89,10 +107,11 @@ class SchedulerLink {
 
 [[nodiscard]] std::unique_ptr<SchedulerLink> namespace_link(NamespaceClient client);
 
-// Starts a scheduler for the request with this id.
+// A function that starts a scheduler to process the request with the given id.
 using SchedulerStart = std::function<Result<void>(const std::string& request)>;
-// Without `start`, a change needs a scheduler that runs. An error in place of the folder stands for
-// one that is not made yet: only images() and preview() work.
+// Returns a link to the scheduler of a state folder. If no scheduler runs, submit() calls `start`,
+// or fails if `start` is empty. `folder` may be an error, which stands for a folder that does not
+// exist yet. In that case only images() and preview() work.
 [[nodiscard]] std::unique_ptr<SchedulerLink> folder_link(Result<StateFolder> folder,
                                                          SchedulerStart start = {});
 

@@ -1,5 +1,5 @@
-// `meseta scale`, `restart`, `rollback`, `promote`, `down`, `resume`, `data delete` and `data
-// forget`: changes of services that run.
+// This file implements the commands that change deployed services: `meseta scale`, `restart`,
+// `rollback`, `promote`, `down`, `resume`, `data delete` and `data forget`.
 #include <algorithm>
 
 #include "cli/flags/exit_status.hpp"
@@ -50,7 +50,8 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
   return change;
 }
 
-// --to and --index.
+// Adds the value of --to (for a rollback) or --index (for other changes) to the change's only
+// subject.
 Result<void> add_number(const Flags& flags, services::Change& change) {
   const bool of_version = change.kind == ChangeKind::Rollback;
   const std::string name = of_version ? "to" : "index";
@@ -99,7 +100,8 @@ Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services:
   for (const services::Change::Subject& subject : change.subjects) {
     for (const HeldData& one : held) {
       if (one.service != subject.name) continue;
-      // A deletion takes the old copies along, but they outlast a volume that is given up.
+      // `data delete` also deletes the old copies, but `data forget` keeps them unless --old is
+      // given.
       const bool is_meant = one.volume.state == "old" ? subject.old || deletes : !subject.old;
       if (is_meant && subject.index.value_or(one.volume.index) == one.volume.index)
         loss.data.push_back(one.line());
@@ -108,7 +110,8 @@ Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services:
   return guard_loss(deletes ? "data delete" : "data forget", flags, loss);
 }
 
-// A volume is destroyed through an offer, so the deletion would wait for good.
+// Fails if an old copy to be deleted is on an agent that is not active. A volume can be destroyed
+// only through an offer, so the deletion would wait indefinitely.
 Result<void> check_old_copies_are_offered(SchedulerLink& link,
                                           const services::Change::Subject& subject) {
   const auto view = link.look(Detail::Brief, subject.name);
@@ -133,7 +136,8 @@ Result<void> check_old_copies_are_offered(SchedulerLink& link,
   return {};
 }
 
-// No service has a slash or a dot in its name, and an instance has a number after its dot.
+// Returns true if `argument` is a file name and not the name of a service or an instance. Service
+// names contain no slash or dot, and an instance name has only digits after its dot.
 bool names_services_file(const std::string& argument) {
   if (argument.find('/') != std::string::npos) return true;
   const std::size_t dot = argument.find('.');

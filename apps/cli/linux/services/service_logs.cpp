@@ -16,20 +16,24 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kServiceLogsPause{500};
-// A master can report the end of a task before the task has written all: after a teardown, it has
-// not even got its signal.
+// The number of polls without new output after which an ended task is considered complete. The
+// master can report a task as ended before the task has written everything. After a teardown, for
+// example, the task may not even have received its signal yet.
 constexpr int kQuietLooksMax = 10;
 constexpr int kUnlistedLooksMax = 120;
 constexpr std::size_t kAllPartsBytes = 16U << 20U;
 
 struct FollowedTask {
   ServiceTask task;
-  std::vector<TaskLines> lines;  // One for each stream. Empty: the task's agent is not known yet.
-  std::string failure;           // Why the latest read has failed. Empty: it has not.
+  // One reader for each output stream. It is empty until the task's agent is known.
+  std::vector<TaskLines> lines;
+  std::string failure;  // The reason why the latest read failed, or empty if it succeeded.
   bool done = false;
   bool lacks_times = false;
   int quiet_looks = 0;
-  int unlisted_looks = 0;  // The master has forgotten it, or is new and has not heard of it yet.
+  // The number of polls since the master last listed this task. The master may have forgotten the
+  // task, or be a new leader that has not learned of it yet.
+  int unlisted_looks = 0;
 };
 
 class ServiceLogs {
@@ -55,7 +59,7 @@ class ServiceLogs {
     });
   }
 
-  // Prints what is new.
+  // Reads and prints the new output of all followed tasks.
   Result<void> look(bool is_last) {
     std::vector<FollowedTask*> active;
     for (auto& [place, one] : tasks_) {
@@ -64,7 +68,8 @@ class ServiceLogs {
       open(one);
       active.push_back(&one);
     }
-    // The second round need not wait for the next look.
+    // If the first round held lines back, run a second round now instead of waiting for the next
+    // poll.
     if (print_round(active, is_last)) print_round(active, is_last);
     if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
       return refuse("cannot write the output");
@@ -81,7 +86,8 @@ class ServiceLogs {
 
   void add_problem(std::string text) { problems_.push_back(std::move(text)); }
 
-  // At the end, the last problem is an error unless an agent has answered.
+  // Prints the collected problems. If `is_last` is true and no agent has ever answered, the last
+  // problem is returned as an error instead.
   Result<void> tell_problems(bool is_last) {
     std::string error;
     if (is_last && !is_answered_ && !problems_.empty()) {
@@ -144,7 +150,8 @@ class ServiceLogs {
     is_answered_ = is_answered_ || status == 200 || status == 404;
     one.done = is_last || (one.task.ended && one.quiet_looks > kQuietLooksMax);
     if (!one.done) return {};
-    // A task has no output before it has started, and none if its launch has failed.
+    // Do not report a missing file for a failed task, because a task whose launch failed has no
+    // output.
     if (!one.failure.empty() && !(one.task.failed && status == 404)) problems_.push_back(failure);
     one.lines.clear();
     return {};
@@ -153,7 +160,8 @@ class ServiceLogs {
   SandboxSearch& search_;
   std::string framework_;
   LogOptions options_;
-  std::map<std::uint64_t, FollowedTask> tasks_;  // The oldest first.
+  // The followed tasks, keyed by a counter so that the oldest task comes first.
+  std::map<std::uint64_t, FollowedTask> tasks_;
   std::map<std::string, std::uint64_t> places_;
   std::uint64_t added_ = 0;
   std::vector<std::string> problems_;
@@ -189,7 +197,7 @@ Result<bool> print_service_logs(MasterQuery& master, const LogSubject& subject,
     if (is_last) return true;
     std::this_thread::sleep_for(kServiceLogsPause);
     search.forget_agents();
-    // While no master answers, the agents still do.
+    // If no master answers, keep following the known tasks, because their agents can still be read.
     if (auto again = choice.tasks(); again && !again->empty()) {
       tasks = *std::move(again);
     } else if (!again && master.status() == 401) {

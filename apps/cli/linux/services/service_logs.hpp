@@ -1,4 +1,5 @@
-// The logs of a service are the output of its tasks, line by line in the order of time.
+// This file prints the logs of a service, which are the output lines of all its tasks merged in
+// time order.
 #pragma once
 
 #include "cli/linux/cluster/master_query.hpp"
@@ -7,8 +8,8 @@
 
 namespace meseta::cli {
 
-// Each line begins with the id of its task. False if no task has this name. Refused if no agent
-// answers.
+// Prints the output of the service's tasks, with the task id at the start of each line. Returns
+// false if no task belongs to this service, and an error if no agent answers.
 [[nodiscard]] Result<bool> print_service_logs(MasterQuery& master, const LogSubject& subject,
                                               const LogOptions& options);
 

@@ -127,7 +127,8 @@ TableRows condition_rows(const services::ServiceStatus& service) {
 }
 
 TableRows end_rows(const services::ServiceStatus& service) {
-  constexpr std::size_t kShownMax = 5;  // --json has all.
+  // The table shows only the latest failures. The output of --json has all of them.
+  constexpr std::size_t kShownMax = 5;
   TableRows rows{{"ENDED", "WHEN", "AGENT", "CAUSE"}};
   const std::vector<services::InstanceEnd>& ends = service.journal.ends;
   for (auto end = ends.rbegin(); end != ends.rend() && rows.size() <= kShownMax; ++end) {

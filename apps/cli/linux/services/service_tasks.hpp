@@ -1,5 +1,5 @@
-// The tasks of a service are those of its instances, with their sidecars and steps, as far as the
-// master remembers them.
+// This file lists the tasks of a service that the master still remembers: its instances, and their
+// sidecars and steps.
 #pragma once
 
 #include <string>
@@ -11,8 +11,11 @@ namespace meseta::cli {
 
 struct ServiceTask {
   std::string id;
-  std::string instance;  // Another than `id` for a sidecar or a step.
-  std::string executor;  // Empty: it is in no group.
+  // The id of the instance that the task belongs to. It differs from `id` only for a sidecar or a
+  // step.
+  std::string instance;
+  // The id of the task's executor, or empty if the task is not in a task group.
+  std::string executor;
   std::string agent;
   bool running = false;
   bool unreachable = false;
@@ -20,7 +23,8 @@ struct ServiceTask {
   bool failed = false;
 };
 
-// The newest first. `name` is `web` for all, or `web.logs` for those of this sidecar or step.
+// Returns the tasks of a service, newest first. `name` is a service such as `web` for all of its
+// tasks, or `web.logs` for only the tasks of that sidecar or step.
 [[nodiscard]] Result<std::vector<ServiceTask>> service_tasks(MasterQuery& master,
                                                              const std::string& framework,
                                                              const std::string& name);

@@ -1,4 +1,5 @@
-// The subcommands that keep services running, and those that take a service or a task.
+// This file declares the subcommands that deploy and manage services, and the subcommands whose
+// argument is a service or a task.
 #pragma once
 
 #include <vector>

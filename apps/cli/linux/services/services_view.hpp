@@ -1,4 +1,5 @@
-// A ServicesView is what a command sees of one scheduler: that of a namespace, or of a folder.
+// A ServicesView is the status that one scheduler reports to a command. The scheduler belongs to a
+// namespace or to a state folder.
 #pragma once
 
 #include <string>
@@ -15,33 +16,36 @@ namespace meseta::cli {
 struct ServicesView {
   struct Unknown {
     std::string id;
-    std::string agent;  // The id for an instance, the hostname for a volume.
+    // The agent's id for an unknown instance, or the agent's hostname for an unknown volume.
+    std::string agent;
   };
 
-  std::string space;  // Empty for a folder.
+  std::string space;  // The name of the namespace, or empty for a state folder.
   std::string framework_id;
-  bool listed = true;      // The listings are current.
-  bool ending = false;     // It has no services, but is not gone yet.
-  bool abandoned = false;  // No scheduler runs in the folder.
-  bool silent = false;     // No master has answered: there are only `problems`.
+  bool listed = true;      // True if the listings are up to date.
+  bool ending = false;     // True if the scheduler has no services left but has not ended yet.
+  bool abandoned = false;  // True if no scheduler is running in the state folder.
+  bool silent = false;     // True if no master answered. Only `problems` is set in that case.
   std::vector<std::string> problems;
   std::vector<Unknown> unknown_instances;
   std::vector<Unknown> unknown_volumes;
-  std::vector<services::ServiceStatus> services;  // Ordered by name.
-  std::vector<ServiceUse> use = {};               // Likewise. Only `ps` asks for it.
-  std::string use_problem = {};                   // Why that has failed.
+  std::vector<services::ServiceStatus> services;  // The status of each service, sorted by name.
+  // The measured resource usage of each service, sorted by name. Only `meseta ps` requests it.
+  std::vector<ServiceUse> use = {};
+  // The reason why `use` could not be fetched, or empty if there was no error.
+  std::string use_problem = {};
 
-  // Null if there is none of this name.
+  // Returns the status of the service called `name`, or null if there is no such service.
   [[nodiscard]] const services::ServiceStatus* find(const std::string& name) const;
   [[nodiscard]] bool has_unknown_instance(const std::string& name) const;
 };
 
-// Whether a view must have the instances, versions and runs.
+// Says how much a view contains. A Full view also has each service's instances, versions and runs.
 enum class Detail : std::uint8_t { Brief, Full };
 
 [[nodiscard]] ServicesView view_from(Json space);
 void write_view(const ServicesView& view, JsonWriter& json);
-// Those that the caller may see.
+// Returns a view of each namespace that the caller is allowed to see.
 [[nodiscard]] ErrorOr<std::vector<ServicesView>> all_namespaces(const MasterQuery& master,
                                                                 Detail detail);
 

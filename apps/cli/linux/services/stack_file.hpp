@@ -1,5 +1,6 @@
-// A StackFile is a services file that was read for a real cluster, with the secrets, files and
-// templates that it names. It does not depend on any of them, nor on the current folder.
+// A StackFile is a services file that has been read for a real cluster, together with the secrets,
+// files and templates that it refers to. It is self-contained: it depends neither on those files
+// nor on the current folder.
 #pragma once
 
 #include <string>
@@ -15,44 +16,61 @@ namespace meseta::cli {
 
 struct StackFile {
   services::Stack stack;
-  // From these a master makes the same services.
+  // The services file. From `file` and `sources`, a master can build the same services as `stack`.
   ServicesFile file;
-  SourceTexts sources;  // Without those of listings.
+  // The contents of the files that the services refer to. Files for listings are not included.
+  SourceTexts sources;
   std::string folder;
-  std::vector<std::string> notes;  // What `up` leaves out of the file, or changes in it.
-  std::string compose_text = {};   // The text before the conversion. Empty for a services file.
-  // The obstacles of the conversion that hold unless the cluster has the data already.
+  // Notes for the user about settings in the file that `meseta up` ignores or changes.
+  std::vector<std::string> notes;
+  // The original text of a Compose file, or empty if the input was already a services file.
+  std::string compose_text = {};
+  // Problems found by the Compose conversion that do not apply if the cluster already has the data.
+  // Each problem's text maps to the volume mount whose existence resolves the problem.
   std::multimap<std::string, convert::Conversion::Cure> cures = {};
-  // The obstacles if one of them has no cure. `stack` is then empty.
+  // All problems that prevent the Compose file from working, if at least one of them is not in
+  // `cures`. In that case `stack` is empty.
   std::vector<std::string> obstacles = {};
-  std::vector<std::string> further_inputs = {};  // As in convert::Conversion.
-  bool is_alone = false;                         // As ComposeChoice::alone.
+  // The inputs besides the file itself, such as override files. See convert::Conversion.
+  std::vector<std::string> further_inputs = {};
+  // True if the Compose file was read without other Compose files. See ComposeChoice::alone.
+  bool is_alone = false;
 };
 
-// What the command line says about the namespace of a Compose file.
+// The options for converting a Compose file, mainly the choice of its namespace.
 struct ComposeChoice {
-  std::string named_space;   // From --namespace or MESETA_NAMESPACE. It also names the project.
-  std::string login_space;   // For a file that has no name. Empty: the name of its folder.
-  bool with_project = true;  // False for a master before 0.4.0.
-  bool alone = false;        // True to read the file as 0.3.0 did, without other Compose files.
+  // The namespace from --namespace or MESETA_NAMESPACE, or empty. It is also used as the project
+  // name.
+  std::string named_space;
+  // The login's namespace, which is used if the file sets no project name. If it is empty, the name
+  // of the file's folder is used.
+  std::string login_space;
+  // Whether the conversion includes the project. It is false for a master older than 0.4.0.
+  bool with_project = true;
+  bool alone = false;  // True to read the file as release 0.3.0 did, without other Compose files.
 };
 
-// If `file.text` is a Compose file, converts it and puts the services file in its place.
+// If `file.text` is a Compose file, converts it and replaces `file.text` with the resulting
+// services file.
 [[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file,
                                                              const ComposeChoice& choice);
-// Prints the obstacles of a Compose file, and returns the error that follows them.
+// Prints each of `obstacles`, the reasons why a Compose file would not work, and returns an error.
+// Succeeds if there are no obstacles.
 [[nodiscard]] Result<void> refuse_obstacles(const std::string& file,
                                             const std::vector<std::string>& obstacles);
 
-// `file.name` is the path from which the text is read, unless `file.text` has it already.
+// Reads a services file or a Compose file. If `file.text` is empty, the text is read from the path
+// `file.name`.
 [[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file,
                                                 const ComposeChoice& choice = {});
-// These are the two steps of read_stack_file(). Only the second one prints and refuses obstacles.
+// These are the two steps of read_stack_file(). read_with_obstacles() returns the obstacles in its
+// result, and without_obstacles() prints them and turns them into an error.
 [[nodiscard]] Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& choice);
 [[nodiscard]] Result<StackFile> without_obstacles(Result<StackFile> read);
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
-// What identifies the file from one `meseta up` to the next. Empty for a pipe.
+// Returns the absolute path that identifies the file across runs of `meseta up`, or an empty string
+// if the file is a pipe.
 [[nodiscard]] std::string origin_of_stack(const std::string& path);
 
 }  // namespace meseta::cli

@@ -26,7 +26,8 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kLookupPoll{5};
-constexpr std::size_t kLookupAnswerMax = 1'000;  // Bytes.
+// The maximum number of bytes that are read from the output of meseta-pull.
+constexpr std::size_t kLookupAnswerMax = 1'000;
 
 Result<int> start_lookup(const std::string& image, const std::string& registry, int output) {
   if (output < 0) return refuse(strerror(errno));
@@ -61,7 +62,8 @@ Result<std::string> TagLookup::finish(Duration timeout) const {
   const ssize_t size = pread(output_.get(), answer.data(), answer.size(), 0);
   answer.resize(static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
   if (is_image_digest(answer)) return answer;
-  // The advice of meseta-pull is about a flag of agents.
+  // The error from meseta-pull can mention the agent flag --docker-config. Replace it with the file
+  // that applies to a user.
   constexpr std::string_view kAgentFlag = "--docker-config";
   if (const std::size_t at = answer.find(kAgentFlag); at != std::string::npos) {
     answer.replace(at, kAgentFlag.size(), "~/.docker/config.json");

@@ -1,5 +1,5 @@
-// A TagLookup is a run of meseta-pull that asks a registry for the digest of a tag. It has the
-// logins and the proxies of the user.
+// TagLookup runs meseta-pull in the background to ask an image registry for the digest of a tag.
+// The program uses the user's Docker logins and proxy settings.
 #pragma once
 
 #include <string>
@@ -12,10 +12,11 @@ namespace meseta::cli {
 
 class TagLookup {
  public:
-  // `registry`: of names without one.
+  // Starts the lookup. `registry` is used if the name `image` does not include a registry.
   TagLookup(const std::string& image, const std::string& registry);
 
-  // Waits for the digest, until `timeout` after the start. It must be called once.
+  // Waits for the digest, at most until `timeout` after the lookup started. It must be called
+  // exactly once.
   [[nodiscard]] Result<std::string> finish(Duration timeout) const;
   [[nodiscard]] Duration age() const { return started_.elapsed(); }
 

@@ -15,8 +15,10 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::size_t kLogLineMax = 4U << 20U;  // A longer line is printed in parts.
-// An agent sends nothing while the beginning of the file is being removed.
+// The maximum length of a line in bytes. A longer line is printed in several parts.
+constexpr std::size_t kLogLineMax = 4U << 20U;
+// How often to retry an empty response. An agent returns no data while it is removing the beginning
+// of the file.
 constexpr int kEmptyAnswersMax = 100;
 constexpr std::chrono::milliseconds kEmptyAnswerPause{20};
 
@@ -28,7 +30,8 @@ Result<void> TaskLines::find_start() {
   const auto offset_at = [&](std::int64_t time) {
     return output_.read(stream_.file, "offset=0&length=0&since=" + std::to_string(time));
   };
-  // What a task writes that had not started at the first attempt is all new.
+  // Apply --tail only on the first attempt. If the task had not started then, everything that it
+  // writes later is new and must be printed.
   if (const auto tail = std::exchange(options_.tail, std::nullopt)) {
     const auto end =
         options_.until ? offset_at(*options_.until + 1) : output_.read(stream_.file, "offset=-1");
@@ -40,7 +43,8 @@ Result<void> TaskLines::find_start() {
   if (options_.since) {
     const auto first = offset_at(*options_.since);
     TRY(first);
-    // The byte before it tells whether a line begins there, and is left out for its time.
+    // Start one byte early, because that byte shows whether a line begins at the offset. The byte
+    // is not printed, because its time is before --since.
     offset_ = std::max(offset_, static_cast<std::int64_t>(first->offset) - 1);
   }
   has_start_ = true;
@@ -66,7 +70,8 @@ Result<void> TaskLines::fetch(std::size_t length) {
   if (!part->size && !part->data.empty()) lacks_times_ = true;
   if (lacks_times_ && options_.has_window()) is_over_ = true;
   const std::int64_t time = time_of_next();
-  // The agent may have removed the beginning of the file, or the task may have emptied it.
+  // The response can have a different offset than requested: a later one if the agent has removed
+  // the beginning of the file, or an earlier one if the task has truncated the file.
   const std::int64_t offset = static_cast<std::int64_t>(part->offset) - kept;
   const bool is_emptied = offset < offset_;
   if (is_emptied) round_end_ = due_end_ = 0;
@@ -132,7 +137,8 @@ void TaskLines::pass(const Line& line, bool is_continued) {
   continued_ = is_continued && buffer_[at_ - 1] != '\n' ? std::optional(line.time) : std::nullopt;
 }
 
-// Both streams can lead to one terminal, where the lines must keep their order.
+// Prints `line` and consumes it. stdout is flushed before a write to stderr, because both can go to
+// the same terminal, where the lines must keep their order.
 void TaskLines::print(const Line& line) {
   std::string text = prefix_;
   if (options_.timestamps && line.time != 0 && !continued_) {

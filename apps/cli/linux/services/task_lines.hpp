@@ -1,11 +1,14 @@
-// TaskLines are the lines that a task has written, with their times, read in parts from its agent.
+// TaskLines reads one output file of a task from its agent in chunks, and splits it into lines with
+// timestamps.
 //
-// They are read in rounds. A round has what the file had when the round began:
+// The file is read in rounds. A round covers what the file contained when the round began. Lines
+// that already existed in the previous round are "due", and newer lines are "fresh":
 //
-//     | printed | due: seen by the round before | fresh | not in this round
+//     | already printed | due | fresh | written after the round began |
 //
-// What another task has written before a due line is in this round too. So a merge of the rounds is
-// in the order of time if it stops after the last due line, and needs no clock of its own.
+// Any line that another task wrote before a due line is also in the current round. Merging the
+// rounds of several tasks therefore keeps the time order if the merge stops after the last due
+// line, and it needs no local clock.
 #pragma once
 
 #include <cstddef>
@@ -25,8 +28,8 @@ struct LogStream {
   TaskOutput::File file = TaskOutput::File::Stdout;
   std::FILE* to = stdout;
 
-  // Returns true if this status of an agent's answer is no error. A task can delete its `stderr`,
-  // and its standard output is still worth printing.
+  // Returns true if the HTTP `status` from the agent should be ignored. A task can delete its
+  // `stderr` file, and its standard output should still be printed.
   [[nodiscard]] bool may_lack(unsigned status) const { return to == stderr && status == 404; }
 };
 
@@ -34,19 +37,21 @@ struct LogOptions {
   std::vector<LogStream> streams;
   bool follow = false;
   bool timestamps = false;
-  std::optional<std::size_t> tail;  // Lines of each file that there is at the start.
+  // The value of --tail: how many of the lines that each file has at the start are printed.
+  std::optional<std::size_t> tail;
   std::optional<std::int64_t> since;
   std::optional<std::int64_t> until;
 
   [[nodiscard]] bool has_window() const { return since || until; }
   [[nodiscard]] bool needs_times() const { return timestamps || has_window(); }
-  // Nothing that is written from now on is wanted.
+  // Returns true if the time in --until has passed, so that no future output is needed.
   [[nodiscard]] bool is_past() const;
 };
 
 class TaskLines {
  public:
-  // Without a `prefix` the bytes stay as they are. With one, each printed line gets an end.
+  // `prefix` is printed before each line. Without a prefix the output is passed on unchanged. With
+  // a prefix, a newline is added to any line that lacks one.
   TaskLines(TaskOutput output, LogStream stream, const LogOptions& options, std::string prefix)
       : output_(std::move(output)),
         stream_(stream),
@@ -54,25 +59,29 @@ class TaskLines {
         prefix_(std::move(prefix)) {}
 
   struct Round {
-    std::size_t part_bytes = 65'536;  // Of a request.
-    bool takes_unfinished = true;     // A line without its end is not awaited.
-    bool is_last = true;              // All lines are due.
+    std::size_t part_bytes = 65'536;  // The maximum number of bytes to fetch in one request.
+    // If true, a last line without a newline is printed instead of waiting for its end.
+    bool takes_unfinished = true;
+    // If true, no further round follows, so all lines are printed and none is held back.
+    bool is_last = true;
   };
   void begin(const Round& round);
-  // Prints the rounds that have begun, by time. False: no fresh line is left.
+  // Prints the lines of the current rounds of `all`, merged in time order. Returns true if fresh
+  // lines were held back for the next round.
   static bool print_merged(const std::vector<TaskLines*>& all);
 
-  // Of the latest round.
+  // Returns the error of the latest round, if there was one.
   [[nodiscard]] const Result<void>& outcome() const { return outcome_; }
   [[nodiscard]] bool has_grown() const { return has_grown_; }
   [[nodiscard]] const TaskOutput& output() const { return output_; }
   [[nodiscard]] LogStream stream() const { return stream_; }
-  // It has output without times. That is left out if the options have a window.
+  // Returns true if the task has output without timestamps. Such output is left out if --since or
+  // --until is given.
   [[nodiscard]] bool lacks_times() const { return lacks_times_; }
 
  private:
   struct Line {
-    std::int64_t time = 0;  // 0: unknown.
+    std::int64_t time = 0;  // The time at which the line was written, or 0 if it is unknown.
     std::size_t size = 0;
     bool is_due = false;
   };
@@ -80,7 +89,7 @@ class TaskLines {
   [[nodiscard]] Result<void> find_start();
   [[nodiscard]] Result<void> begin_reading();
   [[nodiscard]] Result<void> fetch(std::size_t length);
-  // Nothing: this round has no further line.
+  // Returns the next line without consuming it, or nullopt if this round has no more lines.
   [[nodiscard]] std::optional<Line> next();
   [[nodiscard]] std::int64_t time_of_next();
   void print(const Line& line);
@@ -93,14 +102,16 @@ class TaskLines {
   Round round_;
   Result<void> outcome_;
   std::string buffer_;
-  std::size_t at_ = 0;       // Of the next line in `buffer_`,
-  std::int64_t offset_ = 0;  // and in the file.
+  std::size_t at_ = 0;       // The position of the next line in `buffer_`.
+  std::int64_t offset_ = 0;  // The position of the next line in the file.
   std::vector<TimeMark> marks_;
   std::size_t mark_ = 0;
-  std::optional<std::int64_t> size_;  // Of the file, if the latest answer has told it.
+  // The size of the file, if the agent's latest response included it.
+  std::optional<std::int64_t> size_;
   std::int64_t due_end_ = 0;
   std::int64_t round_end_ = 0;
-  std::optional<std::int64_t> continued_;  // The time of a line of which a part has been passed.
+  // If only the first part of a line has been consumed, the time of that line.
+  std::optional<std::int64_t> continued_;
   std::pair<std::int64_t, std::string> stamp_;
   bool has_start_ = false;
   bool has_grown_ = false;
@@ -108,7 +119,8 @@ class TaskLines {
   bool is_over_ = false;
 };
 
-// `web.1: its output has no times, ...`
+// Returns the message for a task whose output has no timestamps although --since, --until or
+// --timestamps needs them.
 [[nodiscard]] std::string no_times_text(const std::string& task, const LogOptions& options);
 
 }  // namespace meseta::cli

@@ -1,5 +1,5 @@
-// `meseta up`: gives a services file to a namespace, or to the scheduler of a folder. It becomes
-// that scheduler if none runs.
+// `meseta up` submits a services file to a namespace, or to the scheduler of a state folder. If
+// that folder has no running scheduler, the command becomes the scheduler.
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -72,7 +72,7 @@ const CommandLine kUpLine{
          .range = "1s to 20s",
          .standard = kUsualLease}}};
 
-// Services must not reach another cluster than the one in which they run.
+// Fails unless `masters` belong to the cluster in which the folder's services already run.
 Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegistration& known,
                                 MasterQuery& masters) {
   const std::string given = masters.finder()->shown();
@@ -102,7 +102,8 @@ bool is_unused(const StoredServices& stored) {
   return stored.framework.id.empty() && stored.state.services.empty();
 }
 
-// A folder that is in use has the defaults of --framework and --master.
+// Returns the options for the folder's scheduler. If the folder is in use, its stored framework
+// name and masters are the defaults for --framework and --master.
 Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder,
                                                      bool has_file) {
   const auto stored = folder.load();
@@ -127,13 +128,15 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
                                      .lease = *lease};
   if (is_bound) TRY(check_same_cluster(folder, known, *query));
   if (!has_file || !is_unused(*stored)) return options;
-  // The framework can be this folder's own, if another `up` has been faster.
+  // If the name is taken, read the folder again. The framework may be this folder's own, created by
+  // a concurrent `meseta up`.
   const auto is_free = check_name_is_free(*query, *name);
   if (!is_free && is_unused(folder.load().value_or(StoredServices()))) TRY(is_free);
   return options;
 }
 
-// Threads may still wait for a master, so the process ends without destroying what they use.
+// Runs the scheduler in this process, and then exits. It skips destructors, because other threads
+// may still be waiting for a master.
 [[noreturn]] void be_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
   reload_on_sighup();
   ServicesScheduler scheduler(folder, std::move(options));
@@ -146,7 +149,8 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
   std::_Exit(status);
 }
 
-// The process has no threads yet.
+// Forks a background process that runs the scheduler. It must be called before any thread is
+// started.
 Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
   const std::string path = folder.path() + "/log";
   const int log = open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW, 0600);
@@ -174,7 +178,7 @@ void mention_own_scheduler(const Flags& flags, const StateFolder& folder) {
       "the file, or move them with `meseta handover`"));
 }
 
-// A dry run makes no folder.
+// Returns a link for a dry run on a state folder that does not exist. The folder is not created.
 Result<std::unique_ptr<SchedulerLink>> link_to_new_folder(const Flags& flags) {
   const auto masters = MasterQuery::of(flags);
   TRY(masters);
@@ -204,7 +208,8 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   });
 }
 
-// Says before the change which data it would leave behind.
+// Before the change is made, lists the data that the services would lose access to, and asks for
+// confirmation if necessary.
 Result<void> announce_data(const Flags& flags, SchedulerLink& link, const StackFile& file,
                            const AskedChange& asked) {
   const auto has_data = [](const services::ServiceSpec& one) {
@@ -256,7 +261,7 @@ Result<int> up_with_file(const Flags& flags, const std::string& path) {
       flags, {.name = path, .overrides = flags.all("set"), .default_space = *space});
   TRY(read);
   const auto fitted = fit_to_cluster(flags, *read);
-  // A fault of the file comes first, also if no master answers.
+  // Report problems in the file first, even if the failure was that no master answered.
   if (!fitted) TRY(check_cures(*read, std::nullopt));
   for (const std::string& note : read->notes) complain(note);
   TRY(fitted);
@@ -270,7 +275,9 @@ Result<int> up_with_file(const Flags& flags, const std::string& path) {
   return flags.has("dry-run") ? dry_run(flags, **link, asked) : follow_change(**link, asked, *wait);
 }
 
-// The unit of a folder that was handed over must end without an error, or it is started again.
+// Handles `meseta up` without a file when the command refers to a namespace. For a state folder
+// that was handed over it exits successfully, because systemd would otherwise restart the
+// scheduler's unit.
 Result<int> up_without_scheduler(const Flags& flags, const std::string& space) {
   const std::string source = namespace_in(flags).value_or(NamedNamespace()).source;
   if (!source.empty()) return refuse("`up` needs a file, as " + source + " names a namespace");
@@ -279,7 +286,9 @@ Result<int> up_without_scheduler(const Flags& flags, const std::string& space) {
   return Met;
 }
 
-// Users of Compose leave the file out too, but a state folder that is in use comes first.
+// Returns true if `meseta up` without a file should run the scheduler of a state folder. Otherwise
+// it looks for a Compose file in the current folder, as Docker Compose does. A state folder that is
+// in use takes precedence.
 bool resumes_folder(const Flags& flags) {
   if (flags.has("standby") || flags.has("state-dir") || flags.has("framework")) return true;
   if (!namespace_in(flags).value_or(NamedNamespace()).name.empty()) return false;

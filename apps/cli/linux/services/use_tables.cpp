@@ -17,7 +17,8 @@ namespace meseta::cli {
 
 namespace {
 
-// State folders answer without a master, so `ps` should not wait for an election.
+// The timeout for fetching the usage of a state folder's services. It is short because the rest of
+// `meseta ps` needs no master and should not wait for an election.
 constexpr Duration kFolderUseTimeout = seconds(2);
 
 const ServiceUse& use_of_service(const ServicesView& view, const std::string& name) {
@@ -26,7 +27,8 @@ const ServiceUse& use_of_service(const ServicesView& view, const std::string& na
   return found == view.use.end() || found->name != name ? kUnknown : *found;
 }
 
-// By their indexes, also those that are not measured.
+// Returns the measurement of each volume that the service uses, keyed by index. The value is null
+// for a volume that has not been measured.
 std::map<std::uint32_t, const VolumeUse*> used_volumes(const services::ServiceStatus& service,
                                                        const ServiceUse& use) {
   std::map<std::pair<std::string_view, std::string_view>, const VolumeUse*> measured;
@@ -51,8 +53,9 @@ std::string sidecar_restarts_text(const ServiceUse& use) {
   return text;
 }
 
-// The master does not know the services of a state folder, and lists a volume under the name in its
-// id. That is another name if the service was renamed.
+// Reassigns the measured volumes in `all` to the services that own them according to `view`. The
+// master does not know the services of a state folder, so it lists each volume under the service
+// name in the volume's id, which is wrong if the service was renamed.
 void give_volumes_to_their_services(const ServicesView& view, std::vector<ServiceUse>& all) {
   std::multimap<std::string, VolumeUse> volumes;
   std::map<std::string, ServiceUse> by_name;
@@ -82,7 +85,8 @@ struct AdvisedService {
 
 struct AllAdvice {
   std::vector<AdvisedService> rows;
-  std::uint64_t seen_little = 0;  // Services.
+  // The number of services that have not been measured long enough to lower their requests.
+  std::uint64_t seen_little = 0;
 };
 
 AllAdvice advice_of_views(const std::vector<ServicesView>& views) {
@@ -169,7 +173,8 @@ std::string use_table(const ServicesView& view, const services::ServiceStatus& s
     const auto volume = volumes.extract(one.index.value_or(UINT32_MAX));
     rows.back().push_back(fill_cell(volume ? volume.mapped() : nullptr));
   }
-  // A full volume can be why its instance does not run.
+  // Also list volumes that have no instance, because a full volume can be the reason why its
+  // instance is not running.
   for (const auto& [index, volume] : volumes) {
     add_use_cells({}, rows.emplace_back(1, "index " + std::to_string(index)));
     rows.back().push_back(fill_cell(volume));

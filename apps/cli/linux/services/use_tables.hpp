@@ -1,4 +1,5 @@
-// The tables of use are what `meseta ps` prints of measurements: for instances, and as advice.
+// This file formats the measured resource usage that `meseta ps` prints: a table of instances, and
+// advice on resource requests.
 #pragma once
 
 #include <string>
@@ -8,14 +9,17 @@
 
 namespace meseta::cli {
 
-// Asks the masters for the `use` of these views. `service` can be empty.
+// Fetches the measured usage from the masters and stores it in the `use` field of each view. If
+// `service` is not empty, only that service is needed.
 [[nodiscard]] Result<void> add_use_to(std::vector<ServicesView>& views, const MasterQuery& masters,
                                       const std::string& service, Detail detail);
 
-// Adds to the detail of each service which of its volumes hold more than their size.
+// Appends a note to the `detail` of each service that has a volume with more data than its declared
+// size.
 void note_oversized_volumes(ServicesView& view);
 
-// It begins with an empty line. Empty if the service has neither instances nor volumes in use.
+// Returns the usage table of one service, preceded by an empty line. Returns an empty string if the
+// service has neither instances nor volumes in use.
 [[nodiscard]] std::string use_table(const ServicesView& view,
                                     const services::ServiceStatus& service);
 [[nodiscard]] std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces);

@@ -20,9 +20,12 @@ namespace {
 
 constexpr const char* kSendsLogins = "with-registry-auth";
 constexpr const char* kForgetsLogins = "forget-registry-auth";
-constexpr int kUserHelperSecondsMax = 60;  // The user may have to unlock a keychain.
+// How long a Docker credential helper may run. It is generous because the user may have to unlock a
+// keychain.
+constexpr int kUserHelperSecondsMax = 60;
 
-// Returns the names of the services that have an image from each registry.
+// Returns, for each image registry, the names of the services that use an image from it. `usual` is
+// the registry for image names that include none.
 std::map<std::string, std::set<std::string>> users_of_registries(const services::Stack& stack,
                                                                  const std::string& usual) {
   std::map<std::string, std::set<std::string>> users;

@@ -1,5 +1,5 @@
-// WarningLines are the conditions of services that their detail does not have, as commands print
-// them. Services with the same condition share a line.
+// WarningLines formats the conditions of services that are not already part of a service's `detail`
+// text. Services with the same condition share one line.
 #pragma once
 
 #include <map>
@@ -13,12 +13,14 @@ namespace meseta::cli {
 
 class WarningLines {
  public:
-  // Returns lines such as `web, db: the limit ...` for the conditions that it has not returned yet.
+  // Returns lines such as `web, db: the limit ...` for the conditions that earlier calls have not
+  // returned.
   [[nodiscard]] std::vector<std::string> next(
       const std::vector<const services::ServiceStatus*>& services);
 
  private:
-  std::map<std::string, std::set<std::string>> named_;  // The services of each text so far.
+  // For each condition text, the services for which it has already been returned.
+  std::map<std::string, std::set<std::string>> named_;
 };
 
 }  // namespace meseta::cli

@@ -1,4 +1,4 @@
-// `meseta why`: the master's reason why a task, a service, a framework or a role receives nothing.
+// `meseta why` asks the master why a task, a service, a framework or a role receives no resources.
 #include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/services/common/status_json.hpp"
 #include "cli/linux/cluster/known_task.hpp"
@@ -17,18 +17,21 @@ namespace meseta::cli {
 
 namespace {
 
-// The master does not know a service that has neither an instance nor a demand.
+// Returns a hint to append to the error for an unknown task. The name could be a service, because
+// the master does not know a service that has neither an instance nor a demand.
 std::string services_hint(MasterQuery& master) {
   const auto id = find_framework(master, services::kFrameworkName);
   if (!id) return {};
   const auto answer = master.get("/why", "framework_id=" + percent_encoded(*id));
   if (!answer) return {};
-  // That is said of a role in which nothing waits.
+  // The reason `demand_met` means that nothing in the role is waiting, so its sentence is left out.
   if (text_in(*answer, "reason") == "demand_met") return ". If it is a service, see `meseta ps`.";
   return ". If it is a service, see `meseta ps`. " + without_controls(text_in(*answer, "sentence"));
 }
 
-// About its demand. Else about its framework while it lacks room, and else its newest instance.
+// Returns the master's explanation for a service. It asks about the service's demand first. If
+// there is no demand, it asks about the framework if instances are waiting for resources, and
+// otherwise about the newest instance.
 Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
                                const std::string& name) {
   const std::string framework = "framework_id=" + percent_encoded(service.framework);
@@ -61,7 +64,8 @@ std::string service_reason_json(const services::ServiceStatus& status, const Res
   return shown_json(text + "\n");
 }
 
-// Empty if there is no such service.
+// Returns the explanation for the service that the command's argument names, or an empty string if
+// there is no such service.
 Result<std::string> explain_service(MasterQuery& master, const Flags& flags) {
   const auto service = find_service(master, flags);
   TRY(service);
@@ -100,7 +104,8 @@ Result<std::string> explain(MasterQuery& master, const Flags& flags) {
     query.push_back("framework_id=" + percent_encoded(*id));
   }
   const auto answer = master.get("/why", separated(query, "&"));
-  if (master.status() == 404 && !role && framework->empty()) {  // Only the task can be unknown.
+  // Without a role or a framework in the query, status 404 can only mean that the task is unknown.
+  if (master.status() == 404 && !role && framework->empty()) {
     return refuse(answer.error().message + services_hint(master));
   }
   TRY(answer);
