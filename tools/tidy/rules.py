@@ -207,6 +207,12 @@ WORDS = [
      "a relative path, an option, or testing::TempDir()"),
 ]
 
+# This is the mark that begins a comment, for each ending of the name of a source file.
+COMMENT_MARKS = {".cpp": "//", ".hpp": "//", ".proto": "//", ".js": "//", ".py": "#", ".sh": "#", ".cmake": "#", "CMakeLists.txt": "#"}
+# A comment with one of these beginnings or this end refers to something that it does not name.
+COMMENT_BEGINNINGS = ("Of ", "That ", "That, ")
+COMMENT_END = "The same."
+
 # No code decides by the wording of a message, so that any message can be reworded. These names hold messages.
 MESSAGE_NAMES = "message|why|what|detail|sentence|cause|failure|obstacle|refusal|error|remedy|problem|warning"
 # These read the texts of released programs and of Mesos, which cannot change.

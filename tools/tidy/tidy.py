@@ -21,6 +21,7 @@ PROBE = re.compile(r'^(?!\s*//).*\bPROBE\("([^"]*)"\)')
 MESSAGE_SEARCH = re.compile(
     rf"""\b({rules.MESSAGE_NAMES})_?"?(?:\(\)|\))?(?:\.view\(\)|\.str\(\))?(?:\.|->)(?:r?find|starts_with|ends_with)\((?!')""")
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
+DOCSTRING = re.compile(r'(?<=:\n) +"""(.*?)"""', re.DOTALL)
 
 # Comments, strings and characters, so that bans look at code alone. A quote after a digit is a
 # digit separator, not the start of a character.
@@ -77,6 +78,9 @@ class Tidy:
     def run(self) -> list[str]:
         for path in self.files:
             suffix = os.path.splitext(path)[1]
+            for ending, mark in rules.COMMENT_MARKS.items():
+                if path.endswith(ending):
+                    self.check_comments(path, mark)
             if suffix not in rules.TEXT_SUFFIXES and path not in rules.TEXT_NAMES:
                 continue
             text = self.read(path)
@@ -191,6 +195,14 @@ class Tidy:
                 if match:
                     self.report(path, number, "word", f"{match.group()} is {what}", instead)
 
+    def check_comments(self, path: str, mark: str) -> None:
+        text = self.read(path)
+        if under(path, rules.WORDS_EXEMPT) or not any(words in text for words in (*rules.COMMENT_BEGINNINGS, "same.")):
+            return
+        for number, comment in comments(text, mark):
+            if comment.startswith(rules.COMMENT_BEGINNINGS) or comment.endswith(rules.COMMENT_END):
+                self.report(path, number, "comment", "it refers to something that it does not name", "a sentence that names its subject")
+
     def check_header(self, path: str, text: str) -> None:
         if not text.startswith("//"):
             self.report(path, 1, "comment", "a header opens by saying what question it answers",
@@ -208,6 +220,25 @@ def layer_of(path: str) -> str | None:
     """The longest folder of LAYERS that `path` lies in, or None."""
     found = [folder for folder in rules.LAYERS if under(path, [folder])]
     return max(found, key=len) if found else None
+
+
+def comments(text: str, mark: str) -> list[tuple[int, str]]:
+    """Returns the first line and the words of each comment. Consecutive lines without code form one comment. A docstring is a comment."""
+    found: list[tuple[int, str]] = []
+    continued_line = 0
+    for number, line in enumerate(text.split("\n"), 1):
+        match = re.match(rf"""((?:[^"]|"(?:\\.|[^"\\])*")*?)(?<!\S){mark} (.*)""", line) if mark in line else None
+        if not match:
+            continue
+        stands_alone = not match[1].strip()
+        if stands_alone and number == continued_line:
+            found[-1] = (found[-1][0], f"{found[-1][1]} {match[2].strip()}")
+        else:
+            found.append((number, match[2].strip()))
+        continued_line = number + 1 if stands_alone else 0
+    for docstring in DOCSTRING.finditer(text):
+        found.append((text.count("\n", 0, docstring.start()) + 1, " ".join(docstring[1].split())))
+    return found
 
 
 def functions(text: str) -> Iterator[tuple[str, int, int]]:

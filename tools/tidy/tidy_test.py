@@ -191,6 +191,18 @@ class TidyTest(unittest.TestCase):
             with self.subTest(word):
                 self.assert_finds("README.md", f"fine\n{word}\n", ":2: word:")
 
+    def test_a_comment_names_its_subject(self) -> None:
+        for path, text, line in [("libs/text/a.cpp", "int a;  // Of the agent.\n", 1),
+                                 ("libs/text/a.cpp", "int a;  // The agent.\n// That of the master.\nint b;\n", 2),
+                                 ("libs/text/a.cpp", "\n// Returns the agent. The\n// same.\nint a();\n", 2),
+                                 ("apps/web/a.js", 'f("//");  // Of the page.\n', 1),
+                                 ("tests/a.py", "a = 1  # That, or none.\n", 1),
+                                 ("tests/a.py", 'def f():\n    """Of the leader."""\n', 2)]:
+            with self.subTest(text):
+                self.assert_finds(path, text, f":{line}: comment:")
+        self.assert_clean({"libs/text/a.cpp": '// The list is sorted.\n// That makes the search fast.\nauto a = "x // Of y";  // Offers.\n'
+                                              "// The same agent is used twice.\n"})
+
     def test_a_header_opens_with_a_comment(self):
         self.assert_finds("libs/model/results/a.hpp", "#pragma once\n", "comment:")
 
