@@ -10,6 +10,7 @@
 
 #include "planning/report/figure_words.hpp"
 #include "planning/run/replay_error.hpp"
+#include "planning/sweep/figure_direction.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -28,10 +29,7 @@ struct Ranking {
 };
 
 bool more_is_better(const std::string& name) {
-  const auto begins = [&](const char* prefix) { return name.starts_with(prefix); };
-  return begins("utilization.") || begins("gpu_allocated") || begins("tasks.finished") ||
-         begins("tasks.running") || begins("jobs.started") || begins("dominant_share") ||
-         name == kGoalsMet;
+  return direction_of(name) == Direction::HigherIsBetter;
 }
 
 bool is_fault_axis(const Axis& axis) {

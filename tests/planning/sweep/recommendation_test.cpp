@@ -4,10 +4,14 @@
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <map>
 #include <random>
 
 #include "model/components/unwrap.hpp"
+#include "model/results/measures.hpp"
+#include "planning/sweep/figure_direction.hpp"
 #include "planning/sweep/sweep_page.hpp"
 
 namespace meseta::planning {
@@ -95,6 +99,33 @@ RC_GTEST_PROP(Recommendation, NamesAFaultOnlyAsOneThatMissesTheGoals, (std::uint
          {"faults.", "faults[", "of faults", "hit-", "71m", "72m", "73m", "74m"})
       RC_ASSERT(text.find(part) == std::string::npos);
   }
+}
+
+TEST(Recommendation, KnowsTheDirectionOfEachMetric) {
+  std::vector<NamedMeasure> all = measures(Summary{.critical_path = {.jobs = 1}});
+  std::ranges::copy(measures(FrameworkSummary{}), std::back_inserter(all));
+
+  ASSERT_GT(all.size(), 50U);
+  for (const auto& [path, measure] : all) {
+    EXPECT_TRUE(direction_of(path)) << path;
+    EXPECT_EQ(direction_of(path + " for web"), direction_of(path)) << path;
+  }
+}
+
+TEST(Recommendation, PrefersTheSettingWhoseLowestAvailabilityIsHighest) {
+  SweepPlan plan = plan_that_varies({"cluster.a.count=1,2", "faults[0].domain=a,b"});
+  plan.columns[1].name = "availability";
+  for (auto& cell : plan.cells) cell.columns = plan.columns;
+  plan.shown = {"availability"};
+  std::vector<Row> rows;
+  for (std::size_t cell = 0; cell < plan.grid.cells(); ++cell) {
+    // The first setting has both the highest and the lowest value.
+    constexpr std::array<std::array<std::int64_t, 2>, 2> kValues{{{99, 50}, {80, 90}}};
+    rows.push_back({.values = {1, kValues[plan.grid.step(cell, 0)][plan.grid.step(cell, 1)]}});
+  }
+
+  EXPECT_THAT(recommendation_of(SweepFindings(plan, rows)).sentence,
+              ::testing::HasSubstr("cluster.a.count=2 has the highest availability, 80 with"));
 }
 
 TEST(Recommendation, OfFaultsAloneNamesTheOneThatMissesTheGoals) {
