@@ -88,6 +88,11 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
   const Time grid = state.turns.end();
   const bool alone = state.active_clients.count() == (state.open_clients.test(client) ? 1 : 0);
   const bool rations = state.rations();
+  // take_back() compares with the agent's total, whose list is rarely in the cache.
+  // Loading all totals first lets these cache misses overlap.
+  for (const auto& [agent, resources] : offers) {
+    if (!resources->simple()) prefetch_listed(state.agents[state.agent_slot(agent)].total);
+  }
   OfferSums sums;
   for (const auto& [agent, resources] : offers) {
     const AgentSlot slot = state.agent_slot(agent);

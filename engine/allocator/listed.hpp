@@ -41,4 +41,11 @@ inline bool has_special_scalars(const Resources& resources) {
   return found;
 }
 
+// Asks the CPU to load the list that for_each_listed() reads into its cache.
+inline void prefetch_listed(const Resources& resources) {
+  Resources::visit_fields(resources, [](const char*, const auto& field) {
+    if constexpr (requires { field.prefetch(); }) field.prefetch();
+  });
+}
+
 }  // namespace meseta
