@@ -75,10 +75,9 @@ void add_abilities(const services::ClusterAbilities& reported, ClusterImage& clu
 }
 
 // Returns true if the agent has reported no abilities, as an agent of an earlier release does.
-// RegistryLogins is ignored, because the master marks that ability as lacking for such an agent.
-bool is_unreported(services::Abilities agent) {
-  agent.lacks.erase(services::Ability::RegistryLogins);
-  return agent == services::Abilities();
+// `lacks` does not count, because the master itself enters what earlier releases cannot do.
+bool is_unreported(const services::Abilities& agent) {
+  return agent.has.empty() && agent.user.empty();
 }
 
 // Adds the service's warnings to `made`. Also sets `made.lacks_abilities` if the service needs an

@@ -8,6 +8,7 @@
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
 #include "planning/dry_run/cluster_copy.hpp"
+#include "planning/dry_run/dry_run.hpp"
 #include "services/abilities/needs.hpp"
 #include "services/report/condition.hpp"
 #include "tests/services/service_builders.hpp"
@@ -292,6 +293,24 @@ TEST(Abilities, AnAgentThatReportsNothingIsTried) {
     EXPECT_EQ(late.state, "ready") << key;
     EXPECT_TRUE(late.conditions.empty()) << key;
   }
+}
+
+TEST(Abilities, ADryRunSaysThatItCannotJudgeAnAgentThatReportsNothing) {
+  const auto lacks_abilities = [](const Abilities& agent) {
+    DryRunChange change{.named = {"web"}, .time_max = minutes(1)};
+    services::ServiceSpec spec = spec_with(key_examples().at(""));
+    spec.task.image = "nginx";
+    services::bring_up(change.state, {spec});
+    return unwrap(try_change(cluster_of({agent}), std::move(change))).lacks_abilities;
+  };
+  // The master enters for such an agent what no earlier release can do. That list grows.
+  Abilities earlier;
+  EXPECT_TRUE(lacks_abilities(earlier));
+  for (const Ability one : {Ability::RegistryLogins, Ability::NetworkParts, Ability::HostNames}) {
+    earlier.note(one, false, {"its agent is of an earlier release"});
+    EXPECT_TRUE(lacks_abilities(earlier));
+  }
+  EXPECT_FALSE(lacks_abilities(agent_without({})));
 }
 
 // The first agent runs version 1 of `web`, and cannot run what `change` makes of it as the user
