@@ -43,8 +43,11 @@ void add_volume_paths(const Repeated<mesos::v1::Resource>& resources, VolumePath
 }
 
 bool is_in_one_of(const VolumePaths& paths, const std::string& folder) {
-  auto after = paths.upper_bound(folder);
-  return after != paths.begin() && folder.starts_with(*--after);
+  for (std::size_t end = folder.find('/'); end != std::string::npos;
+       end = folder.find('/', end + 1)) {
+    if (paths.contains(std::string_view(folder).substr(0, end + 1))) return true;
+  }
+  return false;
 }
 
 }  // namespace
