@@ -73,8 +73,10 @@ void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>&
   if (!stored && node.insists) {
     const std::string& why = stored.error().message;
     if (std::exchange(node.obstacle, why) != why) failed_(node.log->path(), why);
-    return reactor_.after(seconds(1), [this, id, transaction] {
-      if (const auto its = nodes_.find(id); its != nodes_.end())
+    return reactor_.after(seconds(1), [this, id, transaction, number = node.transaction] {
+      // If the node has joined again, its new log must not get the old records.
+      const auto its = nodes_.find(id);
+      if (its != nodes_.end() && its->second.transaction == number)
         begin(id, its->second, transaction);
     });
   }

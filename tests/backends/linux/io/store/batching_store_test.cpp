@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
+
 #include "tests/backends/linux/temp_folder.hpp"
 #include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
@@ -42,6 +44,39 @@ TEST(BatchingStore, DoesNotReportWhatAMasterHasWrittenAfterItsLease) {
   }
   ASSERT_EQ(master.all<StoreFailed>().size(), 1U);
   EXPECT_EQ(master.all<StoreFailed>().front().event.as<StoreFailed>().ticket, 2U);
+}
+
+// FullDisk is a log that refuses each write and counts the attempts.
+struct FullDisk final : RecordSink {
+  Result<void> append(std::span<const std::string> /*records*/, Epoch /*epoch*/) override {
+    ++attempts;
+    return refuse("the disk is full");
+  }
+  [[nodiscard]] std::uint32_t encoding() const override { return kEncoding; }
+  [[nodiscard]] const std::string& path() const override { return name; }
+
+  std::atomic<int> attempts = 0;
+  std::string name = "db";
+};
+
+TEST(BatchingStore, DoesNotRetryAnOldWriteInTheLogOfANodeThatHasJoinedAgain) {
+  Reactor reactor;
+  BatchingStore store(reactor);
+  contracts::Recorder agent;
+  const NodeId node = reactor.loop().add(agent);
+  bool failed = false;
+  store.on_failure([&](const std::string&, const std::string&) { failed = true; });
+  store.join(node, std::make_shared<FullDisk>());
+  store.insist(node);
+  store.persist(node, 1, make_ref(Record(AgentIdentity{})));
+  ASSERT_TRUE(eventually(reactor, [&] { return failed; }));
+
+  const auto second = std::make_shared<FullDisk>();
+  store.leave(node);
+  store.join(node, second);
+
+  EXPECT_FALSE(eventually(
+      reactor, [&] { return second->attempts > 0; }, milliseconds(1200)));
 }
 
 }  // namespace
