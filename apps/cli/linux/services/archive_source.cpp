@@ -19,8 +19,8 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::size_t kSourcePartBytes = 256U << 10U;
-// The default folder for the temporary copy of a pipe. /tmp is not used, because it is often kept
-// in memory.
+// The default folder for the temporary copy of a pipe. The usual temporary folder is not used,
+// because it is often kept in memory.
 constexpr const char* kSpoolFolder = "/var/tmp";
 
 bool write_to_spool(int file, std::string_view bytes) {
