@@ -70,7 +70,8 @@ struct MasterOptions {
   // The regex engine for offer constraints. If null, constraints with regexes are refused.
   std::shared_ptr<TextMatchers> text_matchers;
 
-  // The maximum failover timeout. A framework that asks for a longer timeout gets this one.
+  // The maximum failover timeout. A framework that asks for a longer timeout gets the maximum,
+  // unless it also has a drain delay. Such a framework is the master's own, and never times out.
   Duration failover_timeout_max = days(365);
 
   std::uint32_t task_name_size_max = 255;       // The maximum length of a task id, in bytes.

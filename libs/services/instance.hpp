@@ -66,8 +66,9 @@ struct Instance {
   bool docker = false;
   bool checked = false;  // True if the instance has a health check.
   Phase phase = Phase::Launched;
-  // True if the instance is running and, if it has a health check, has passed one of the last two
-  // checks.
+  // True if the instance was healthy at its latest report, even if it has been lost since. With a
+  // health check, that requires an open port and a pass in one of the last two checks. With the
+  // check of an image, the last check must have passed.
   bool healthy = false;
   // True once the instance has been healthy for the time `update.healthy_for`.
   bool proven = false;

@@ -58,7 +58,8 @@ class HttpServer {
     // The maximum number of bytes of a stream that may wait to be sent. Above it, the client is
     // disconnected.
     std::size_t unsent = 64U << 20U;
-    // The time that a client has to send or read one part of a message.
+    // The time that a client has to send the next bytes of a request that it has begun, or to read
+    // the next chunk of a response.
     Duration part = seconds(30);
     // The time that a client has to read a response that consists of a single part.
     Duration whole = minutes(5);
