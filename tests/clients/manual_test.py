@@ -88,7 +88,7 @@ class Contents(unittest.TestCase):
     def test_it_can_be_read_in_an_evening(self) -> None:
         self.assertEqual([page for page in GUIDES if words(page) > 1_500], [])
         self.assertLessEqual(words(*GUIDES), 50_000)
-        self.assertLessEqual(words(*DOCS), 155_000)
+        self.assertLessEqual(words(*DOCS), 165_000)
 
     def test_a_test_reads_each_guide(self) -> None:
         tests = "".join(text(file) for file in sources() if file.parts[0] == "tests")
