@@ -90,9 +90,13 @@ class OwnEtcd(JoinedCase):
         ledger.start()
         self.addCleanup(ledger.end)
         wait_until(lambda: ledger.confirmed)
-        # On a kernel without WireGuard, doctor reports that the private network of the guide is slow.
-        report = json.loads(first.attempt("doctor", "--json").stdout)
-        self.assertEqual([one for one in report["findings"] if one["kind"] != "tunnel"], [])
+
+        def findings() -> list[dict[str, str]]:
+            """On a kernel without WireGuard, doctor reports that the private network of the guide is slow. That is left out."""
+            return [one for one in json.loads(first.attempt("doctor", "--json").stdout)["findings"] if one["kind"] != "tunnel"]
+
+        # On a busy computer a new tunnel can lose its first probes, and doctor then reports the path until a probe is answered.
+        wait_until(lambda: not findings())
         self.assertIn("in 3 masters and 4 agents", first.attempt("doctor").stdout)
         first.stop(signal.SIGKILL)
         first.run("machine", "remove", "node-1", "--request-timeout", "2m")
