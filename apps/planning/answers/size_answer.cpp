@@ -32,8 +32,8 @@ struct SizeFigures {
     const GoalRuns& runs = tried.at(*found - 1).runs;
     return runs.all.empty() ? nullptr : &runs;
   }
-  // Returns the index of the goal that the fewest runs meet. The runs are those of before(), or
-  // those of runs() if before() is null.
+  // Returns the index of the goal that the fewest runs meet. It counts the runs in before(), or in
+  // runs() if before() is null.
   [[nodiscard]] std::size_t deciding_goal() const {
     const GoalRuns& short_of = before() != nullptr ? *before() : runs();
     std::size_t worst = 0;

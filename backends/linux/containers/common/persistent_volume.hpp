@@ -21,8 +21,8 @@ struct PersistentVolume {
   std::int64_t bytes = 0;
   bool shared = false;
   bool read_only = false;
-  // Holder says whose resources contain the volume: those of the container itself, of its task
-  // group's executor, or of one of its tasks.
+  // Holder says who has the volume among its resources: the container itself, the executor of the
+  // container's task group, or one of the container's tasks.
   enum class Holder : std::uint8_t {
     Container,
     Group,  // The volume belongs to the executor of the container's task group.

@@ -74,7 +74,7 @@ class Messenger {
                                                                Broken broken) = 0;
   // Sends a single message on a new connection, which is closed afterwards.
   virtual void send(const Pid& from, const Pid& to, const api::v0::Message& message) = 0;
-  // Marks the incoming connection of `message` as that of a known client. If there are too many
+  // Records that `message` arrived on the connection of a known client. If there are too many
   // connections, this connection is among the last to be closed.
   virtual void trust(const Incoming& message) = 0;
   // Keeps the incoming connection of `message` from being closed as idle for as long as the
