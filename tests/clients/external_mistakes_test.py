@@ -13,6 +13,12 @@ from side_by_side import side_by_side
 # Each row has the switch of a bug, the rule that it breaks, and the number of seeds that it needs.
 CATALOGUE = re.findall(r"^\| `(\w+)` \| .* \| ([a-z-]+) \| (\d+) \|$", Path("docs/reference/check.md").read_text(encoding="utf-8"), re.M)
 
+SEND = 'client.request("POST", "/api/v1/scheduler", json.dumps(body), self.headers)'
+# The framework sends 100 copies of each REVIVE and waits for no answer between them. A loop that waited for each answer would be too slow
+# on a busy machine to count as a burst.
+SEND_MANY_TIMES = f"""copies = [http.client.HTTPConnection(self.master) for _ in range(100 if kind == "REVIVE" else 0)]
+        for client in [*copies, client]: {SEND}"""
+
 
 def findings_of(bug: str, seeds_needed: int) -> list[dict[str, Any]]:
     """Tries the seed that the catalogue names. On a busy machine a fault can miss its moment, and then all default seeds run."""
@@ -39,7 +45,7 @@ class Warnings(FrameworkCase):
     def test_bad_manners_are_named_and_do_not_fail(self) -> None:
         command = self.workers({
             'master.call("DECLINE", offer_ids=[offer["id"]], filters={"refuse_seconds": 600})': "pass",
-            "time.sleep(1)": "time.sleep(0.001)",
+            SEND: SEND_MANY_TIMES,
             'f"worker-{uuid.uuid4().hex[:8]}"': 'min({f"worker-{n}" for n in range(self.count)} - set(self.tasks))'})
         scenario = self.scenario("{faults: [{kind: lose_call, after: ACCEPT}, {kind: break_stream, after: UPDATE, for: 3m}]}")
         report = self.check(command, "--seeds", "1..1", "--faults", "none", *QUICK, status=0, scenario=scenario)
