@@ -46,9 +46,11 @@ void FaultPlan::add(const FaultSpec& spec, const Topology& topology, const Scena
 }
 
 void FaultPlan::heal_all(Time now) {
+  healed_ = std::min(healed_, now);
   for (auto at = faults_.begin(); at != faults_.end();) {
     const Planned& planned = at->second;
     if (planned.active && holds_work_back(planned.fault.kind)) {
+      if (planned.until != kTimeMax) healed_ = std::max(healed_, planned.until);
       ++at;
       continue;
     }

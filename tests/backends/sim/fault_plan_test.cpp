@@ -108,6 +108,15 @@ TEST_F(FaultPlanTest, ALostDomainComesBackWhenItIsHealed) {
   EXPECT_EQ(made.begun(), 1);
 }
 
+TEST_F(FaultPlanTest, HealingEarlyBeginsTheCalmEarly) {
+  FaultPlan& faults = plan({{.at = seconds(5), .heal = seconds(600), .domain = "z/r1"}});
+  agenda_.step();
+  EXPECT_EQ(faults.calm_since(), Time{} + seconds(605));
+
+  faults.heal_all(Time{} + seconds(8));
+  EXPECT_EQ(faults.calm_since(), Time{} + seconds(8));
+}
+
 TEST_F(FaultPlanTest, ALossThatIsNeverHealedLasts) {
   const FaultPlan& made = plan({{.at = seconds(5), .agents = "b"}});
 
