@@ -31,6 +31,7 @@ void Calls::accept(Accept accept) {
     return out_.send(driver_.link_.session(), std::move(accept));
   }
   for_each_task(accept.operations, [&](const Ref<TaskInfo>& task) {
+    if (!task) return;
     driver_.dropped_.push_back({.framework = driver_.id_,
                                 .agent = task->agent,
                                 .task = task->name,

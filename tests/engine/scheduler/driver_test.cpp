@@ -274,7 +274,7 @@ TEST_F(DriverTest, TasksAcceptedWithoutASessionComeBackAsDropped) {
   boot();
   subscribe();
   diary_.act = [](Calls& calls) {
-    calls.accept(launch_on({{7, 3}}, {task("a", kAgent)}));
+    calls.accept(launch_on({{7, 3}}, {task("a", kAgent), Ref<TaskInfo>()}));
     calls.decline({.offers = {{7, 4}}});
   };
   stage_.report(SessionClosed{kMaster, kSession});
