@@ -36,7 +36,7 @@ Result<Limits> parse_max_offer(std::string_view text) {
     ++named;
   });
   if (named < std::count(text.begin(), text.end(), ':')) {
-    return refuse("an amount is 0, so there could be no offers");
+    return refuse("an amount is 0, which would prevent all offers");
   }
   return limits;
 }

@@ -56,7 +56,7 @@ bool Handover::defers(const MasterFitness& own, std::span<const MasterFitness> o
 
 std::string_view describe(Handover::Reason reason) {
   if (reason == Handover::Reason::CannotWrite) return "it cannot write to the store";
-  if (reason == Handover::Reason::CertificateEnded) return "its certificate has ended";
+  if (reason == Handover::Reason::CertificateEnded) return "its certificate has expired";
   return "it has lost most agents, and a standby reaches them";
 }
 
