@@ -59,7 +59,7 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
   if (part.has_container()) *task.mutable_container() = part.container();
   if constexpr (std::is_same_v<Part, ToAgent::LaunchContainer>) {
     if (!nested && part.resources().empty())
-      return refuse("resources: missing; a standalone container needs some");
+      return refuse("resources: missing; a standalone container needs resources");
     *task.mutable_resources() = part.resources();
     *task.mutable_limits() = part.limits();
   }
@@ -165,7 +165,7 @@ Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
   TRY(parse(body, encoding, from));
   switch (from.type()) {
     case ToAgent::UNKNOWN:
-      return refuse("type: missing or unknown; expected a call of an agent, such as GET_STATE");
+      return refuse("type: missing or unknown; expected an agent call, such as GET_STATE");
     case ToAgent::GET_STATE:
       return AgentCall{.type = AgentCallType::GetState};
     case ToAgent::GET_FRAMEWORKS:
@@ -191,8 +191,8 @@ Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
       return AgentCall{.unsupported = "Meseta has no resource providers"};
     case ToAgent::PRUNE_IMAGES:
       return AgentCall{.unsupported =
-                           "The agent removes unused layers of images itself when its disk fills; "
-                           "see --gc-disk-headroom"};
+                           "The agent removes unused image layers automatically when its disk "
+                           "fills up; see --gc-disk-headroom"};
     default:
       break;
   }

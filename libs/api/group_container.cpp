@@ -34,7 +34,7 @@ void reach_through(const std::vector<Container::Volume>& of_executor, Container&
     if (length < path.size()) {
       if (reached.from != From::Host && reached.from != From::Parent) {
         task.impossible = "container.volumes.source.sandbox_path: '" + volume.path +
-                          "': expected the whole volume of the executor, '" + inner->target + "'";
+                          "': expected the executor's whole volume, '" + inner->target + "'";
       }
       reached.path += path.substr(length - 1, path.size() - length);
     }

@@ -12,7 +12,7 @@ Result<std::optional<std::string>> take_record(std::string& text, std::size_t by
   std::size_t size = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + line, size);
   if (error != std::errc() || end != text.data() + line || line > kDigitsMax || size > bytes_max) {
-    return refuse("invalid record: expected a line with its size, at most " +
+    return refuse("invalid record: expected a line with the record's size, at most " +
                   std::to_string(bytes_max) + " bytes");
   }
   if (text.size() < line + 1 + size) return std::nullopt;

@@ -46,7 +46,7 @@ void set_labels(TaskInfo& task, const Labels& labels) {
   });
   if (valid) return;
   task.resources = nullptr;
-  task.payload = Text("after a hook: " + valid.error().message);
+  task.payload = Text("invalid after a hook changed the task's labels: " + valid.error().message);
 }
 
 void set_resources(TaskInfo& task, const Resources& resources, bool refined) {

@@ -77,8 +77,8 @@ Result<void> check_group_volumes(const mesos::v1::Offer_Operation_LaunchGroup& g
       if (is_in_one_of(of_tasks, path) && !is_in_one_of(own, path) &&
           !is_in_one_of(of_executor, path)) {
         return refuse("container.volumes: sandbox_path '" + source.path() +
-                      "' is a persistent volume of another task; expected it in the resources of "
-                      "the executor");
+                      "' is another task's persistent volume; expected the volume in the "
+                      "executor's resources");
       }
     }
   }

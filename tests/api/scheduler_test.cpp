@@ -227,7 +227,7 @@ TEST(SchedulerCalls, RefusalsOfAFrameworkSayWhatIsExpected) {
   };
   const std::string multi_role = R"("capabilities": [{"type": "MULTI_ROLE"}], )";
   EXPECT_EQ(framework(R"("failover_timeout": -1)"),
-            "subscribe.framework_info.failover_timeout: expected seconds, at least 0, not -1");
+            "subscribe.framework_info.failover_timeout: expected 0 or more seconds, not -1");
   EXPECT_THAT(framework(R"("roles": ["eng"])"), HasSubstr(".roles: needs the capability"));
   EXPECT_THAT(framework(multi_role + R"("role": "eng")"), HasSubstr(".role: not allowed with"));
   EXPECT_EQ(framework(multi_role + R"("offer_filters": {"eng": {"min_allocatable_resources": {

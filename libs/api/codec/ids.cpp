@@ -68,7 +68,7 @@ Result<Uuid> uuid(std::string_view bytes) {
   const auto* const halves = reinterpret_cast<const unsigned char*>(bytes.data());
   const Uuid uuid{boost::endian::load_big_u64(halves),
                   boost::endian::load_big_u64(halves + kUuidBytes / 2)};
-  if (!uuid.valid()) return refuse("expected a UUID, not only zeros");
+  if (!uuid.valid()) return refuse("expected a UUID that is not all zeros");
   return uuid;
 }
 

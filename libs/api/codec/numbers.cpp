@@ -16,7 +16,7 @@ constexpr double kThousandthsInUnit = 1000;
 
 Result<Duration> duration(double seconds) {
   // The comparison is negated so that NaN is refused too.
-  if (!(seconds >= 0)) return refuse("expected seconds, at least 0, not " + to_string(seconds));
+  if (!(seconds >= 0)) return refuse("expected 0 or more seconds, not " + to_string(seconds));
   const double most = static_cast<double>(kDurationMax.ns);
   return Duration{static_cast<std::int64_t>(std::min(seconds * kNanosecondsInSecond, most))};
 }

@@ -94,7 +94,8 @@ bool may_have_priorities(const mesos::v1::TaskInfo& task) {
 Result<std::optional<Priority>> priority_of(const mesos::v1::FrameworkInfo& from) {
   for (const mesos::v1::Label& label : from.labels().labels()) {
     if (label.key() != "meseta.away_group" && label.key() != "meseta.away_max") continue;
-    return refuse("labels[" + label.key() + "]: a framework has no away limit; label its tasks");
+    return refuse("labels[" + label.key() +
+                  "]: a framework cannot have an away limit; set the label on its tasks instead");
   }
   return labelled_priority(from);
 }

@@ -62,9 +62,9 @@ Refusal no_terminal() {
 Result<Text> description_of(const google::protobuf::MessageLite& message) {
   const std::string bytes = message.SerializeAsString();
   if (bytes.size() <= kDescriptionBytesMax) return Text(bytes);
-  return refuse("its description has " + std::to_string(bytes.size()) +
+  return refuse("the serialized description is " + std::to_string(bytes.size()) +
                 " bytes; expected at most " + std::to_string(kDescriptionBytesMax) +
-                ", and larger data in `uris`");
+                ". Pass larger data through `uris`");
 }
 
 // Refuses `command.container`, the removed field in which old Mesos releases named the image. If it
@@ -90,7 +90,7 @@ Result<void> check_command(const wire::CommandInfo& command) {
                   " variables; expected at most " + std::to_string(kVariablesMax));
   }
   if (!command.shell() || command.has_value()) return {};
-  return refuse("command.value: missing; expected a line for the shell");
+  return refuse("command.value: missing; expected a shell command");
 }
 
 Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
@@ -134,7 +134,9 @@ Result<void> check_secrets(const wire::CommandInfo& command) {
       return refuse(field + "secret: expected either one value or a reference, as its type says");
     }
     if (secret.value.find('\0') != std::string::npos) {
-      return refuse(field + "expected a secret without zero bytes; only a volume can have them");
+      return refuse(
+          field +
+          "expected a secret without zero bytes; only a secret in a volume can contain them");
     }
   }
   return {};
@@ -143,7 +145,7 @@ Result<void> check_secrets(const wire::CommandInfo& command) {
 Result<void> check_docker(const wire::ContainerInfo& container) {
   if (!container.has_type() || container.type() != wire::ContainerInfo::DOCKER) return {};
   if (!container.has_docker()) {
-    return refuse("container.docker: missing; expected it in a container of type DOCKER");
+    return refuse("container.docker: missing; a container of type DOCKER needs this field");
   }
   for (const wire::Parameter& parameter : container.docker().parameters()) {
     if (parameter.key() != "name") continue;
@@ -202,7 +204,8 @@ Result<Ref<TaskInfo>> group_task(const wire::TaskInfo& task, const wire::Executo
                                  const TaskDefaults& defaults) {
   if (task.has_executor()) {
     if (task.executor().SerializePartialAsString() != executor.SerializePartialAsString()) {
-      return refuse("executor: differs from the executor of the group; expected the same, or none");
+      return refuse(
+          "executor: differs from the group's executor; expected the same executor, or none");
     }
     wire::TaskInfo plain = task;
     plain.clear_executor();

@@ -35,7 +35,9 @@ Result<std::vector<std::string>> check_default_container(std::string_view json,
     return texts;
   }
   if (!texts.empty()) return refuse(texts.front());
-  texts.emplace_back("type: none of --containerizers runs it, so tasks without a container fail");
+  texts.emplace_back(
+      "type: no containerizer in --containerizers runs this type, so tasks without a container "
+      "fail");
   return texts;
 }
 

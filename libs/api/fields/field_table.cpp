@@ -18,8 +18,8 @@ constexpr Cells all(Cell cell) { return {cell, cell, cell, cell}; }
 constexpr Row see(std::string_view path, Subject parts) { return {path, {}, {}, parts}; }
 
 constexpr Why kNeedsMesos = "needs --containerizers=mesos";
-constexpr Why kNeedsDocker = "needs --containerizers=docker and the type DOCKER";
-constexpr Why kNeedsTypeMesos = "needs --containerizers=mesos and the type MESOS";
+constexpr Why kNeedsDocker = "needs --containerizers=docker and a container of type DOCKER";
+constexpr Why kNeedsTypeMesos = "needs --containerizers=mesos and a container of type MESOS";
 constexpr Cell kLacks = refused(kNeedsMesos);
 constexpr Cell kSkips = warned(kNeedsMesos);
 
@@ -37,7 +37,7 @@ constexpr Cells kDockerOrRefused{refused(kNeedsDocker), kApplied, refused(kNeeds
                                  refused(kNeedsDocker)};
 constexpr Cells kMostlyDocker{kDepends, kApplied, refused(kNeedsDocker), refused(kNeedsDocker)};
 constexpr Cells kOfAnyVolume{kApplied, kApplied, kDepends, kPassed};
-constexpr Cell kForPlugins{Outcome::Warned, "needs a network with a name", "network_infos.name",
+constexpr Cell kForPlugins{Outcome::Warned, "needs a named network", "network_infos.name",
                            Outcome::Passed};
 constexpr Cells kForCniPlugins{kForPlugins, warned(kNeedsTypeMesos), kSkips, kSkips};
 
@@ -47,7 +47,7 @@ constexpr std::string_view kOfPriorities = "only in Meseta; [also a label](preem
 constexpr auto kTask = std::to_array<Row>({
     {"name", kNever, kShown},
     {"task_id", kAlways},
-    {"agent_id", kAlways, "must be that of the offers"},
+    {"agent_id", kAlways, "must match the agent of the offers"},
     see("resources", Subject::Resource),
     {"limits", kContainedOrWarned, "`mesos` needs `cgroups/cpu` and `cgroups/mem`, or it warns"},
     see("command", Subject::Command),
@@ -78,7 +78,7 @@ constexpr auto kCommand = std::to_array<Row>({
     {"arguments",
      {without_shell(Outcome::Applied), kApplied, without_shell(Outcome::Applied),
       without_shell(Outcome::Passed)}},
-    {"user", kAlways, "another user than the agent's needs root"},
+    {"user", kAlways, "a user other than the agent's needs root"},
     see("environment.variables", Subject::Variable),
     {"uris.value", kAlways},
     {"uris.executable", kAlways},
@@ -102,11 +102,13 @@ constexpr auto kSecret = std::to_array<Row>({
 });
 
 constexpr auto kContainer = std::to_array<Row>({
-    {"type", kAlways, "`docker` runs the type DOCKER, the others the type MESOS"},
+    {"type", kAlways,
+     "`docker` runs containers of type DOCKER, and the others run those of type MESOS"},
     see("volumes", Subject::Volume),
     see("mesos.image", Subject::Image),
     {"hostname", kContainedOrWarned, "Docker refuses it in the host's network"},
-    {"docker.image", kMounted, "with the type MESOS, `mesos.image` must be unset or the same"},
+    {"docker.image", kMounted,
+     "with type MESOS, `mesos.image` must be unset or name the same image"},
     {"docker.force_pull_image", kContainedOrWarned},
     {"docker.volume_driver", kContainedOrRefused},
     {"docker.network", {kNoEffect, kApplied, kNoEffect, kNoEffect}},
@@ -119,14 +121,15 @@ constexpr auto kContainer = std::to_array<Row>({
      "`mesos` warns of a `volume` for Docker's socket, and refuses the others"},
     {"network_infos.name",
      {kApplied,
-      {Outcome::Warned, "Docker needs the network USER", "docker.network=USER", Outcome::Applied},
+      {Outcome::Warned, "Docker needs docker.network=USER", "docker.network=USER",
+       Outcome::Applied},
       kSkips,
       kLacks},
      "`process`, and `mesos` without `network/cni`, refuse it, but only warn of `default` and "
      "`host` without `--network-cni-config-dir`"},
     {"network_infos.port_mappings.{host_port,container_port,protocol}", kContainedOrWarned,
      "`mesos` needs a `name`, or it warns"},
-    {"network_infos.ip_addresses", kForCniPlugins, "Docker has the parameter `ip`"},
+    {"network_infos.ip_addresses", kForCniPlugins, "with Docker, use the `ip` parameter"},
     {"network_infos.groups", kForCniPlugins},
     {"network_infos.labels", {kPassed, kNoEffect, kNoEffect, kNoEffect}},
     {"linux_info.capability_info", kContainedOrRefused,
@@ -155,12 +158,12 @@ constexpr auto kContainer = std::to_array<Row>({
 });
 
 constexpr auto kVolume = std::to_array<Row>({
-    {"container_path", kOfAnyVolume, "see the source"},
-    {"mode", kOfAnyVolume, "see the source"},
-    {"host_path", kMounted, "a relative one is in the sandbox, which modules refuse"},
+    {"container_path", kOfAnyVolume, "see the rows for the volume's source"},
+    {"mode", kOfAnyVolume, "see the rows for the volume's source"},
+    {"host_path", kMounted, "a relative path is inside the sandbox, and is refused for modules"},
     {"image",
      all(refused("a volume cannot come from an image; fetch its files with command.uris"))},
-    {"source.type", kOfAnyVolume, "see the source"},
+    {"source.type", kOfAnyVolume, "see the rows for the volume's source"},
     {"source.host_path.path", kMounted},
     {"source.host_path.mount_propagation", kContainedOrRefused},
     {"source.host_path.mount_propagation.mode=BIDIRECTIONAL", kDockerOrRefused},
@@ -177,21 +180,21 @@ constexpr auto kVolume = std::to_array<Row>({
     {"source.csi_volume", all(refused("there are no CSI plugins; use a docker_volume"))},
 });
 
-constexpr Cell kOtherImage = warned("Docker runs docker.image");
+constexpr Cell kOtherImage = warned("Docker uses docker.image instead");
 
 constexpr auto kImage = std::to_array<Row>({
-    {"type", kNever, "`docker` or `appc` decides"},
+    {"type", kNever, "the type depends on whether `docker` or `appc` is set"},
     {"docker.name",
      {kApplied,
       {Outcome::Warned, kOtherImage.why, "docker.config", Outcome::NoEffect},
       kLacks,
       kPassed}},
     {"docker.config", kContainedOrWarned, {}, Subject::Secret},
-    {"docker.credential", all(warned("logins are in docker.config or --docker-config"))},
+    {"docker.credential", all(warned("credentials come from docker.config or --docker-config"))},
     {"appc.name", {kApplied, kOtherImage, kLacks, kPassed}, "`mesos` needs it in `--images-dir`"},
     {"appc.id",
-     all(refused("the id of an Appc image cannot be verified; use a Docker image with a digest"))},
-    {"appc.labels", all(warned("an Appc image is found by its name"))},
+     all(refused("an Appc image id cannot be verified; use a Docker image with a digest"))},
+    {"appc.labels", all(warned("an Appc image is looked up by name only"))},
     {"cached", {kApplied, kOtherImage, kSkips, kSkips}},
 });
 
@@ -202,8 +205,9 @@ constexpr auto kHealthCheck = std::to_array<Row>({
     {"http.port", kAlways},
     {"http.path", kAlways},
     {"http.scheme", kAlways},
-    {"http.protocol", kAlways, "a Docker container with its own address is asked there"},
-    {"http.statuses", all(warned("200 to 399 are healthy"))},
+    {"http.protocol", kAlways,
+     "a Docker container with its own address is checked at that address"},
+    {"http.statuses", all(warned("statuses 200 to 399 count as healthy"))},
     {"tcp.port", kAlways},
     {"tcp.protocol", kAlways},
     {"delay_seconds", kAlways},
@@ -232,11 +236,11 @@ constexpr auto kCheckCommand = std::to_array<Row>({
     {"environment.variables.{name,value}", kNotByModules},
     {"environment.variables.type", kNotByModules},
     {"environment.variables.secret", kNotByModules, {}, Subject::Secret},
-    {"user", all(warned("a check has the user of its task"))},
-    {"uris", all(warned("a check has the files of its task"))},
+    {"user", all(warned("a check runs as its task's user"))},
+    {"uris", all(warned("a check uses its task's files"))},
 });
 
-constexpr std::string_view kOwnFramework = "it belongs to the framework that launches it";
+constexpr std::string_view kOwnFramework = "an executor belongs to the framework that launches it";
 
 constexpr auto kCustomExecutor = std::to_array<Row>({
     {"type", kAlways},
@@ -260,10 +264,10 @@ constexpr auto kCustomTask = std::to_array<Row>({
     see("resources", Subject::Resource),
     {"limits",
      {kApplied, kApplied, kPassed, kPassed},
-     "the container of the executor gets their sum"},
+     "the executor's container gets the sum of its tasks' limits"},
     see("executor", Subject::CustomExecutor),
-    {"command", kHandedOn, "only a task of a group can have one"},
-    {"container", kHandedOn, "the task runs in the container of the executor"},
+    {"command", kHandedOn, "only a task in a group can have a command"},
+    {"container", kHandedOn, "the task runs in the executor's container"},
     {"health_check", kHandedOn},
     {"check", kHandedOn},
     {"kill_policy", kHandedOn},
@@ -281,9 +285,9 @@ constexpr auto kDefaultExecutor = std::to_array<Row>({
     {"executor_id", kAlways},
     {"framework_id", kNever, kOwnFramework},
     see("resources", Subject::Resource),
-    {"command", all(warned("only an executor of the type CUSTOM has a process"))},
+    {"command", all(warned("only an executor of type CUSTOM runs a command"))},
     {"container", {}, "its tasks inherit most of it", Subject::Container},
-    {"shutdown_grace_period", all(warned("each task has its kill_policy"))},
+    {"shutdown_grace_period", all(warned("each task has its own kill_policy"))},
     {"data", kNever},
     {"name", kNever, kShown},
     {"source", kNever, kShown},
@@ -291,11 +295,12 @@ constexpr auto kDefaultExecutor = std::to_array<Row>({
     {"discovery", kNever},
 });
 
-constexpr Cells kOfParent = all(refused("a nested container has that of its parent"));
+constexpr Cells kOfParent =
+    all(refused("a nested container inherits this setting from its parent"));
 
 constexpr auto kNestedContainer = std::to_array<Row>({
     {"container_id.{value,parent}", kAlways},
-    {"resources", kNever, "it uses those of its parent"},
+    {"resources", kNever, "a nested container uses its parent's resources"},
     {"limits", kOfParent},
     {"command.value", kAlways},
     {"command.shell", kAlways},
@@ -329,11 +334,11 @@ constexpr auto kNestedContainer = std::to_array<Row>({
 constexpr std::string_view kAsOffered = "must be as in the offer";
 constexpr std::string_view kSelects = "only selects among the agent's `--resources`";
 constexpr Cells kOnItsDisk =
-    all(refused("a persistent volume is a folder of its disk; use container.volumes"));
+    all(refused("a persistent volume is always a folder on its disk; use container.volumes"));
 
 constexpr auto kResource = std::to_array<Row>({
     {"name", kAlways,
-     "[isolators](isolators.md) enforce the amounts; `gpus` without theirs get a "
+     "[isolators](isolators.md) enforce the amounts; `gpus` without a GPU isolator cause a "
      "warning"},
     {"type", kAlways},
     {"scalar", kAlways},
@@ -343,8 +348,8 @@ constexpr auto kResource = std::to_array<Row>({
     {"role", kAlways, "only without `reservations`"},
     {"reservation.principal", kAlways},
     {"reservation.labels", kAlways},
-    {"reservation.role", kNever, "only `reservations` has one"},
-    {"reservation.type", kNever, "it is DYNAMIC"},
+    {"reservation.role", kNever, "the role is read only from `reservations`"},
+    {"reservation.type", kNever, "the type is always DYNAMIC"},
     {"reservations.type", kAlways},
     {"reservations.role", kAlways},
     {"reservations.principal", kAlways},
@@ -360,7 +365,7 @@ constexpr auto kResource = std::to_array<Row>({
     {"disk.volume.image", kOnItsDisk},
     {"disk.volume.source", kOnItsDisk},
     {"disk.source.type", kAlways,
-     "must be as in the offer; only a persistent volume lies on that disk"},
+     "must be as in the offer; only a persistent volume is stored on that disk"},
     {"disk.source.path", kAlways, kAsOffered},
     {"disk.source.mount", kAlways, kAsOffered},
     {"disk.source.id", kAlways, kSelects},
@@ -370,7 +375,7 @@ constexpr auto kResource = std::to_array<Row>({
 });
 
 constexpr Cells kNeedsProviders =
-    all(refused("there are no resource providers; name disks in --resources"));
+    all(refused("there are no resource providers; list disks in --resources"));
 
 constexpr auto kOperation = std::to_array<Row>({
     {"type", kAlways},
@@ -383,7 +388,7 @@ constexpr auto kOperation = std::to_array<Row>({
     {"unreserve.resources", kAlways, {}, Subject::Resource},
     {"create.volumes", kAlways, {}, Subject::Resource},
     {"create.volumes.disk.volume.mode=RO",
-     all(refused("a new volume is RW; a task can ask for RO"))},
+     all(refused("a new volume must be RW; a task can mount it as RO"))},
     {"destroy.volumes", kAlways, {}, Subject::Resource},
     {"grow_volume.volume", kAlways, {}, Subject::Resource},
     {"grow_volume.addition", kAlways, {}, Subject::Resource},
@@ -402,7 +407,7 @@ constexpr auto kFramework = std::to_array<Row>({
     {"roles", kAlways},
     {"failover_timeout", kAlways},
     {"checkpoint", kAlways},
-    {"capabilities.type", kAlways, "an unknown one is skipped"},
+    {"capabilities.type", kAlways, "an unknown capability is ignored"},
     {"capabilities.type=MULTI_ROLE", kAlways},
     {"capabilities.type=RESERVATION_REFINEMENT", kAlways},
     {"capabilities.type=REVOCABLE_RESOURCES", kAlways},
@@ -428,9 +433,9 @@ constexpr auto kSections = std::to_array<Section>({
     {Subject::Image, "Image", "Image", kImage},
     {Subject::HealthCheck, "Health check", "HealthCheck", kHealthCheck},
     {Subject::Check, "Check", "CheckInfo", kCheck},
-    {Subject::CheckCommand, "Command of a check", "CommandInfo", kCheckCommand},
+    {Subject::CheckCommand, "Check command", "CommandInfo", kCheckCommand},
     {Subject::CustomExecutor, "Custom executor", "ExecutorInfo", kCustomExecutor},
-    {Subject::CustomTask, "Task of a custom executor", "TaskInfo", kCustomTask},
+    {Subject::CustomTask, "Custom executor task", "TaskInfo", kCustomTask},
     {Subject::DefaultExecutor, "Default executor", "ExecutorInfo", kDefaultExecutor},
     {Subject::NestedContainer, "Nested container", "agent.Call.LaunchContainer", kNestedContainer},
     {Subject::Resource, "Resource", "Resource", kResource},

@@ -12,7 +12,8 @@ namespace meseta::api::fields {
 namespace {
 
 Result<void> needs_upgrade(const std::string& field) {
-  return refuse(field + ": needs an agent of 0.2.0 or later; upgrade this one, or use another");
+  return refuse(field +
+                ": needs agent version 0.2.0 or later; upgrade this agent, or use another one");
 }
 
 Result<void> check_for_older(const Resources& resources, const std::string& above) {

@@ -215,10 +215,10 @@ class Reader {
     switch (field.cpp_type()) {
       case FieldDescriptor::CPPTYPE_INT32:
         return take(integer_of<std::int32_t>(value), &Reflection::SetInt32, &Reflection::AddInt32,
-                    "an integer of 32 bits");
+                    "a 32-bit integer");
       case FieldDescriptor::CPPTYPE_INT64:
         return take(integer_of<std::int64_t>(value), &Reflection::SetInt64, &Reflection::AddInt64,
-                    "an integer of 64 bits");
+                    "a 64-bit integer");
       case FieldDescriptor::CPPTYPE_UINT32:
         return take(integer_of<std::uint32_t>(value), &Reflection::SetUInt32,
                     &Reflection::AddUInt32, "an integer from 0 to 2^32-1");

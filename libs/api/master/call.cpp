@@ -144,7 +144,7 @@ Result<std::vector<Machine>> machines_of(const Repeated<wire::MachineID>& from) 
   for (const wire::MachineID& one : from) {
     in_addr address{};
     if (!one.ip().empty() && inet_pton(AF_INET, one.ip().c_str(), &address) != 1) {
-      return refuse("ip of a machine: '" + one.ip() + "': expected an address, as in 10.0.0.1");
+      return refuse("machine ip: '" + one.ip() + "': expected an address, as in 10.0.0.1");
     }
     machines.push_back({Text(one.hostname()), Text(one.ip())});
   }
@@ -231,7 +231,8 @@ Result<MasterChange> change_in(const OperatorCall& call) {
       return MasterChange{.message = TeardownFramework{.framework = framework_id(id)}, .id = id};
     }
     default:
-      return refuse("type: " + OperatorCall::Type_Name(call.type()) + " does not change a master");
+      return refuse("type: " + OperatorCall::Type_Name(call.type()) +
+                    " is not a call that changes the master's state");
   }
 }
 

@@ -20,10 +20,10 @@ template <class Envelope>
 Result<Envelope> executor_envelope(std::string_view body) {
   std::size_t fields = 0;
   const bool valid = for_each_raw(body, [&](const RawField&) { ++fields; });
-  if (fields > kEnvelopeFieldsMax) return refuse("it has more than 100,000 fields");
+  if (fields > kEnvelopeFieldsMax) return refuse("the message has more than 100,000 fields");
   Envelope envelope;
   if (!valid || !envelope.ParsePartialFromArray(body.data(), static_cast<int>(body.size())))
-    return refuse("the body is no valid protobuf");
+    return refuse("the body is not valid protobuf");
   if (!envelope.IsInitialized()) return refuse("a required field is missing");
   return envelope;
 }
@@ -105,7 +105,7 @@ Result<ExecutorCall> call_of_registered(std::string_view name, std::string_view 
                                         const ExecutorIds& sender) {
   const bool is_update = name == "mesos.internal.StatusUpdateMessage";
   if (!is_update && name != "mesos.internal.ExecutorToFrameworkMessage")
-    return refuse("an agent takes no such message");
+    return refuse("an agent does not accept this type of message");
   if (sender.executor.empty()) return refuse("no executor has registered with this pid");
   if (!is_update) return executor_data(body, sender);
   const auto message = executor_envelope<mesos::internal::StatusUpdateMessage>(body);

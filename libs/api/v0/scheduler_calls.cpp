@@ -145,7 +145,7 @@ Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
   if (name == "DeactivateFrameworkMessage") {
     return of_kind(DriverCall::Kind::Deactivate, v1_call(framework, V1Call::UNKNOWN));
   }
-  return refuse("unknown message; a master accepts only the messages of schedulers");
+  return refuse("unknown message; a master accepts only scheduler messages");
 }
 
 Result<DriverCall> from_call(std::string_view body) {
@@ -182,7 +182,7 @@ Result<DriverCall> from_call(std::string_view body) {
       break;
     case V1Call::RECONCILE_OPERATIONS:
     case V1Call::ACKNOWLEDGE_OPERATION_STATUS:
-      return refuse("type: calls about the status of operations need the v1 API");
+      return refuse("type: operation status calls need the v1 API");
     default:
       break;
   }
