@@ -82,7 +82,9 @@ std::string ComposeData::size_of(const std::vector<const Use*>& uses) const {
   if (with_project_) return "";
   for (const Use* const use : uses) {
     if (!use->size.empty())
-      use->from.obstruct("x-meseta needs masters of 0.4.0; use --set services.NAME.data.size=SIZE");
+      use->from.obstruct(
+          "x-meseta needs masters of version 0.4.0 or later; use --set "
+          "services.NAME.data.size=SIZE");
   }
   return "1GB";
 }
@@ -142,7 +144,8 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
     YamlNode data = map_node({{"size", keeps ? size : ""}, {"of", keeps ? "" : keeper.name()}});
     data.entries.push_back({.key = "folders", .value = list_node(folders)});
     if (!stack.find(begin.service)->set("data", std::move(data), begin.from))
-      begin.from.obstruct("its files would be lost with each instance; change what is left out");
+      begin.from.obstruct(
+          "its files would be lost with each instance; fix the values that are left out");
   }
   for (const Use* const use : uses) {
     if (use->source.starts_with('.') && use->copy.empty())

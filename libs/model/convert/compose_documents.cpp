@@ -186,8 +186,9 @@ Result<std::size_t> ComposeDocuments::read(const std::string& path, const std::s
   }
   tree_bytes_ += text->size() + bytes_of(yaml->root);
   if (all_.size() >= kDocumentsMax || tree_bytes_ > kDocumentBytesMax) {
-    return refuse(name + ": the project is too large; expected at most 1000 files, which take " +
-                  "64 MB together when they are read");
+    return refuse(name +
+                  ": the project is too large; expected at most 1000 files, and at most 64 MB in "
+                  "total once they are parsed");
   }
   add(name, *text, *std::move(yaml), folder);
   return all_.size() - 1;

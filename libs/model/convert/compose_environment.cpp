@@ -107,7 +107,9 @@ void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment&
   }
   if (names.empty()) return;
   if (!file.with_project) {
-    service.note("its values from env files are stored as plain text until the masters have 0.4.0");
+    service.note(
+        "its values from env files are stored as plain text until the masters are upgraded to "
+        "0.4.0");
     return;
   }
   if (!file.asks_cluster)
@@ -137,7 +139,7 @@ void follow_addresses(const std::map<std::string, std::string>& hosts, ComposeEn
         setting.from.note("is set by `uses`; the address is " + address_in_variables(other));
       } else {
         setting.from.note(
-            name + " names " + quote_input(host) + ", which is no host name" +
+            name + " names " + quote_input(host) + ", which does not resolve as a host name" +
             (used ? "; set it in `command` from " + address_in_variables(other) : ""));
       }
     }

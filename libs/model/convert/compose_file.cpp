@@ -100,9 +100,9 @@ Result<YamlNode> whole_project(const ComposeDocuments& documents, const ForeignF
   }
   const std::string what =
       documents.all().size() > 1 ? "merge " + documents.all()[1].name : "apply `extends`";
-  notes.obstacles.emplace_back(1, "Docker's Compose is needed to " + what +
-                                      "; install `docker compose`, or `docker-compose` of " +
-                                      "version 2 or later");
+  notes.obstacles.emplace_back(
+      1, "Docker Compose is needed to " + what +
+             "; install `docker compose`, or `docker-compose` version 2 or later");
   if (YamlNode* const services = root.find("services")) {
     for (YamlEntry& service : services->entries) remove_key(service.value, "extends");
   }

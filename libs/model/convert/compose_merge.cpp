@@ -264,7 +264,7 @@ Result<std::optional<YamlNode>> merged_by_compose(const ComposeDocuments& docume
   }
   const auto text = file.merge(request);
   if (!text) {
-    return refuse(file.name + ": Docker's Compose cannot merge the files: " +
+    return refuse(file.name + ": Docker Compose cannot merge the files: " +
                   with_names_of_files(text.error().message, documents));
   }
   if (!*text) return std::nullopt;

@@ -58,7 +58,7 @@ class UnreadKeyWalk {
   static bool explain(const ForeignValue& value, const ComposeRow* row) {
     if (row == nullptr) {
       if (value.key() == "x-meseta" && !value.entries().empty()) return false;
-      value.note("left out: no such key is known here");
+      value.note("left out: unknown key");
       return true;
     }
     const std::optional<bool> flag = compose_flag(value.peek());

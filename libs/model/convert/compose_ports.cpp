@@ -43,7 +43,7 @@ void add_ports_of_agent(const ForeignValue& from, ServiceDraft& to) {
         port.inner = std::to_string(*first + i);
         if (!known.insert(port.inner + port.protocol).second && exposed) continue;
         if (!to.add_port(port, item)) break;
-        if (exposed) from["expose"].note("gets ports of its agent, which other machines can reach");
+        if (exposed) from["expose"].note("gets ports on its agent, which other machines can reach");
       }
     }
   }

@@ -132,8 +132,9 @@ class ComposeProject {
     if (file_.space.empty() &&
         std::ranges::any_of(written, [](unsigned char c) { return c > 127; })) {
       root_["name"].note(quote_input(written) + " becomes " + quote_input(name) +
-                         ", but other systems can encode its letters so that it becomes another " +
-                         "project; write `name: " + name + "`");
+                         ", but other systems may encode its characters differently, which gives a "
+                         "different project name; write `name: " +
+                         name + "`");
     }
     stack_.space = own.empty() && !file_.default_space.empty() ? file_.default_space : name;
     const bool has_moved = file_.space.empty() && label_like(stack_.space) != earlier_space_;
@@ -373,7 +374,7 @@ class ComposeProject {
       const ServiceDraft& other = *stack_.find(id);
       if (needs_start && checks_.at(id) == ComposeCheck::OfImage) to.await_only_start(other.name());
       if (uses && !other.is_job())
-        one.note(quote_input(id) + " is no host name; its address is " +
+        one.note(quote_input(id) + " does not resolve as a host name; its address is " +
                  address_in_variables(other));
     }
   }

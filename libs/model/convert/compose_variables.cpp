@@ -212,7 +212,7 @@ Result<void> ComposeVariables::take_line(std::string_view& text) {
     TRY(value);
     earlier_[name] = *value;
   } else if (sign.find_first_not_of("\r\n") != std::string_view::npos) {
-    return refuse("the name has a blank; expected NAME=value");
+    return refuse("the name contains a space; expected NAME=value");
   } else if (const auto value = find(name)) {
     TRY(count_inserted(value->size()));
     earlier_[name] = *value;
@@ -251,7 +251,7 @@ Result<ComposeVariables::Values> ComposeVariables::parse(std::string_view text,
     if (find_non_utf8(value) == std::string_view::npos) continue;
     notes_.lines.emplace_back(
         1, "the value of " + name + " in " + env_file_ +
-               " loses its letters that are not in UTF-8; save the file as UTF-8");
+               " loses the characters that are not valid UTF-8; save the file as UTF-8");
   }
   env_file_.clear();
   service_ = nullptr;

@@ -75,7 +75,7 @@ ForeignFormat format_of_file(const std::string& name, const YamlNode& root) {
 }
 
 constexpr const char* kExpectedKinds =
-    "; expected a Compose file whose `services` have images, or an app or a group of Marathon";
+    "; expected a Compose file whose `services` have images, or a Marathon app or group";
 
 // Calls `draft` to convert the file, and returns the resulting services file with its notes. If the
 // first result is not a valid services file, `draft` is called a second time (see DraftLog). Before
@@ -144,14 +144,14 @@ Result<Conversion> convert_file(const ForeignFile& file) {
   const ForeignFormat format =
       yaml ? format_of_file(file.name, yaml->root) : format_of_text(file.text);
   if (format == ForeignFormat::Kubernetes) {
-    return refuse(file.name + ": a file of Kubernetes cannot be converted" + kExpectedKinds);
+    return refuse(file.name + ": a Kubernetes file cannot be converted" + kExpectedKinds);
   }
   TRY(yaml);
   if (format == ForeignFormat::Compose) return convert_compose(*std::move(yaml), file);
   if (format == ForeignFormat::None) {
     const bool own = parse_stack({.text = file.text}).has_value();
     return refuse(file.name +
-                  (own ? ": this is a services file already" : ": unknown kind of file") +
+                  (own ? ": this is already a services file" : ": unknown kind of file") +
                   kExpectedKinds);
   }
   if (!yaml->tags.empty()) {

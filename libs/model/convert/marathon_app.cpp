@@ -30,7 +30,8 @@ bool convert_app_program(const ForeignValue& from, ServiceDraft& to) {
       const std::size_t at = line.find(use);
       if (at == std::string::npos || line.compare(at + use.size(), 4, "NAME") == 0) continue;
       from["cmd"].note(name + (name.ends_with('_') ? "*" : "") +
-                       " is not set; there are SERVICE_HOST, SERVICE_NAME, PORT0, PORT1 and so on");
+                       " is not set; the available variables are SERVICE_HOST, SERVICE_NAME, "
+                       "PORT0, PORT1 and so on");
     }
   }
   return true;
@@ -47,7 +48,7 @@ void convert_app_resources(const ForeignValue& from, ServiceDraft& to) {
   for (const ForeignValue& role : from["acceptedResourceRoles"].items()) {
     if (role.is("*") || role.is(from["role"].text("*")) || to.has("role")) continue;
     to.copy("role", role);
-    role.note("is the role, which also uses resources that are not reserved");
+    role.note("becomes the service's role; the service can also use unreserved resources");
   }
 }
 
@@ -73,7 +74,8 @@ void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, st
   const std::string& line = app["cmd"].peek();
   const bool is_used =
       line.find("$" + name) != std::string::npos || line.find("${" + name) != std::string::npos;
-  const std::string what = name + " is this port, and not that of the agent as in Marathon";
+  const std::string what =
+      name + " holds the container's port, not the agent's port as in Marathon";
   if (!is_used) return mapping["containerPort"].note(what);
   app["cmd"].obstruct(what + "; use containerPort 0, which makes both the same");
 }
@@ -97,11 +99,11 @@ std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraf
                             .protocol = item["protocol"].text("tcp")};
     port.host = mapped || !required ? item["hostPort"].text() : outer.text();
     if ((mapped || !required) && outer.text("0") != "0") {
-      outer.leave_out("there are no service ports; a proxy finds the instances by a template");
+      outer.leave_out("there are no service ports; a proxy finds the instances through a template");
     }
     if (port.protocol == "udp,tcp" || port.protocol == "tcp,udp") {
       port.protocol = "tcp";
-      item["protocol"].note("is only tcp");
+      item["protocol"].note("only tcp is used");
     }
     if (item["name"].given() || !names.empty())
       port.name = label_like(item["name"].text("port" + std::to_string(names.size())));
@@ -115,7 +117,7 @@ std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraf
 
 void convert_app_health(const ForeignValue& from, const std::vector<std::string>& ports,
                         ServiceDraft& to) {
-  if (to.has("health")) return from.leave_out("a service has one health check");
+  if (to.has("health")) return from.leave_out("a service can have only one health check");
   const std::string protocol = from["protocol"].text("HTTP");
   std::vector<std::pair<std::string, std::string>> keys;
   if (protocol == "COMMAND") {
@@ -160,7 +162,7 @@ void convert_app_constraint(const ForeignValue& from, ServiceDraft& to) {
     from.leave_out(
         "expected UNIQUE, GROUP_BY, or MAX_PER, CLUSTER, IS, LIKE or UNLIKE with a value");
   } else if (to.has("spread")) {
-    from.leave_out("a service is spread by one property");
+    from.leave_out("a service can be spread by only one property");
   } else {
     to.set("spread", map_node({{"by", field}, {"max", limits.at(kind)}}), from);
   }
@@ -174,7 +176,8 @@ void convert_app_volumes(const std::vector<ForeignValue>& volumes, ServiceDraft&
     if (!one["persistent"].given()) continue;
     const std::string path = one["containerPath"].text();
     if (to.has("data")) {
-      one.leave_out("a service has one volume of data, so " + path + " is lost with each instance");
+      one.leave_out("a service can have only one data volume, so " + path +
+                    " is lost with each instance");
     } else if (to.set("data",
                       map_node({{"path", path}, {"size", one["persistent"]["size"].text() + "MB"}}),
                       one)) {
@@ -197,7 +200,7 @@ void convert_app_volumes(const std::vector<ForeignValue>& volumes, ServiceDraft&
           text_node(host + ":" + one["containerPath"].text() + (one["mode"].is("RO") ? ":ro" : "")),
           one);
     } else {
-      one.leave_out("expected an absolute hostPath, or that of the persistent volume");
+      one.leave_out("expected an absolute hostPath, or the path of the persistent volume");
     }
   }
 }
@@ -241,7 +244,7 @@ void convert_app_update(const ForeignValue& from, ServiceDraft& to) {
     to.set("update.at_once", text_node(std::to_string(more)), strategy);
   if (missing > 0) to.set("update.unavailable", text_node(std::to_string(missing)), strategy);
   if (more == 0 && instances > 0 && !to.has("data")) {
-    strategy["maximumOverCapacity"].note("an update can run one more instance");
+    strategy["maximumOverCapacity"].note("an update can run one extra instance");
   }
 }
 

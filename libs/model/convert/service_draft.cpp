@@ -128,8 +128,8 @@ bool ServiceDraft::add_port(Port port, const ForeignValue& from) {
   const std::uint64_t host = read_number(port.host).value_or(0);
   if (host < 31'000 || host > 32'000) {
     if (!port.host.empty() && port.host != "0" && !job_) {
-      from.note("gets any port of its agent, not " + port.host +
-                "; add `host` if the agents offer that one");
+      from.note("gets an arbitrary port on its agent, not " + port.host +
+                "; add `host` if the agents offer that port");
     }
     port.host.clear();
   }

@@ -33,7 +33,7 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
     building.refuse(from, "price",
                     "price is " + quote_input(from.price()) +
                         "; expected a number with /h, /day, /month or /year, as in 0.384/h, and at "
-                        "most 10000000/month. A price that is paid once is the purchase_price");
+                        "most 10000000/month. For a one-time price, use purchase_price");
   }
   const std::optional<std::int64_t> purchase_price = parse_purchase_price(from.purchase_price());
   if (!purchase_price && !from.purchase_price().empty()) {

@@ -42,11 +42,11 @@ void check_policy_load(const scenario::Framework& from, const CustomPolicy& poli
   if (std::holds_alternative<std::unique_ptr<SchedulerPolicy>>(policy)) {
     if (made.grace > Duration{} || made.away_max > 0) {
       const char* const field = made.away_max > 0 ? "away_max" : "grace";
-      building.refuse(from, field, name + " describes its tasks itself; expected no " + field);
+      building.refuse(from, field, name + " defines its own tasks; expected no " + field);
     }
     if (!has_load) return;
     building.refuse(from, "policy",
-                    name + " brings its own tasks; expected no service, batch or trace");
+                    name + " creates its own tasks; expected no service, batch or trace");
   } else if (std::holds_alternative<std::unique_ptr<TaskPolicy>>(policy)) {
     if (!has_load) {
       building.refuse(from, "policy",

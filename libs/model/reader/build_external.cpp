@@ -142,8 +142,8 @@ void build_cluster_part(const scenario::ExternalFault& from, const Scenario& wit
   };
   if (made.of_its_agent && std::any_of(within.cluster.begin(), within.cluster.end(), is_its)) {
     building.refuse(from, "agents",
-                    "'its' is the agent of the framework's latest task, but also a name in "
-                    "cluster; expected another name there");
+                    "'its' means the agent of the framework's latest task, but is also a name in "
+                    "cluster; expected a different name in cluster");
   }
   scenario::Fault plain;
   plain.set_kind(from.kind());
@@ -206,8 +206,8 @@ ExternalSpec build_external(const scenario::External& from, const Scenario& with
     if (std::any_of(made.tasks.begin(), made.tasks.end(),
                     [&](const TaskRule& earlier) { return hides_rule(earlier, rule); })) {
       building.findings.warn(building.places.of(one),
-                             "an earlier rule matches all tasks of this one; expected the more "
-                             "specific rule first");
+                             "an earlier rule already matches every task that this rule matches; "
+                             "expected the more specific rule first");
     }
     if (made.real_executors && !rule.sends.empty()) {
       building.refuse(one, "sends",

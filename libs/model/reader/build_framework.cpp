@@ -13,9 +13,9 @@ namespace meseta {
 
 TaskShape build_task(const scenario::Task& from, const Building& building) {
   if (gpus_milli(from.resources()) != 0) {
-    building.refuse(
-        from, "resources",
-        "tasks have no gpus in resources; expected cards: 1, with card_milli: 500 for half a card");
+    building.refuse(from, "resources",
+                    "a task cannot request gpus in resources; expected cards: 1, with card_milli: "
+                    "500 for half a card");
   }
   if (from.cards() == 0) {
     for (const char* const field : {"card_milli", "models"}) {
@@ -147,7 +147,7 @@ void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>&
   if (loads > 1) {
     building.refuse(from, {},
                     "framework " + quote_input(from.name()) + " has " + std::to_string(loads) +
-                        " things to run; expected only one of service, batch, trace, stages");
+                        " workloads; expected only one of service, batch, trace, stages");
   } else if (from.has_service()) {
     made.service = build_service(from.service(), building);
   } else if (from.has_batch()) {

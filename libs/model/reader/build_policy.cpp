@@ -109,8 +109,9 @@ void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building
     if (quota.has_priority()) config.priority = static_cast<Priority>(quota.priority());
     if (quota.has_priority_max()) config.priority_max = static_cast<Priority>(quota.priority_max());
     if (quota.lend() && !from.preemption()) {
-      building.refuse(quota, "lend",
-                      "a loan returns only by preemption; expected preemption: true in the policy");
+      building.refuse(
+          quota, "lend",
+          "a loan can be taken back only by preemption; expected preemption: true in the policy");
     }
   }
   if (const auto valid = check(Quotas(), made.quotas, {}); !valid) {
@@ -143,7 +144,7 @@ void build_form(const scenario::Policy& from, const char* field, const std::stri
   const std::string why = split_column(read.error().message).second;
   building.refuse(from, field,
                   with_expected((why.starts_with(field) ? "" : std::string(field) + ": ") + why,
-                                "a value as for the flag of Mesos"));
+                                "a value in the format of the Mesos flag"));
 }
 
 Result<Acls> parse_acls(std::string_view text) {

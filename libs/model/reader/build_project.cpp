@@ -26,7 +26,7 @@ void build_compose_volumes(const scenario::ServiceOrJob& from, bool has_project,
   if (from.compose_volumes().empty()) return;
   if (!has_project || spec.task.image.empty()) {
     return building.refuse(from, "compose_volumes",
-                           "compose_volumes need an image, and project in the file");
+                           "compose_volumes needs an image, and the key project in the file");
   }
   std::set<std::string> targets;
   for (const scenario::ComposeVolume& one : from.compose_volumes()) {

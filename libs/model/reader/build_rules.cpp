@@ -84,8 +84,9 @@ placement::Preferences build_preferences(const scenario::Preferences& from,
   }
   for (const auto& one : from.spread()) {
     if (one.has_tasks_max() || one.places_min() > 1) {
-      building.refuse(one, one.has_tasks_max() ? "tasks_max" : "places_min",
-                      "a preference sets no limit; expected this rule in spread, beside prefers");
+      building.refuse(
+          one, one.has_tasks_max() ? "tasks_max" : "places_min",
+          "a preference cannot set a limit; expected this rule in spread, outside prefers");
     }
     made.spread.push_back(build_spread_rule(one, building));
   }

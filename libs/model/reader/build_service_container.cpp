@@ -199,11 +199,11 @@ class ContainerSettingsBuilder {
       if (name.empty()) {
         building_.refuse(one, {},
                          "unknown limit " + quote_input(one.name()) +
-                             "; expected one of setrlimit(2), such as nofile");
+                             "; expected a limit from setrlimit(2), such as nofile");
       } else if (!soft || !hard || *soft > *hard) {
         building_.refuse(one, {},
                          one.name() + " is " + quote_input(one.value()) +
-                             "; expected a number, unlimited, or SOFT:HARD in rising order");
+                             "; expected a number, unlimited, or SOFT:HARD with SOFT at most HARD");
       } else {
         to_.rlimits.push_back({name, *soft, *hard});
       }
@@ -239,7 +239,7 @@ class ContainerSettingsBuilder {
     to_.millicpus_max = static_cast<std::uint32_t>(from_.cpu_limit());
     if (from_.cpu_limit() == 0 || from_.cpu_limit() >= requested(KnownName::Cpus).milli) return;
     building_.refuse(from_, "cpu_limit",
-                     "cpu_limit is below cpus of resources, which is " +
+                     "cpu_limit is less than cpus in resources, which is " +
                          to_string(requested(KnownName::Cpus)) + "; expected at least as much");
   }
 
@@ -247,8 +247,8 @@ class ContainerSettingsBuilder {
     to_.all_gpus = from_.all_gpus();
     if (!to_.all_gpus || requested(KnownName::Gpus) > Quantity{}) return;
     building_.refuse(from_, "all_gpus",
-                     "all_gpus is given without gpus in resources; expected the fewest that an "
-                     "instance needs, as in resources: gpus:1");
+                     "all_gpus is given without gpus in resources; expected the minimum number of "
+                     "GPUs that an instance needs, as in resources: gpus:1");
   }
 
   void set_hostname() {
@@ -282,8 +282,8 @@ class ContainerSettingsBuilder {
       if (scope == SysctlScope::Machine) {
         building_.refuse(one, {},
                          name +
-                             " does not belong to a container; expected one of its namespaces, "
-                             "such as net.core.somaxconn, kernel.shmmax or fs.mqueue.msg_max");
+                             " applies to the whole machine; expected a namespaced sysctl, such as "
+                             "net.core.somaxconn, kernel.shmmax or fs.mqueue.msg_max");
       } else if (scope == SysctlScope::Network && !has_own_network(task_)) {
         building_.refuse(one, {},
                          name +
@@ -316,12 +316,12 @@ class ContainerSettingsBuilder {
           !paths.insert(path).second) {
         building_.refuse(one, {},
                          "subpaths names " + quote_input(one.name()) +
-                             "; expected a path of data.folders, and each only once");
+                             "; expected a path from data.folders, each at most once");
       } else if (part.empty() || text.starts_with('/') || text.size() > kBytesMax ||
                  std::ranges::any_of(text, is_control_character)) {
         building_.refuse(one, {},
                          "the subpath is " + quote_input(text) +
-                             "; expected a relative path without .. and colons, as in site/www");
+                             "; expected a relative path without .. or colons, as in site/www");
       } else if (const std::size_t end = part.rfind('/'); end != 0) {
         to_.subpaths.push_back({path, part.substr(1, end - 1)});
       }
@@ -355,7 +355,7 @@ class ContainerSettingsBuilder {
       return;
     }
     building_.refuse(from_, "memory_limit",
-                     "memory_limit is below mem of resources; expected at least as much");
+                     "memory_limit is less than mem in resources; expected at least as much");
   }
 
   const scenario::ServiceOrJob& from_;

@@ -42,18 +42,19 @@ void add_checked_port(const scenario::ServiceOrJob& from, const Building& buildi
     if (!one.udp && (named.empty() || named == std::to_string(one.to)))
       return spec.task.private_ports.push_back({.inner = one.to, .host = one.to});
   }
-  building.refuse(from.health(), "port",
-                  "the service has no such TCP port to check; expected it in ports or publish");
+  building.refuse(
+      from.health(), "port",
+      "the TCP port to check is not a port of the service; expected it in ports or publish");
 }
 
 void build_private_ports(const scenario::ServiceOrJob& from, const Building& building,
                          services::ServiceSpec& spec) {
   for (const scenario::Port& port : from.ports()) {
     if (port.host() != 0) {
-      building.refuse(port, "host",
-                      "ports opens no port of an agent in the private network; expected "
-                      "publish: [\"" +
-                          std::to_string(port.host()) + ":" + std::to_string(port.port()) + "\"]");
+      building.refuse(
+          port, "host",
+          "in the private network, ports cannot open a port on the agent; expected publish: [\"" +
+              std::to_string(port.host()) + ":" + std::to_string(port.port()) + "\"]");
     } else if (port.port() == 0) {
       building.refuse(port, "port", "in the private network a port needs its number, such as 80");
     }
@@ -84,7 +85,7 @@ std::vector<std::string> build_namespaces(
     if (is_label(names[i])) continue;
     building.findings.refuse(
         building.places.of_item(from, key, i),
-        quote_input(names[i]) + " cannot be a namespace; expected a name such as blog");
+        quote_input(names[i]) + " is not a valid namespace name; expected a name such as blog");
   }
   return sorted_names(names);
 }

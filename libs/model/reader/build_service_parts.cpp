@@ -89,11 +89,12 @@ services::Data build_data(const scenario::ServiceOrJob& from, const Building& bu
   const bool is_shared = !from.data().of().empty();
   if (path.empty() == from.data().folders().empty() || (is_shared && !path.empty())) {
     building.refuse(from.data(), {},
-                    is_shared ? "data has of; expected folders with it, and no path"
+                    is_shared ? "data.of is given; expected data.folders with it, and no data.path"
                               : "expected either path or folders in data");
   }
   if (is_shared && building.places.given(from.data(), "size"))
-    building.refuse(from.data(), "size", "size is given with of; expected it in that service");
+    building.refuse(from.data(), "size",
+                    "size is given with data.of; expected size in the service that data.of names");
   if (is_shared) return {};
   if (path.empty()) return {.path = "data", .megabytes = from.data().size()};
   if (path.starts_with("./")) path.erase(0, 2);
@@ -118,7 +119,7 @@ std::string role_of_data(const scenario::ServiceOrJob& from, const std::string& 
     building.refuse(from, "role", "role is '*', which cannot have data; expected another role");
   } else if (space.empty()) {
     building.refuse(from, "data",
-                    "data need a role; expected role in " + quote_input(from.name()) +
+                    "data needs a role; expected role in " + quote_input(from.name()) +
                         ", or a namespace, whose name is then the role");
   }
   return space;
@@ -131,7 +132,7 @@ void add_templates(const scenario::ServiceOrJob& from, const Building& building,
     taken.insert(file.name);
     if (task.data.empty() || file.name != task.data.folder()) continue;
     building.refuse(from, "files",
-                    "the data are at " + quote_input(file.name) +
+                    "the data volume is at " + quote_input(file.name) +
                         " in the sandbox; expected another name for the file");
   }
   for (const scenario::Template& one : from.templates()) {
@@ -172,7 +173,7 @@ void check_uses(const scenario::Scenario& from, const Building& building) {
           quote_input(used) +
               (is_label(used)
                    ? " is a job, which has no address; expected it in depends_on"
-                   : " cannot be a service; expected lower-case letters, digits and '-'"));
+                   : " is not a valid service name; expected lower-case letters, digits and '-'"));
     }
   }
   std::set<std::string> path;

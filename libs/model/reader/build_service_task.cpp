@@ -55,8 +55,8 @@ std::string build_amounts(const Program& from, const Building& building) {
   if (plain) return to_string(resources + unnamed_defaults(from));
   building.refuse(from, "resources",
                   "resources is " + quote_input(from.resources()) +
-                      "; expected amounts such as cpus:0.5;mem:256, with whole gpus; the keys "
-                      "ports and role are for the rest");
+                      "; expected amounts such as cpus:0.5;mem:256, with a whole number of gpus; "
+                      "for ports and roles, use the keys ports and role");
   return {};
 }
 
@@ -120,7 +120,8 @@ std::vector<services::Port> build_ports(const scenario::ServiceOrJob& from,
                           "; expected a unique name of lower-case letters, digits and '-'");
     }
     if (port.host() != 0 && !fixed.insert(port.host()).second) {
-      building.refuse(port, "host", "two ports have the same host; expected different ones");
+      building.refuse(port, "host",
+                      "two ports have the same host port; expected different host ports");
     }
     made.push_back({.inner = port.port(),
                     .host = port.host(),
@@ -212,8 +213,8 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
   if (ports.empty() && !service.publish().empty()) return made;
   if (port == ports.end()) {
     building.refuse(from, "port",
-                    "the service has no such TCP port to check; expected it in ports, as in "
-                    "ports: [80]");
+                    "the TCP port to check is not a port of the service; expected it in ports, as "
+                    "in ports: [80]");
   }
   made.port = static_cast<std::uint32_t>(port - ports.begin());
   return made;
@@ -246,7 +247,7 @@ TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
   if (!from.sidecars().empty() || !from.before().empty()) {
     building.refuse(from, "containerizer",
                     std::string("containerizer is docker, which cannot run ") +
-                        (from.sidecars().empty() ? "the steps of before" : "sidecars") +
+                        (from.sidecars().empty() ? "the steps in 'before'" : "sidecars") +
                         "; expected mesos or any");
   }
   return TaskSpec::Containerizer::Docker;

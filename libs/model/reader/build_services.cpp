@@ -138,10 +138,12 @@ void check_availability(const Definition& from, const services::ServiceSpec& spe
     return building.refuse(from.update(), "order",
                            std::string("order is start_first, but ") +
                                (spec.terms.everywhere ? "an agent" : "a volume") +
-                               " has one instance at a time; expected stop_first");
+                               " can have only one instance at a time; expected stop_first");
   }
   if (spec.terms.everywhere && !from.data().of().empty())
-    return building.refuse(from, "instances", "with data.of it has one agent; expected a number");
+    return building.refuse(
+        from, "instances",
+        "instances is all, but a service with data.of runs on a single agent; expected a number");
   const auto possible = services::check_updates_can_end(
       {.name = spec.name, .terms = spec.terms, .target = {.task = spec.task}});
   if (!possible) {
@@ -211,7 +213,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
       if (instances > services::kInstancesMax || definitions.size() > services::kServicesMax) {
         building.refuse(one, "instances",
                         "the file is too large; expected at most 1000 services and jobs, with "
-                        "10000 instances together");
+                        "10000 instances in total");
       }
       refuse_keys_of_the_other(one, job, building);
       stack.services.push_back({one.name(), build_service_task(one, building),
@@ -280,7 +282,7 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
     building.refuse(from, "index", "expected index only if the kind is delete_data or move_data");
   }
   if (!from.to().empty() && made.kind != Kind::MoveData) {
-    building.refuse(from, "to", "expected to only if the kind is move_data");
+    building.refuse(from, "to", "expected the key 'to' only if the kind is move_data");
   }
   if (building.findings.any()) return made;
   const Definition& service = *definitions.at(from.service());
@@ -318,8 +320,9 @@ void add_changes(const scenario::Scenario& from, const Definitions& definitions,
   for (const scenario::Change* const change : ordered) {
     changes.push_back(build_change(*change, definitions, building));
     if (changes.back().transfers() && changes.front().stack.space.empty())
-      return building.refuse(*change, "kind",
-                             "only a namespace moves data; expected `namespace` in the file");
+      return building.refuse(
+          *change, "kind",
+          "data can be moved only in a namespace; expected `namespace` in the file");
     if (changes.back().transfers() || change->kind() == scenario::Change::ROLLBACK ||
         change->kind() == scenario::Change::PROMOTE ||
         change->kind() == scenario::Change::DELETE_DATA) {
@@ -395,7 +398,7 @@ std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
     if (other.name != made.name) continue;
     building.refuse(from, "frameworks",
                     "the framework " + quote_input(made.name) +
-                        " runs the services and jobs; expected another name");
+                        " already exists, and runs the services and jobs; expected another name");
   }
   warn_of_absent_services(from, building);
   add_disk_for_data(from, building, within.cluster);

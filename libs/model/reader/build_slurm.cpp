@@ -82,7 +82,7 @@ void build_slurm_reservations(const scenario::Scenario& from, const Scenario& wi
     named.insert(agents.names().begin(), agents.names().end());
   for (const scenario::SlurmReservation& one : from.slurm().reservations()) {
     if (one.to() <= one.from())
-      building.refuse(one, "to", "to is not after from; expected a later time");
+      building.refuse(one, "to", "'to' is not after 'from'; expected a later time");
     const std::set<std::string> nodes(one.nodes().begin(), one.nodes().end());
     for (const std::string& node : nodes) {
       const auto has_it = [&](const AgentClass& agents) {
@@ -103,10 +103,10 @@ void build_slurm_reservations(const scenario::Scenario& from, const Scenario& wi
 // support, for an error message. Returns null if it supports the whole scenario.
 const char* what_slurm_cannot_obey(const Scenario& made) {
   if (made.frameworks.size() != 1 || made.frameworks[0].count != 1)
-    return "no framework or several; expected one";
+    return "no framework or more than one; expected exactly one";
   const FrameworkSpec& only = made.frameworks[0];
   if (!only.trace || only.trace->start == TraceLoad::Start::Apart)
-    return "tasks that start apart; expected a trace with start: easy or fcfs";
+    return "tasks that start separately; expected a trace with start: easy or fcfs";
   if (!only.policy.empty() || only.placement == FrameworkSpec::Placement::BestFit)
     return "a framework with a policy or a placement; expected neither";
   if (!made.policy.quotas.empty() || !made.policy.teams.empty() || made.policy.preemption.enabled)

@@ -38,7 +38,7 @@ void build_capabilities(const scenario::Framework& from, const Building& buildin
         building.places.of_item(from, "capabilities", i),
         quote_input(from.capabilities(i)) +
             (capability == nullptr ? " is not a capability; expected one of"
-                                   : " is given twice; expected each only once of") +
+                                   : " is given twice; expected at most one each of") +
             " REVOCABLE_RESOURCES, SHARED_RESOURCES, GPU_RESOURCES, RESERVATION_REFINEMENT, "
             "REGION_AWARE, PARTITION_AWARE");
   }

@@ -49,7 +49,8 @@ JobIndices jobs_with(const TraceLabel& label, const std::string& value,
 
 std::string why_no_job(const TraceLabel& label, const std::string& value) {
   if (label.jobs.contains(value)) {
-    return " together with the other fields; expected values that one job has";
+    return " together with the other fields; expected a combination of values that at least one "
+           "job has";
   }
   std::vector<std::string> values;
   values.reserve(label.jobs.size());

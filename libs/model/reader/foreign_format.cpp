@@ -40,13 +40,13 @@ Result<void> check_own_format(ForeignFormat format, const std::string& file) {
   if (format == ForeignFormat::None) return {};
   if (format == ForeignFormat::Kubernetes) {
     return refuse(file +
-                  ":1:1: this is a file of Kubernetes, which cannot be converted; expected a "
-                  "services file such as `services: [{name: web, image: nginx}]`");
+                  ":1:1: this is a Kubernetes file, which cannot be converted; expected a services "
+                  "file such as `services: [{name: web, image: nginx}]`");
   }
-  return refuse(file + ":1:1: this is a file of " +
+  return refuse(file + ":1:1: this is a " +
                 (format == ForeignFormat::Compose ? "Compose" : "Marathon") +
-                "; expected a services file, which `meseta convert " + shell_word(file) +
-                "` makes of it");
+                " file; expected a services file, which you can create with `meseta convert " +
+                shell_word(file) + "`");
 }
 
 }  // namespace meseta

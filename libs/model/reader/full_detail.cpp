@@ -22,7 +22,7 @@ std::optional<std::string> fault_in_full(const std::vector<FaultSpec>& faults) {
     const std::string_view name = fault_kinds()[static_cast<std::size_t>(fault.kind)].name;
     std::string text = "faults[" + std::to_string(i) + "] is " + std::string(name);
     if (!of_agents) text += fault.master.empty() ? " of a framework" : " of a master";
-    return text + ", and only agents can be lost";
+    return text + ", and the only supported fault is the loss of agents";
   }
   return std::nullopt;
 }
@@ -47,23 +47,23 @@ bool limits_sessions(const CostSpec& costs) {
 std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   if (auto fault = fault_in_full(scenario.faults)) return fault;
   if (scenario.network.session_breaks_per_hour_milli > 0) {
-    return "network.session_breaks_per_hour loses updates, which are not repeated";
+    return "network.session_breaks_per_hour causes lost updates, which are not resent";
   }
   const CostSpec& costs = scenario.costs;
   if (costs.receive > Duration{} || !costs.handle.empty()) {
     return "costs.receive and costs.handle apply to messages that are left out";
   }
   if (!costs.master.empty() && costs.inbox_max < kLongestInbox) {
-    return "costs.inbox_max loses updates, which are not repeated";
+    return "costs.inbox_max causes lost updates, which are not resent";
   }
   if (scenario.policy.rate_limits != RateLimits{}) {
-    return "policy.rate_limits count acknowledgements, which are left out";
+    return "policy.rate_limits counts acknowledgements, which are left out";
   }
   for (const FrameworkSpec& framework : scenario.frameworks) {
-    if (framework.runs_services()) return "services and jobs need the checks and data of agents";
+    if (framework.runs_services()) return "services and jobs need the agents' checks and volumes";
     if (!makes_own_calls(framework)) continue;
     return "the policy " + quote_input(framework.policy) + " of framework " +
-           quote_input(framework.name) + " can ask anything of agents";
+           quote_input(framework.name) + " may use any feature of the agents";
   }
   return std::nullopt;
 }

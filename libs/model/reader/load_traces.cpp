@@ -46,7 +46,8 @@ void check_trace_fields(const scenario::Trace& from, const Building& building) {
             " has no priorities; expected google, openb or tasks, or a priority in the framework");
   }
   if (from.has_length() && from.use() != scenario::Trace::MODEL) {
-    building.refuse(from, "length", "only a model can have another length; expected use: model");
+    building.refuse(from, "length",
+                    "only a model can have a different length; expected use: model");
   }
 }
 
@@ -56,8 +57,8 @@ void check_trace_size(const scenario::Trace& from, const TraceSpec& trace,
   if (trace.use == TraceSpec::Use::Model && !trace.jobs.empty()) {
     if (trace.length && trace.jobs.front().submit == trace.jobs.back().submit) {
       return building.refuse(from, "length",
-                             "all jobs are submitted at the same time, so a model has no rate of "
-                             "arrivals; expected no length");
+                             "all jobs are submitted at the same time, so a model has no arrival "
+                             "rate; expected no length");
     }
     jobs =
         WorkloadModel::count_of(trace.jobs, {.scale_milli = from.scale(), .length = trace.length});

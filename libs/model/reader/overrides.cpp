@@ -66,7 +66,7 @@ class Override {
   // exceeded. Returns false if any error has been reported.
   bool spend(std::size_t work) {
     if (work > work_left_)
-      refuse("the overrides change too much; expected these values in the file");
+      refuse("the overrides make too many changes; expected these values in the file instead");
     work_left_ -= std::min(work, work_left_);
     return !findings_.any();
   }
@@ -94,11 +94,11 @@ class Override {
       changed += rest_.empty() ? 1 : inner.set(&item, value);
     }
     if (changed > 0 || !creates_maps_) return changed;
-    refuse(matched == 0 ? "no item matches " + quote_input(pattern) +
-                              known_names(pattern, names(list), indices(list))
-                        : "no item that matches " + quote_input(pattern) +
-                              " has the parts before the last one of " + quote_input(rest_) +
-                              "; expected a path that exists in at least one");
+    refuse(matched == 0
+               ? "no item matches " + quote_input(pattern) +
+                     known_names(pattern, names(list), indices(list))
+               : "no item that matches " + quote_input(pattern) + " has the parent path of " +
+                     quote_input(rest_) + "; expected a path that exists in at least one item");
     return 0;
   }
 

@@ -28,8 +28,8 @@ void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpe
     const Priority highest = priorities_of_role(made.policy, framework.role).highest;
     if (*priority <= highest) return;
     building.findings.warn(building.places.of(at, field),
-                           "priority " + std::to_string(*priority) + " counts as " +
-                               std::to_string(highest) + ", the highest of the role " +
+                           "priority " + std::to_string(*priority) + " is capped at " +
+                               std::to_string(highest) + ", the highest allowed for the role " +
                                quote_input(framework.role) + "; " +
                                (framework.role == "*" ? "use a role with" : "raise its") +
                                " priority_max in policy.quotas");
@@ -72,17 +72,17 @@ void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
       return building.refuse(quota, "lend",
                              "under a limit, the parallel jobs of framework " +
                                  quote_input(framework.name) +
-                                 " would call loans back in vain; expected start: fcfs with "
-                                 "offers: on_demand, or no limit");
+                                 " would take back loans that they cannot use; expected start: "
+                                 "fcfs with offers: on_demand, or no limit");
     }
     if (!may_demand(framework)) {
       warn(" lends nothing while framework " + quote_input(framework.name) +
-           " takes offers, and no loan returns for it; that needs " +
+           " takes offers, and no loan is taken back for that framework; that needs " +
            (framework.on_demand ? "start: fcfs or apart" : "offers: on_demand"));
     }
     demanded = true;
   }
-  if (!demanded) warn(" has no framework, so its loans never return");
+  if (!demanded) warn(" has no framework, so its loans are never taken back");
 }
 
 }  // namespace

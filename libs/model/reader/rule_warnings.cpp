@@ -39,7 +39,7 @@ void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& f
   building.findings.warn(
       building.places.of(from, "trace"),
       "with a quota limit, parallel jobs ask for agents without regard to the rules that count "
-      "tasks; they obey these, but can wait although there is room");
+      "tasks; they still obey these rules, but may wait even though there is free capacity");
 }
 
 void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
@@ -99,8 +99,8 @@ void check_use_of_rules(const scenario::Scenario& from, const Scenario& made,
       check_parallel_jobs(from.frameworks(i), framework, made, building);
     if (!any || framework.service || framework.batch || framework.trace) continue;
     building.findings.warn(building.places.of(from.frameworks(i), "policy"),
-                           "a policy that makes its own tasks knows no placement rules, and the "
-                           "rules of others do not count its tasks");
+                           "a policy that creates its own tasks ignores placement rules, and the "
+                           "rules of other frameworks do not count its tasks");
   }
   warn_of_shared_sets(from, made, building);
   if (made.imported_from.empty() && !made.rules.empty())

@@ -77,7 +77,7 @@ std::string text_in_words(scenario::Form form) {
     case scenario::LONG_TEXT:
       return "a text of at most 32768 bytes, or of 131071 in a list";
     case scenario::JSON:
-      return "a map, as for the flag of Mesos";
+      return "a map in the format of the Mesos flag";
     default:
       return "a text of one line, at most 255 bytes";
   }

@@ -43,12 +43,12 @@ void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scena
     for (const std::uint32_t other : jobs[job].after) {
       if (!selected[job] || selected[other]) continue;
       if (count++ == 0)
-        example = quote_input(jobs[job].name) + " for " + quote_input(jobs[other].name);
+        example = quote_input(jobs[job].name) + " on " + quote_input(jobs[other].name);
     }
   }
   if (count == 0) return;
   building.findings.warn(building.places.of(*trace.source, "jobs"),
-                         "jobs do not wait for jobs that no framework selects: " +
+                         "dependencies on jobs that no framework selects are ignored: " +
                              std::to_string(count) + ", such as " + example);
 }
 

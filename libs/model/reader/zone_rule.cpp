@@ -60,7 +60,8 @@ Result<std::string> zone_rule_of(const std::string& name) {
   file->pop_back();
   std::string rule = file->substr(file->rfind('\n') + 1);
   if (rule.empty() || !services::TimeZone::parse(rule) || has_irregular_changes(*file)) {
-    return refuse("its clocks follow no yearly rule; expected another zone, such as Etc/GMT-1");
+    return refuse(
+        "its clock changes do not follow a yearly rule; expected another zone, such as Etc/GMT-1");
   }
   return rule;
 }

@@ -78,8 +78,9 @@ bool hides_effect(const ReplayError& replay, Duration effect) {
 }
 
 std::string hidden_effect_sentence(const ReplayError& replay, Duration effect) {
-  return "No recommendation: the replay is off the recorded waits by " + to_text(replay.error) +
-         ", and the effect on the mean wait is only " + to_text(size_of_effect(effect)) + ".";
+  return "No recommendation: the replay differs from the recorded waits by " +
+         to_text(replay.error) + ", and the effect on the mean wait is only " +
+         to_text(size_of_effect(effect)) + ".";
 }
 
 void write_accounts(const Summary& summary, JsonWriter& json) {

@@ -122,8 +122,7 @@ bool holds(Goal::Op op, Int128 left, Int128 right) {
 std::optional<GoalProblem> problem_with(const Token& framework,
                                         std::span<const std::string> frameworks) {
   if (framework.text.empty()) {
-    return GoalProblem{framework.offset,
-                       "there is no name after 'for'; expected that of a framework"};
+    return GoalProblem{framework.offset, "there is no name after 'for'; expected a framework name"};
   }
   if (std::find(frameworks.begin(), frameworks.end(), framework.text) != frameworks.end()) {
     return std::nullopt;
@@ -157,7 +156,7 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
     if (!time || (keyword.text == "to" && *time <= goal.from.ns)) {
       return problem(value, "invalid time " + quote_input(value.text) + " after " +
                                 quote_input(keyword.text) + "; expected a duration such as 10m" +
-                                (time ? ", later than that after 'from'" : ""));
+                                (time ? ", later than the 'from' time" : ""));
     }
     (keyword.text == "to" ? goal.to.emplace() : goal.from) = Duration{*time};
   }
@@ -181,12 +180,12 @@ bool known_of_parts(std::string_view path) {
 std::string why_absent(const Goal& goal, const Outage& outage) {
   if (is_external(goal)) return "no external framework runs here";
   if (is_about_outages(goal) && outage.wanted_unknown) {
-    return "a service has `instances: all`, so its wanted number changes; name another service "
-           "after 'for'";
+    return "a service has `instances: all`, so its desired instance count varies; name another "
+           "service after 'for'";
   }
   if (is_about_outages(goal)) {
-    return "no number of tasks was wanted in that time; a service says that number in `instances`, "
-           "and a C++ policy with meseta::WantsTasks; the figures of a command begin with "
+    return "no desired task count was set for that period; a service sets it with `instances`, and "
+           "a C++ policy with meseta::WantsTasks; the paths for an external command begin with "
            "'external.'";
   }
   constexpr std::array<std::pair<std::string_view, const char*>, 6> kCauses{{

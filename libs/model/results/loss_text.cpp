@@ -30,10 +30,10 @@ std::vector<std::string> doubts_of(std::span<const LossSummary> losses) {
   if (losses.empty()) return {};
   const std::string errs = common_direction(losses);
   std::vector<std::string> lines{
-      errs == "either"
-          ? "This can be wrong in either direction: the real cluster can have more room or less."
-          : "This can be too " + errs + ": the real cluster can have " +
-                (errs == "optimistic" ? "less" : "more") + " room."};
+      errs == "either" ? "This may be wrong in either direction: the real cluster may have more or "
+                         "less free capacity."
+                       : "This may be too " + errs + ": the real cluster may have " +
+                             (errs == "optimistic" ? "less" : "more") + " free capacity."};
   for (const LossSummary& loss : losses) lines.push_back(line_of_loss(loss, loss.errs != errs));
   return lines;
 }
@@ -48,7 +48,7 @@ std::string doubts_text(std::span<const LossSummary> losses) {
 std::string doubt_of_answer(std::span<const LossSummary> losses) {
   if (losses.empty()) return "";
   const std::string errs = common_direction(losses);
-  return " Some facts are left out, so this can be " +
+  return " Some facts are left out, so this may be " +
          (errs == "either" ? "wrong" : "too " + errs) + ".";
 }
 

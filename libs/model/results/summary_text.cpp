@@ -74,7 +74,7 @@ std::string heading(const Summary& summary, std::string_view date, const SystemN
 std::string never_placed(const TaskCounts& tasks, const SystemNouns& nouns) {
   return with_separators(tasks.pending + tasks.withdrawn) + " of " +
          with_separators(tasks.submitted) + " " + nouns.task +
-         "s; they count with their wait until the end";
+         "s; their wait is counted up to the end";
 }
 
 std::string outage_text(const Outage& outage) {
@@ -263,7 +263,7 @@ std::string waits(const Summary& summary, const SystemNouns& nouns, std::size_t 
 std::string notes(const Summary& summary, std::size_t rows_max) {
   std::string text;
   if (summary.stuck) {
-    text += "  The run ended because the tasks that wait are never offered enough.\n";
+    text += "  The run ended because the waiting tasks are never offered enough resources.\n";
   }
   for (const std::string& warning : summary.warnings) text += "  Warning: " + warning + "\n";
   std::size_t removed = 0;
@@ -367,8 +367,8 @@ std::string summary_text(const Summary& summary, const TextOptions& options) {
   if (summary.replay.jobs > 0) text += "  " + replay_sentence(summary.replay) + "\n";
   if (summary.recorded.jobs > 0 && options.imported_from.empty()) {
     text +=
-        "  This tests the model only with a real trace and its cluster. Those in "
-        "scenarios/traces are made up.\n";
+        "  This comparison tests the model only if the trace and its cluster are real. The traces "
+        "in scenarios/traces are synthetic.\n";
   }
   if (summary.replay.jobs > 0 || summary.recorded.jobs > 0) text += "\n";
   for (AccountTable& one : account_tables(summary)) {

@@ -41,14 +41,14 @@ const char* pin_job(const TraceJob& job, AgentRoom& room) {
   if (job.submit > Duration{}) return "they are submitted after the start";
   if (job.cards > 0 && !job.models.empty() &&
       !std::binary_search(job.models.begin(), job.models.end(), room.of->gpu_model)) {
-    return "it has another GPU model";
+    return "it has a different GPU model";
   }
   const std::array<std::int64_t, 4> needs{job.cpus_milli, job.mem_mib * 1000, job.disk_mib * 1000,
                                           std::int64_t{job.cards} * job.card_milli};
   bool fits = job.cards <= room.cards;
   for (std::size_t i = 0; i < needs.size(); ++i)
     fits = fits && needs[i] * job.tasks <= room.left[i];
-  if (!fits) return "it has no room";
+  if (!fits) return "it lacks free capacity";
   for (std::size_t i = 0; i < needs.size(); ++i) room.left[i] -= needs[i] * job.tasks;
   return nullptr;
 }

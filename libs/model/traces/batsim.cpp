@@ -43,7 +43,8 @@ class BatsimReader {
                       "the workload has no jobs; expected an array 'jobs' with at least one");
     }
     if (json_.error()) return tl::unexpected(*json_.error());
-    communicating_.report(file_, "communication takes no time; profiles that have some", made_);
+    communicating_.report(file_, "communication time is ignored; profiles with communication",
+                          made_);
     made_.order_by_submission();
     return std::move(made_);
   }
@@ -152,8 +153,8 @@ class BatsimReader {
   Nanoseconds computation(const std::string& name, const JsonPart& from) {
     if (!host_.megaflops) {
       json_.refuse_record("profile " + quote_input(name) +
-                          " has an amount of computation and no time; expected the speed of a "
-                          "host in the trace of the scenario, such as gflops_per_processor: 1");
+                          " specifies an amount of computation instead of a time; expected a host "
+                          "speed in the scenario's trace, such as gflops_per_processor: 1");
       return 0;
     }
     if (largest(from, "com") > 0) communicating_.add(name);

@@ -31,10 +31,10 @@ Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> 
     after.insert(after.end(), found->begin(), found->end());
   }
   if (missing.empty()) return {};
-  warnings.push_back(std::string(file) + ": jobs do not wait for jobs that the trace lacks: " +
-                     std::to_string(missing.size()) + ", such as " +
-                     quote_input(jobs[missing[0]->job].name) + " for " +
-                     quote_input(missing[0]->after));
+  warnings.push_back(
+      std::string(file) + ": dependencies on jobs that are not in the trace are ignored: " +
+      std::to_string(missing.size()) + ", such as " + quote_input(jobs[missing[0]->job].name) +
+      " for " + quote_input(missing[0]->after));
   return {};
 }
 

@@ -191,8 +191,7 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
   if (warnings != nullptr) *warnings = csv->warnings();
   // Never skip a bad row in a list of nodes, because a missing node would change every result.
   TRY(bad.judge(rows.size(), std::is_same_v<T, TraceNode> ? nullptr : warnings));
-  if (rows.empty())
-    return csv->refuse_row("no row follows the names of the columns; expected at least one");
+  if (rows.empty()) return csv->refuse_row("no row follows the header; expected at least one");
   return rows;
 }
 

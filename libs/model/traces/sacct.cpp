@@ -80,8 +80,9 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   for (const SacctRow& row : rows_) {
     if (cluster.empty()) cluster = row.cluster;
     if (row.cluster.empty() || row.cluster == cluster) continue;
-    return refuse(std::string(file) + ":1: there are jobs of the clusters " + quote_input(cluster) +
-                  " and " + quote_input(row.cluster) + "; expected `sacct --clusters` with one");
+    return refuse(std::string(file) + ":1: there are jobs from the clusters " +
+                  quote_input(cluster) + " and " + quote_input(row.cluster) +
+                  "; expected `sacct --clusters` with one cluster");
   }
   return {};
 }
@@ -123,7 +124,7 @@ TraceJob SacctLog::job_of(const SacctRow& row, std::int64_t first, std::int64_t 
   const std::int64_t start = row.start.value_or(row.submit);
   job.recorded_wait = seconds(start - queued_at(row));
   job.duration = seconds(row.elapsed.value_or(std::max(row.end.value_or(last), start) - start));
-  if (!row.end) note("jobs that still run end with the log", row.id, true);
+  if (!row.end) note("jobs that are still running end when the log ends", row.id, true);
   if (!row.eligible) note("without Eligible, holds and dependencies count as waits", row.id, false);
   if (!row.has_tres) note("without AllocTRES, memory and GPUs can be missing", row.id, true);
   if (row.has_others) note("left out licenses and generic resources other than GPUs", row.id, true);
@@ -131,7 +132,7 @@ TraceJob SacctLog::job_of(const SacctRow& row, std::int64_t first, std::int64_t 
     note("jobs with unequal or unknown nodes can use any number of nodes", row.id, true);
   }
   if (row.id.find('+') != std::string::npos) {
-    note("the parts of heterogeneous jobs start apart", row.id, true);
+    note("the parts of heterogeneous jobs start separately", row.id, true);
   }
   return job;
 }

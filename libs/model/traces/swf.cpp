@@ -186,12 +186,12 @@ class LogReader {
       return std::tie(a.submit, a.submit_fraction) < std::tie(b.submit, b.submit_fraction);
     });
     warn(long_, "the row has more than 18 fields; those after them are ignored");
-    warn(exit_codes_,
-         "status " + exit_codes_.example + " is not one of the format; the job counts as failed");
-    warn(sizeless_, "the job has no number of processors; it gets one");
+    warn(exit_codes_, "status " + exit_codes_.example +
+                          " is not defined by the format; the job counts as failed");
+    warn(sizeless_, "the job has no processor count; it gets one processor");
     warn(links_, "preceding job or think time is " + quote_input(links_.example) +
                      "; it counts as unknown");
-    warn(sums_, "the last row is a row of sums; it is left out");
+    warn(sums_, "the last row is a totals row; it is left out");
     return std::move(log_);
   }
 

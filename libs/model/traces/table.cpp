@@ -149,9 +149,9 @@ bool Csv::skips_total() {
   if (label == fields_.end() || !is_total_word(*label)) return false;
   const bool sums = label->front() <= 'Z' && before.find(*label) == std::string_view::npos &&
                     std::none_of(label + 1, fields_.end(), is_text);
-  warn(
-      "the last row, " + quote_input(*label) +
-      (sums ? ", is a row of sums; it is left out" : ", counts as data; remove it if it has sums"));
+  warn("the last row, " + quote_input(*label) +
+       (sums ? ", is a totals row; it is left out"
+             : ", counts as data; remove it if it is a totals row"));
   return sums;
 }
 

@@ -92,7 +92,8 @@ class TaskRow {
   void add_links(std::uint32_t job, std::vector<NamedLink>& links) {
     std::string_view rest = csv_.field(After);
     if (!csv_.blank(After) && !csv_.field(Agent).empty()) {
-      fields_.refuse(After, "is given for a task that runs on an agent; expected only one of both");
+      fields_.refuse(After,
+                     "is given for a task that runs on an agent; expected only one of the two");
     }
     while (!rest.empty()) {
       const std::size_t bar = std::min(rest.find('|'), rest.size());
@@ -230,7 +231,7 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
     if (row.error()) return tl::unexpected(*row.error());
   }
   if (list.jobs.empty()) {
-    return csv->refuse_row("no row follows the names of the columns; expected at least one");
+    return csv->refuse_row("no row follows the header; expected at least one");
   }
   list.warnings = csv->warnings();
   for (std::size_t column = 0; column < columns.size(); ++column) {

@@ -156,7 +156,7 @@ Result<std::vector<std::string>> with_usage_files(std::vector<std::string> paths
     if (error) return refuse("cannot read '" + path + "': " + error.message());
     if (files.size() == before) {
       return refuse("'" + path +
-                    "' is a folder without files usage-*.jsonl; expected a file, or the "
+                    "' is a folder without usage-*.jsonl files; expected a file, or the "
                     "--usage-dir of a master");
     }
   }

@@ -167,8 +167,8 @@ Result<UsageRecord> merge_usage_files(std::vector<UsageFile> files) {
   std::map<Time, UsageFile*> ordered;
   for (UsageFile& file : files) {
     if (file.cluster != files.front().cluster) {
-      return refuse(file.name + ": the file is of another cluster than " + files.front().name +
-                    "; expected files of one cluster");
+      return refuse(file.name + ": the file is from a different cluster than " +
+                    files.front().name + "; expected files from one cluster");
     }
     UsageFile*& kept = ordered[file.marks.front()];
     if (kept == nullptr || std::pair(kept->marks.back(), kept->gaps.size()) <
@@ -176,7 +176,7 @@ Result<UsageRecord> merge_usage_files(std::vector<UsageFile> files) {
       kept = &file;
     }
   }
-  if (ordered.empty()) return refuse("the record is empty; expected a file of a master");
+  if (ordered.empty()) return refuse("the record is empty; expected a file written by a master");
   UsageMerger merger;
   for (auto next = ordered.begin(); next != ordered.end();) {
     UsageFile& file = *(next++)->second;

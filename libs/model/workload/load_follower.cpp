@@ -297,6 +297,8 @@ std::vector<Reconcile::Claim> LoadFollower::claims() const {
   return live;
 }
 
-std::string LoadFollower::unsettled() const { return waits_ ? "its tasks wait for room" : ""; }
+std::string LoadFollower::unsettled() const {
+  return waits_ ? "its tasks wait for free capacity" : "";
+}
 
 }  // namespace meseta

@@ -91,7 +91,9 @@ void Runner::show_first(std::uint32_t demand) {
 // Tasks that no agent can ever run are not counted. If the master has refused the framework, there
 // is nothing to report, because no more tasks will be launched.
 std::string Runner::unsettled() const {
-  return waiting_ == 0 || refused_ ? "" : std::to_string(waiting_) + " of its tasks wait for room";
+  return waiting_ == 0 || refused_
+             ? ""
+             : std::to_string(waiting_) + " of its tasks wait for free capacity";
 }
 
 void Runner::tell_wait(std::uint32_t task, bool launched) {

@@ -233,7 +233,7 @@ TEST_F(DataRuleTest, TheLedgerNoticesARenamedServiceOnAnEmptyVolumeOfWhichUpWarn
   EXPECT_EQ(up(shop_, released_), "postgres.0 at /db shows other data than rows had");
   EXPECT_EQ(outcome_.left_behind,
             std::vector<std::string>{"'postgres' gets an empty volume at /db, while the file does "
-                                     "not name the data 'rows' of 'db', which stay on one"});
+                                     "not name the data 'rows' of 'db', which stays on one"});
 }
 
 TEST_F(DataRuleTest, ARenamedServiceGetsTheVolumesAndItsOldNameGetsNewOnes) {
@@ -258,8 +258,8 @@ TEST_F(DataRuleTest, ANewServiceMountsDataThatWereDeployedApartIfTheyAreOnOneMac
   EXPECT_EQ(up(shop_), "");
   EXPECT_TRUE(outcome_.restarted.empty());
   EXPECT_EQ(apart.up(shop_).refusal,
-            "'backup' mounts data of 'app' on one and of 'db' on two; first bring them together "
-            "with `meseta data move db --to one`");
+            "'backup' mounts the data of 'app' on one and of 'db' on two; first put them on one "
+            "machine with `meseta data move db --to one`");
 }
 
 TEST_F(DataRuleTest, AnotherProjectIsRefusedUnlessItTakesOver) {
@@ -274,9 +274,11 @@ TEST_F(DataRuleTest, AnotherProjectIsRefusedUnlessItTakesOver) {
 TEST_F(DataRuleTest, AnOlderDeploymentRefusesAFileThatDoesNotMatchIt) {
   ASSERT_EQ(up(shop_, released_), "");
   wiki_.services[0].mounts[0].source = "pages";
-  EXPECT_TRUE(has(up(wiki_, {.login = "shop"}), "'db' has other volumes than the file names"));
+  EXPECT_TRUE(
+      has(up(wiki_, {.login = "shop"}), "'db' has different volumes from those in the file"));
   wiki_.services = {{1, "db", {{"rows", "/db"}}}, {2, "web"}};
-  EXPECT_TRUE(has(up(wiki_, {.login = "shop"}), "'db' runs beside 'app', which the file lacks"));
+  EXPECT_TRUE(
+      has(up(wiki_, {.login = "shop"}), "'db' runs beside 'app', which is not in the file"));
   EXPECT_EQ(up(shop_, {.login = "shop"}), "");
   EXPECT_TRUE(outcome_.restarted.empty());
 }

@@ -74,7 +74,7 @@ TEST(CustomPolicyFields, UnknownAndBadParametersAreRefusedAtTheirPlace) {
 }
 
 TEST(CustomPolicyFields, EachKindOfPolicyNeedsItsKindOfLoad) {
-  EXPECT_THAT(refusal("policy: own, trace: {}"), HasSubstr("brings its own tasks"));
+  EXPECT_THAT(refusal("policy: own, trace: {}"), HasSubstr("creates its own tasks"));
   EXPECT_THAT(refusal("policy: places"), HasSubstr("has no tasks to place"));
   EXPECT_THAT(refusal("policy: places, trace: {}"), HasSubstr("expected start: apart"));
   EXPECT_EQ(refusal("policy: places, trace: {start: apart}"), "no error");

@@ -87,7 +87,7 @@ TEST(ExclusionFields, CapabilitiesAreKnownAndGivenOnce) {
   EXPECT_EQ(refusal(framework("[REGION_AWARE, gpus]")),
             "s.yaml:4:53: 'gpus' is not a capability; expected one of" + known);
   EXPECT_EQ(refusal(framework("[REGION_AWARE, REGION_AWARE]")),
-            "s.yaml:4:53: 'REGION_AWARE' is given twice; expected each only once of" + known);
+            "s.yaml:4:53: 'REGION_AWARE' is given twice; expected at most one each of" + known);
   EXPECT_EQ(refusal(framework("[A, A, A, A, A, A, A]")),
             "s.yaml:4:38: capabilities has 7 items; expected at most 6");
 }

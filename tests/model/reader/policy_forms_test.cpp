@@ -69,10 +69,10 @@ TEST(PolicyForms, AclsThatMesosHasRemovedHaveNoEffectAndAWarning) {
 
 TEST(PolicyForms, ARefusalNamesTheFieldAndWhereTheFormBegins) {
   EXPECT_EQ(refusal("  rate_limits: {limits: [{principal: a, qps: 0}]}\n"),
-            "s.yaml:5:16: rate_limits: limits[0].qps: '0' must be more than 0; expected a value as "
-            "for the flag of Mesos");
+            "s.yaml:5:16: rate_limits: limits[0].qps: '0' must be more than 0; expected a value in "
+            "the format of the Mesos flag");
   EXPECT_EQ(refusal("  rate_limits: 7\n"),
-            "s.yaml:5:16: rate_limits is '7'; expected a map, as for the flag of Mesos");
+            "s.yaml:5:16: rate_limits is '7'; expected a map in the format of the Mesos flag");
   EXPECT_THAT(refusal("  acls: {run_task: []}\n"), ::testing::StartsWith("s.yaml:5:9: acls"));
   EXPECT_THAT(refusal("  acls: {run_tasks: [{principals: {values: []}, users: {type: ANY}}]}\n"),
               ::testing::StartsWith("s.yaml:5:9: acls.run_tasks[0].principals"));

@@ -225,8 +225,8 @@ TEST(Reader, AWildcardThatChangesNothingIsRefused) {
   EXPECT_EQ(error_of(kScenario, {"cluster.gpu-*.count=1"}),
             "--set cluster.gpu-*.count=1: no item matches 'gpu-*'; expected one of rack-a, rack.b");
   EXPECT_EQ(error_of(kScenario, {"frameworks.*.servise.instances=1"}),
-            "--set frameworks.*.servise.instances=1: no item that matches '*' has the parts before "
-            "the last one of 'servise.instances'; expected a path that exists in at least one");
+            "--set frameworks.*.servise.instances=1: no item that matches '*' has the parent path "
+            "of 'servise.instances'; expected a path that exists in at least one item");
 }
 
 TEST(Reader, AnOverrideCanEmptyAListAndMakeAPart) {
@@ -265,8 +265,9 @@ TEST(Reader, AnOverrideThatIsWrongIsItsOwnPlace) {
             "path such as cluster.name.count");
   EXPECT_EQ(refusal("policy.=1"),
             "--set policy.=1: the path ends in '.'; expected a path such as cluster.name.count");
-  EXPECT_EQ(refusal("goals=[a, b"),
-            "--set goals=[a, b: a list is used as a key; expected a text (is a bracket missing?)");
+  EXPECT_EQ(
+      refusal("goals=[a, b"),
+      "--set goals=[a, b: a list is used as a key; expected a string (is a bracket missing?)");
 }
 
 }  // namespace

@@ -51,7 +51,7 @@ TEST(Refusals, WhatIsNoYaml) {
             "dir/s.yaml:2:4: the text is not encoded in UTF-8; expected a file that is saved as "
             "UTF-8");
   EXPECT_EQ(refusal(std::string("name: s\nseed: \0", 15)),
-            "dir/s.yaml:2:7: the text contains a zero byte; expected readable text");
+            "dir/s.yaml:2:7: the text contains a null byte; expected readable text");
 }
 
 TEST(Refusals, WhatIsYamlButNotStrict) {
@@ -63,7 +63,7 @@ TEST(Refusals, WhatIsYamlButNotStrict) {
   EXPECT_EQ(refusal("name: s\n---\nname: t\n"),
             "dir/s.yaml:2:1: a second YAML document begins here; expected one document");
   EXPECT_EQ(refusal("? [a]\n: b\n"),
-            "dir/s.yaml:1:3: a list is used as a key; expected a text (is a bracket missing?)");
+            "dir/s.yaml:1:3: a list is used as a key; expected a string (is a bracket missing?)");
   EXPECT_EQ(refusal("name: " + std::string(40, '[') + std::string(40, ']')),
             "dir/s.yaml:1:38: maps and lists are nested too deeply; expected at most 32 levels");
   EXPECT_EQ(refusal(std::string(kYamlBytesMax + 1, ' ')),
@@ -113,7 +113,7 @@ TEST(Refusals, WhatNoOfferOrQuotaCanBe) {
             "dir/s.yaml:4:21: max_offer is 'cpus:x': column 6: 'x' is not a number; expected a "
             "number such as 4 or 0.125");
   EXPECT_EQ(refusal_after_head("policy: {max_offer: cpus:4;mem:0}\n"),
-            "dir/s.yaml:4:21: max_offer is 'cpus:4;mem:0': an amount is 0, so there could be no "
+            "dir/s.yaml:4:21: max_offer is 'cpus:4;mem:0': an amount is 0, which would prevent all "
             "offers; expected resources such as cpus:4;mem:8192");
   EXPECT_EQ(refusal_after_head("policy: {max_offer: cpus:0.009;mem:31}\n"),
             "dir/s.yaml:4:21: max_offer is 'cpus:0.009;mem:31', less than the smallest offer; "
@@ -236,8 +236,8 @@ TEST(Refusals, Frameworks) {
             "dir/s.yaml:3:33: framework 'f' is a service, so the run never ends; expected a "
             "duration in the scenario");
   EXPECT_EQ(refusal_of_load("service: {instances: 1, task: {resources: \"cpus:1;gpus:1\"}}"),
-            "dir/s.yaml:4:66: tasks have no gpus in resources; expected cards: 1, with card_milli: "
-            "500 for half a card");
+            "dir/s.yaml:4:66: a task cannot request gpus in resources; expected cards: 1, with "
+            "card_milli: 500 for half a card");
   EXPECT_EQ(refusal_of_load("service: {instances: 1, task: {resources: cpus:1, models: [T4]}}"),
             "dir/s.yaml:4:82: models is given without cards; expected both");
   EXPECT_EQ(refusal_of_load("service: {instances: 1, task: {resources: cpus:1}, lifetime: 0s}"),

@@ -54,7 +54,8 @@ TEST(ServiceNetworks, RefusalsNameTheCause) {
            {"image: x, networks: [a/b]", "the network is 'a/b'"},
            {"image: x, networks: [a, {name: a}]", "a is named twice"},
            {"image: x, networks: [{name: a, aliases: [192.0.2.1]}]", "the alias is '192.0.2.1'"},
-           {"image: x, networks: [{name: a, shared_with: [Front]}]", "cannot be a namespace"},
+           {"image: x, networks: [{name: a, shared_with: [Front]}]",
+            "is not a valid namespace name"},
            {"image: x, networks: [{name: a, shared_with: [" + many +
                 "]}, {name: b, shared_with: [" + many + "]}]",
             "102 items"},

@@ -109,7 +109,7 @@ TEST(ServicesFile, RefusalsNameTheCause) {
   const std::string one = "[{name: a, command: x}]";
   for (const auto& [text, cause] : Pairs{
            {web("") + "namespace: Shop", "s.yaml:2:12: the namespace is 'Shop'"},
-           {web("data: /d"), "data need a role"},
+           {web("data: /d"), "data needs a role"},
            {web("data: /d, role: '*'"), "cannot have data"},
            {web("data: /a/../b"), "expected an absolute path"},
            {web("data: /"), "expected an absolute path"},
@@ -153,14 +153,14 @@ TEST(ServicesFile, LoadsNothingThatOnlyASimulationNeeds) {
 
 TEST(ServicesFile, ASmallTextCannotTakeMuchTimeOrMemory) {
   EXPECT_THAT(error_of("- &a x\n" + repeated("- &b [*a, *a, *a]\n- &a [*b, *b, *b]\n", 12)),
-              HasSubstr("repeat too much"));
+              HasSubstr("expand to too much data"));
   EXPECT_THAT(error_of("- &a x\n" + repeated("- &b [*a]\n- &a [*b]\n", 20)),
               HasSubstr("nested too deeply"));
   EXPECT_THAT(error_of(web("") + std::string(1U << 20U, '#')), HasSubstr("at most 1048576"));
   EXPECT_THAT(error_of(web(""), {repeated("a.", 100) + "a=1"}), HasSubstr("path is too long"));
   EXPECT_THAT(error_of("services: [" + repeated("{},", 1000) + "]",
                        {"services.*.command=" + std::string(60'000, 'x')}),
-              HasSubstr("change too much"));
+              HasSubstr("make too many changes"));
   EXPECT_THAT(error_of(web("resources: '" + repeated("cpus:1;", 100) + "'")),
               HasSubstr("too long"));
   EXPECT_THAT(

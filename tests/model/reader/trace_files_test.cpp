@@ -101,7 +101,7 @@ TEST(TraceFiles, AFileWithoutJobsIsRefused) {
   EXPECT_EQ(read("format: openb, pods: file, submit: at_start, end: never",
                  "name,cpu_milli,memory_mib,num_gpu,gpu_milli\n")
                 .error(),
-            "file:1: no row follows the names of the columns; expected at least one");
+            "file:1: no row follows the header; expected at least one");
 }
 
 }  // namespace

@@ -88,7 +88,7 @@ TEST(Batsim, TheProfileSaysHowLongAJobRuns) {
   EXPECT_EQ(failing.jobs[0].outcome, TraceOutcome::Failed);
   EXPECT_THAT(
       failing.warnings,
-      ElementsAre("f: communication takes no time; profiles that have some: 1, such as 'x'"));
+      ElementsAre("f: communication time is ignored; profiles with communication: 1, such as 'x'"));
 }
 
 TEST(Batsim, ErrorsNameThePlaceOfTheJobOrProfile) {
@@ -319,7 +319,7 @@ TEST(TraceFormats, LimitsHoldForScalesAndModels) {
   EXPECT_THAT(formatted("tasks, jobs: f, use: model, length: 5000001s", two).error,
               HasSubstr("more than 10000000 jobs; expected a smaller length"));
   EXPECT_THAT(error("length: 1h"), HasSubstr("expected use: model"));
-  EXPECT_THAT(error("use: model, length: 1h, submit: at_start"), HasSubstr("no rate of arrivals"));
+  EXPECT_THAT(error("use: model, length: 1h, submit: at_start"), HasSubstr("no arrival rate"));
 }
 
 }  // namespace

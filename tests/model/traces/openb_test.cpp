@@ -158,10 +158,9 @@ TEST(Openb, TimesSince1970CountFromTheFirstCreation) {
 }
 
 TEST(Openb, AListNeedsRows) {
-  EXPECT_EQ(pods_error(""),
-            "pods.csv:1: no row follows the names of the columns; expected at least one");
+  EXPECT_EQ(pods_error(""), "pods.csv:1: no row follows the header; expected at least one");
   EXPECT_EQ(nodes_error("sn,cpu_milli,memory_mib,gpu,model\n\n"),
-            "nodes.csv:2: no row follows the names of the columns; expected at least one");
+            "nodes.csv:2: no row follows the header; expected at least one");
 }
 
 TEST(Openb, AHeaderMustNameTheColumns) {

@@ -170,9 +170,9 @@ TEST(Swf, WhatIsIgnoredOrAssumedIsReportedOnce) {
       ElementsAre(
           "log.swf:1: the row has more than 18 fields; those after them are ignored (rows like "
           "this: 2)",
-          "log.swf:1: status 143 is not one of the format; the job counts as failed (rows like "
+          "log.swf:1: status 143 is not defined by the format; the job counts as failed (rows like "
           "this: 2)",
-          "log.swf:2: the job has no number of processors; it gets one (rows like this: 1)"));
+          "log.swf:2: the job has no processor count; it gets one processor (rows like this: 1)"));
   EXPECT_EQ(job_of(log->jobs[0], {}).outcome, TraceOutcome::Failed);
 }
 
