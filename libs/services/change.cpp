@@ -49,7 +49,7 @@ std::string take_down(Service& service) {
            (service.project.empty() ? ", but the next `meseta up` can choose another agent" : "");
   }
   if (service.volumes.empty() && service.copies.empty()) return "stops";
-  return "stops; its data stay until `meseta data delete " + service.name + "`";
+  return "stops; its data is kept until `meseta data delete " + service.name + "`";
 }
 
 Result<std::string> scale(Service& service, std::uint32_t instances) {
@@ -75,7 +75,7 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   std::map<std::string, std::uint32_t> scales;
   for (const auto& [earlier, later] : plan->successors) {
     Service& service = *state.find(earlier);
-    plan->notes[later].insert(0, "; has the data of " + earlier);
+    plan->notes[later].insert(0, "; takes over the data of " + earlier);
     if (service.removed) continue;
     if (service.scaled) scales[later] = service.terms.instances;
     take_down(service);
@@ -112,11 +112,11 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
 
 Result<std::string> restart(State& state, Service& service,
                             const std::optional<Behavior>& simulated, const ChangeFacts& facts) {
-  if (service.terms.job && service.stage == Service::Stage::Rolling) return "is running already";
+  if (service.terms.job && service.stage == Service::Stage::Rolling) return "is already running";
   const std::vector<Service*> followers = followers_of(state, service);
   if (const Service* const busy = busy_among(state, followers)) {
-    return refuse("'" + busy->name + "' follows '" + service.name +
-                  "' and has not ended; wait for it");
+    return refuse("'" + busy->name + "' runs after '" + service.name +
+                  "' and has not ended; wait for it to end");
   }
   if (const Service* const first = state.awaited_by(service);
       first != nullptr && first->job.unrun && first->stage == Service::Stage::Done) {
@@ -162,7 +162,8 @@ Result<std::string> promote(Service& service) {
 }
 
 Result<std::string> roll_back(Service& service, std::uint32_t number) {
-  if (service.terms.job) return refuse("'" + service.name + "' is a job, which has no rollback");
+  if (service.terms.job)
+    return refuse("'" + service.name + "' is a job, which cannot be rolled back");
   if (number != 0) {
     if (const Version* const version = service.version(number)) return return_to(service, *version);
     return refuse("'" + service.name + "' has no version " + std::to_string(number) +
@@ -170,7 +171,7 @@ Result<std::string> roll_back(Service& service, std::uint32_t number) {
   }
   const bool updating = service.stable && service.stable->number != service.target.number;
   if (!updating && service.stage != Service::Stage::Done && service.stable) {
-    return "is rolling back to " + version_text(service.target) + " already";
+    return "is already rolling back to " + version_text(service.target);
   }
   const std::optional<Version>& earlier = updating ? service.stable : service.previous;
   if (!earlier) return refuse("'" + service.name + "' has no earlier version to roll back to");
@@ -202,9 +203,9 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
                   (near.empty() ? "see `meseta ps`" : "did you mean '" + near + "'?"));
   }
   if (service->adopted && kind != Change::Kind::Down && subject.version == 0) {
-    return refuse("'" + subject.name +
-                  "' runs a version that the restored backup lacks; use "
-                  "`meseta up` with its file");
+    return refuse(
+        "'" + subject.name +
+        "' runs a version that is not in the restored backup; use `meseta up` with its file");
   }
   switch (kind) {
     case Change::Kind::Scale: {
@@ -273,7 +274,7 @@ Result<std::string> make_change(const Change& change, const ChangeFacts& facts, 
   if (change.resumes()) {
     state.effects.clear();
     if (state.held) return resume(state, change.kind, facts);
-    return std::string("nothing is held\n");
+    return std::string("nothing is on hold\n");
   }
   TRY(check_not_held(change, state));
   State next = state;

@@ -52,7 +52,7 @@ Result<void> check_not_held(const Change& change, const State& state) {
       change.kind == Change::Kind::Down && !change.subjects.empty() &&
       std::all_of(change.subjects.begin(), change.subjects.end(), is_instance);
   if (!state.held || stops_unknown) return {};
-  return refuse(std::string("the namespace takes no change: ") + kHeldText);
+  return refuse(std::string("the namespace cannot be changed: ") + kHeldText);
 }
 
 Result<void> check_whole(const State& before, const State& state) {
@@ -76,11 +76,11 @@ Result<void> check_whole(const State& before, const State& state) {
   }
   if (instances > kInstancesMax) {
     return refuse("the services would have " + std::to_string(instances) +
-                  " instances together; expected at most " + std::to_string(kInstancesMax));
+                  " instances in total; expected at most " + std::to_string(kInstancesMax));
   }
   if (of_jobs > kInstancesMax) {
     return refuse("the jobs would have " + std::to_string(of_jobs) +
-                  " instances together; expected at most " + std::to_string(kInstancesMax));
+                  " instances in total; expected at most " + std::to_string(kInstancesMax));
   }
   if (state.services.size() > kServicesMax) {
     return refuse("there would be " + std::to_string(state.services.size()) +

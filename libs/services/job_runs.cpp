@@ -214,7 +214,7 @@ void record_run(Service& job, Time wall) {
   if (runs) return;
   run.ended = std::max(wall, run.began);
   if (run.finished < run.instances && run.failure.empty()) {
-    run.failure = job.removed ? "the job was removed" : "a new version has replaced it";
+    run.failure = job.removed ? "the job was removed" : "a new version replaced it";
   }
 }
 
@@ -255,12 +255,12 @@ Time advance_job(Service& job, Time now, const Service* awaited) {
   if (job.scheduled > now + kClockStepMax) job.scheduled = now;
   if (const Time next = next_run(job); now < next) return next;
   if (job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped) {
-    miss_all_but_latest(job, now, "no scheduler ran");
+    miss_all_but_latest(job, now, "no scheduler was running");
     job.aim_at(job.target);
   } else {
     miss_runs(job, now,
-              awaited == nullptr ? "the run before had not ended"
-                                 : "the run before still waited for " + awaited->name);
+              awaited == nullptr ? "the previous run had not ended"
+                                 : "the previous run was still waiting for " + awaited->name);
   }
   return now;
 }

@@ -362,14 +362,14 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
         (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
       note_misfit(service, best->place,
-                  {Misfit::Kind::FullPlace, "has the most instances that spread allows"});
+                  {Misfit::Kind::FullPlace, "already has as many instances as spread allows"});
     } else if (!disk.empty() && now < retry_time(service, offer.agent)) {
-      note_misfit(service, offer.info->hostname.str(), {.why = "has just failed"});
+      note_misfit(service, offer.info->hostname.str(), {.why = "had a recent failure"});
     } else if (violates_rules(service, offer)) {
       if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {
       note_misfit(service, offer.info->hostname.str(),
-                  share ? Misfit{Misfit::Kind::Maintenance, "has a maintenance"}
+                  share ? Misfit{Misfit::Kind::Maintenance, "is scheduled for maintenance"}
                         : lack_of(share.error().message, task, offer.resources));
     } else if (compares && now < gathered_ && (!preemption_ || offer.shape.empty())) {
       gathering_.insert(offer.role);

@@ -382,8 +382,8 @@ void ServicesPolicy::woken(Time now, Calls& calls) {
 
 std::string ServicesPolicy::unsettled() const {
   close_gaps();
-  if (next_change_ != kTimeMax) return "a change is still to be made";
-  if (state_.held) return "the services are held after a restore";
+  if (next_change_ != kTimeMax) return "a change is still pending";
+  if (state_.held) return "the services are on hold after a restore";
   for (const Service& service : state_.services) {
     if (is_settled(state_, service)) continue;
     // In a graph of scheduled jobs, some job may always be waiting. So a waiting job is skipped,

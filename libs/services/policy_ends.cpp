@@ -169,10 +169,10 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
                        ended.departure.reason == StopReason::Maintenance ||
                        status.reason == StatusReason::AgentDraining)) {
     note_event(service, {.kind = "move",
-                         .text = "an instance has left " + ended.hostname +
+                         .text = "an instance left " + ended.hostname +
                                  (is_preempted ? ": " + reason_in(status)
                                   : ended.departure.reason == StopReason::Maintenance
-                                      ? " before its maintenance"
+                                      ? " ahead of maintenance"
                                       : ", which is drained"),
                          .at = wall});
   }
@@ -189,10 +189,10 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   if (service.terms.may_finish && !ended.may_finish && status.state == TaskState::Finished)
     why += ", but was launched in a way that cannot tell an exit from a stop";
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
-    why += ", which the user of an image needs; set `user` in the file";
+    why += ", which is needed to run as the image's user; set `user` in the file";
   }
   if (cause.kind == EndCause::Kind::NoGroups) {
-    why = "sidecars and steps need a newer agent than that of " + ended.hostname;
+    why = "sidecars and steps need a newer agent than the one on " + ended.hostname;
   }
   if (status.reason != StatusReason::AgentDraining) {
     const bool has_finished = service.terms.job && status.state == TaskState::Finished;

@@ -27,7 +27,7 @@ bool ServicesPolicy::awaits_data(Service& service, const TaskSpec& task, Time no
       wait = "waits for the volume of " + owner;
   }
   if (const Service* const writer = stopping_writer(state_, service, task))
-    wait = "waits until " + writer->name + " has stopped, which writes to the same folder";
+    wait = "waits until " + writer->name + " has stopped, because it writes to the same folder";
   if (wait.empty()) return false;
   note_wait(service, {ConditionKind::Volume, std::move(wait)});
   service.due = std::min(service.due, now + seconds(1));

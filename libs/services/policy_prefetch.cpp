@@ -104,7 +104,8 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
       service.due = std::min(service.due, prefetch.since + kPrefetchRoomWait);
       needs_offers = true;
     } else {
-      service.pull_warning = prefetch.hostname + " had no room to pull the image beforehand";
+      service.pull_warning =
+          prefetch.hostname + " had no free capacity to pull the image in advance";
       prefetch.images.clear();
       service.due = now;
     }

@@ -102,13 +102,13 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
   const std::string more =
       empty.size() == 1 ? "" : "; " + std::to_string(empty.size()) + " instances wait";
   if (service.terms.everywhere) {
-    return "waits for room on " + agents.hostname(empty.front().agent) + more;
+    return "waits for free capacity on " + agents.hostname(empty.front().agent) + more;
   }
   if (const Binding* const binding = binding_of(service, empty.front().index)) {
     std::string absence = agents.absence(binding->agent);
     if (has_lost_one(service, empty.front()))
-      absence = (absence.empty() ? "is away" : absence) +
-                "; if it is lost or has joined anew, see " +
+      absence = (absence.empty() ? "is unavailable" : absence) +
+                "; if it is lost or has rejoined as a new agent, see " +
                 forget_command(service, binding->index);
     return "waits for its folder on " + binding->hostname +
            (absence.empty() ? "" : ", which " + absence) + more;
@@ -150,7 +150,7 @@ bool ServicesPolicy::grows(Service& service, const InstanceSlot& slot, std::size
       return true;
     }
     own.growth_failure =
-        own.hostname + " lacks free disk; see `meseta data move " + service.name + "`";
+        own.hostname + " lacks free disk space; see `meseta data move " + service.name + "`";
   }
   own.small_since = kTimeMax;
   return false;
@@ -195,9 +195,9 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
         has_folders ? volume_id(owner_.name, name, {}, slot.index) : id + kFoldersSuffix, role);
     if (!other.empty()) {
       note_wait(service, {ConditionKind::WrongVolume,
-                          "its volume " + index + " on " + other + " was made for data." +
+                          "its volume " + index + " on " + other + " was created for data." +
                               (has_folders ? "path" : "folders"),
-                          "keep that, or use `meseta volumes destroy`"});
+                          "keep that setting, or use `meseta volumes destroy`"});
     }
     return !host.empty() || !other.empty();
   });

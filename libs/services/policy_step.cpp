@@ -93,7 +93,7 @@ bool fail_update_without_agent(Service& service, Time now) {
       std::ranges::count_if(service.instances, &Instance::live) >= service.terms.instances)
     return false;
   service.failures = std::max(service.failures + 1, service.terms.update.failures_max) - 1;
-  note_failure(service, service.target.number, "no agent takes it: " + service.obstacle, now);
+  note_failure(service, service.target.number, "no agent can take it: " + service.obstacle, now);
   clear_misfits(service);
   return true;
 }
@@ -310,7 +310,7 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
   }
   if (service.target.task.priority.value_or(0) > 0 && !host_->master_preempts()) {
     all.push_back({ConditionKind::NoEffect,
-                   "its `priority` stops no other task, as the master does not preempt",
+                   "its `priority` cannot preempt other tasks, as preemption is off on the master",
                    "start the masters with --preemption", "priority"});
   }
 }
@@ -387,8 +387,8 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
     if (owner != nullptr && has_transfers(*owner)) next = std::min(next, now + kFollowersCheck);
   }
   if (const Service* const owner = paused_owner(state_, service)) {
-    note_wait(service,
-              {ConditionKind::Transfer, "waits while the data of " + owner->name + " are copied"});
+    note_wait(service, {ConditionKind::Transfer,
+                        "waits while the data of " + owner->name + " is being copied"});
     return std::min({next, stop_all(service, publication, now), now + kFollowersCheck});
   }
   if (service.terms.everywhere && now < agents_->complete_at() && !service.removed) {

@@ -83,8 +83,8 @@ std::string docker_text(const Service& service, const TaskSpec& next) {
   if (!next.is_group() || service.target.task.is_group() ||
       std::ranges::none_of(service.instances, &Instance::docker))
     return "";
-  return "; with sidecars or steps it leaves Docker, so it cannot use an image that only Docker "
-         "has";
+  return "; with sidecars or steps it no longer runs in Docker, so it cannot use an image that "
+         "only Docker has";
 }
 
 // Describes the changed settings that affect instances which are already running, so that `meseta
@@ -93,7 +93,7 @@ std::string terms_text(const Terms& before, const Terms& after) {
   std::string text;
   if (before.may_finish != after.may_finish)
     text += after.may_finish ? "; finishes when it exits with 0" : "; restarts after each exit";
-  if (before.networks != after.networks) text += "; has other networks";
+  if (before.networks != after.networks) text += "; its networks change";
   return text;
 }
 
@@ -186,8 +186,8 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
   }
   return_to_folders(*service, spec);
   if (service->terms.job != spec.terms.job) {
-    return refuse("'" + spec.name + "' is a " + (service->terms.job ? "job" : "service") +
-                  " already; remove it first with `meseta down " + spec.name + "`");
+    return refuse("'" + spec.name + "' is already a " + (service->terms.job ? "job" : "service") +
+                  "; remove it first with `meseta down " + spec.name + "`");
   }
   TRY(check_same_data(*service, spec.task));
   TRY(check_no_shrinking(*service, spec.task));
@@ -219,7 +219,7 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
   return Updated{
       done.value_or(logins->empty() ? "unchanged" : "changed") +
           image_text(*service, image, service->versions != versions) + notes +
-          (idles ? "; without image and command, only its sidecars run" : "") +
+          (idles ? "; it has no image or command, so only its sidecars run" : "") +
           (service->scaled ? "; keeps " + std::to_string(service->terms.instances) + " instances"
                            : ""),
       done.has_value() || !logins->empty()};
@@ -254,7 +254,8 @@ std::string image_text(const Service& service, const ImageChoice& found, bool ha
     return "; it keeps its digest until " + restart + " --pull missing`";
   }
   if (used.digest.empty()) return "";
-  if (found.supersedes(used)) return "; its tag has another image now, which " + restart + "` runs";
+  if (found.supersedes(used))
+    return "; its tag now points to another image; use " + restart + "` to run that image";
   return has_new_version ? ", image " + used.digest : "";
 }
 
@@ -285,7 +286,8 @@ Result<Updated> apply_spec(State& state, ServiceSpec spec, bool is_in_project,
   spec.task.health = service->target.task.health;
   auto done = update_to(state, spec, facts, followers);
   if (done && follows_image)
-    done->text += "; a HEALTHCHECK of its image counts only once the service changes";
+    done->text +=
+        "; its image's HEALTHCHECK, if any, takes effect only when the service next changes";
   return done;
 }
 

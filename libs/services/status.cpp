@@ -144,7 +144,7 @@ std::string activity_of(const State& state, const Service& service,
            ", and it returns there until `meseta data forget " + service.name + "`";
   }
   if (keeps_data(service) && !has_transfers(service))
-    return "its data stay until `meseta data delete " + service.name + "`";
+    return "its data is kept until `meseta data delete " + service.name + "`";
   if (service.removed) return "";
   if (const std::uint32_t count = finished_count(service);
       count > 0 && count < service.terms.instances)

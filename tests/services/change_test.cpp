@@ -97,7 +97,7 @@ TEST(ServiceChanges, ARollbackNeedsAnEarlierVersion) {
             "refused: 'web' has no earlier version to roll back to");
   ask(state, Kind::Restart, "web");
   EXPECT_EQ(ask(state, Kind::Rollback, "web"), "web: rolls back to version 1\n");
-  EXPECT_EQ(ask(state, Kind::Rollback, "web"), "web: is rolling back to version 1 already\n");
+  EXPECT_EQ(ask(state, Kind::Rollback, "web"), "web: is already rolling back to version 1\n");
 }
 
 TEST(ServiceChanges, ListingsStayUnlessTheFileHasThatKey) {
@@ -112,7 +112,7 @@ TEST(ServiceChanges, OnePipeDoesNotRemoveTheListingsOfAnother) {
   State state;
   answer_to({.stack = {.listings = std::vector{Listing{.file = {.name = "a"}}}}}, state);
   EXPECT_EQ(answer_to({.stack = {.listings = std::vector{Listing{.file = {.name = "b"}}}}}, state),
-            "a: a listing of another file; it stays\n");
+            "a: a listing from another file; it stays\n");
   EXPECT_EQ(state.listings.size(), 2);
 }
 
@@ -155,7 +155,7 @@ TEST(ServiceChanges, AServiceDoesNotBecomeAJob) {
   bring_up(state, {spec});
   spec.terms.job = true;
   EXPECT_EQ(bring_up(state, {spec}),
-            "refused: 'web' is a service already; remove it first with `meseta down web`");
+            "refused: 'web' is already a service; remove it first with `meseta down web`");
 }
 
 TEST(ServiceChanges, InstancesAndServicesAreBounded) {
@@ -163,7 +163,7 @@ TEST(ServiceChanges, InstancesAndServicesAreBounded) {
   bring_up(state, {spec_of("a", 1), spec_of("b", 1)});
   EXPECT_EQ(ask(state, Kind::Scale, "a", 9'999), "a: scales to 9999\n");
   EXPECT_EQ(ask(state, Kind::Scale, "b", 2),
-            "refused: the services would have 10001 instances together; expected at most 10000");
+            "refused: the services would have 10001 instances in total; expected at most 10000");
   std::vector<ServiceSpec> more;
   for (std::uint32_t i = 2; i < kServicesMax; ++i) more.push_back(spec_of(std::to_string(i), 0));
   bring_up(state, more);

@@ -60,7 +60,7 @@ TEST_F(DependencyGraph, AFailureBlocksAllThatFollow) {
   EXPECT_EQ(line("c"), "c: waiting; depends on b and thus on a, which has failed");
   EXPECT_EQ(restart("a"), "a: runs now\n");
   end("a");
-  EXPECT_THAT(restart("a"), testing::HasSubstr("'b' follows 'a' and has not ended"));
+  EXPECT_THAT(restart("a"), testing::HasSubstr("'b' runs after 'a' and has not ended"));
 }
 
 TEST_F(DependencyGraph, AJobWaitsForTheFirstRunOfEachBeforeIt) {

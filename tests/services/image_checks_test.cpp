@@ -147,7 +147,7 @@ TEST(ImageChecks, AnUnchangedComposeFileOfAnEarlierReleaseRestartsNothing) {
   using ::testing::StartsWith;
 
   EXPECT_THAT(answer_after({}, {.of_image = Health::OfImage::Used}),
-              StartsWith("db: unchanged; a HEALTHCHECK of its image counts only once"));
+              StartsWith("db: unchanged; its image's HEALTHCHECK, if any, takes effect only when"));
   EXPECT_EQ(answer_after(by_shell, by_words("a b")), "db: unchanged\n");
   EXPECT_THAT(answer_after(by_shell, by_words("c")), StartsWith("db: updates"));
   EXPECT_THAT(answer_after(by_shell, {.of_image = Health::OfImage::Used}),

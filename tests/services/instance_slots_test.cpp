@@ -74,7 +74,7 @@ TEST_F(DataService, HasItsCanaryInTheLastSlot) {
 TEST_F(DataService, KeepsItsVolumesWhenItIsDown) {
   EXPECT_THAT(ask(Change::Kind::DeleteData), HasSubstr("refused: volume 0 of 'db' is in use"));
   EXPECT_THAT(ask(Change::Kind::ForgetData), HasSubstr("refused: volume 0 of 'db' is in use"));
-  EXPECT_THAT(ask(Change::Kind::Down), HasSubstr("its data stay"));
+  EXPECT_THAT(ask(Change::Kind::Down), HasSubstr("its data is kept"));
   db().instances.clear();
   EXPECT_EQ(status_of(state_, db()).state, "down");
   EXPECT_EQ(ask(Change::Kind::DeleteData), "db: deletes 3 volumes\n");

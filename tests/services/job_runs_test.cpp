@@ -181,7 +181,7 @@ TEST_F(JobRuns, ANewVersionWaitsForTheInstancesOfTheRunThatItReplaces) {
   EXPECT_EQ(launch(), "");
   end_oldest(TaskState::Finished);
   EXPECT_EQ(launch(), "012");
-  EXPECT_EQ(job().job.runs.at(0).failure, "a new version has replaced it");
+  EXPECT_EQ(job().job.runs.at(0).failure, "a new version replaced it");
 }
 
 TEST_F(JobRuns, ARunWithoutARecordGoesOnWithItsFailures) {

@@ -69,7 +69,7 @@ TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
   EXPECT_TRUE(tables_.problems(now_ + seconds(29)).empty());
   EXPECT_EQ(tables_.take_routed(now_ + seconds(30)).size(), 1U);
   EXPECT_EQ(tables_.problems(now_ + seconds(30)),
-            std::vector<std::string>{"host2 does not apply the changes of the private network"});
+            std::vector<std::string>{"host2 is not applying changes to the private network"});
 }
 
 TEST_F(NetworkTablesTest, TheInstancesOfALostAgentStayReachableForAWhile) {

@@ -102,7 +102,7 @@ TEST_F(OfferPoolTest, KeepsTheLimitOfAPlace) {
   offer("b", "cpus:9");
   task_.spread = "zone";
   task_.spread_max = 1;
-  EXPECT_EQ(place(2), "a: west has the most instances that spread allows");
+  EXPECT_EQ(place(2), "a: west already has as many instances as spread allows");
 }
 
 TEST_F(OfferPoolTest, UsesAgentsWhereLaunchesHaveFailedLastAndOneAtATime) {

@@ -171,20 +171,21 @@ class HostPathsTest : public ::testing::Test, public Host {
 };
 
 TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServiceStaysThere) {
-  EXPECT_EQ(judge(seconds(0)).wait, "asks the agents for /a");
+  EXPECT_EQ(judge(seconds(0)).wait, "checks which agents have /a");
   answer(1, PathKind::Missing);
-  EXPECT_EQ(judge(seconds(0)).wait, "asks the agents for /a");
+  EXPECT_EQ(judge(seconds(0)).wait, "checks which agents have /a");
   answer(2, PathKind::Missing);
   absent_.push_back(make_ref(AgentInfo{.hostname = Text("n3")}));
-  EXPECT_EQ(judge(seconds(1)).wait,
-            "/a may be on n3, which is away; if it is not, name the right agent in a constraint");
+  EXPECT_EQ(
+      judge(seconds(1)).wait,
+      "/a may be on n3, which is unavailable; if it is not, name the right agent in a constraint");
   absent_.clear();
   EXPECT_EQ(judge(seconds(1)).hostnames, (Names{"n1", "n2"}));
   Instance& first = add_instance(app(), 1, "n2");
   first.agent = AgentId{2};
   paths_.note_launch(app(), first, Time{});
   EXPECT_EQ(app().notices.begin()->first,
-            "no agent had /a, so it creates that folder on n2, and stays there");
+            "no agent had /a, so it creates that folder on n2 and stays on that agent");
   static_cast<void>(review_path_home(app(), Time{}));
   app().instances.clear();
   ++app().failures;
@@ -199,7 +200,7 @@ TEST_F(HostPathsTest, ANewVersionDoesNotRelyOnEarlierAnswers) {
   answer(2, PathKind::Missing);
   EXPECT_EQ(judge(seconds(1)).hostnames, Names{"n1"});
   add_mounting(state_, "app", {{"/a", "/b"}});
-  EXPECT_EQ(judge(seconds(2)).wait, "asks the agents for /a");
+  EXPECT_EQ(judge(seconds(2)).wait, "checks which agents have /a");
 }
 
 TEST_F(HostPathsTest, AnAgentThatNeverAnswersIsUsedWithAWarningAndOneThatStopsIsWaitedFor) {
@@ -212,7 +213,7 @@ TEST_F(HostPathsTest, AnAgentThatNeverAnswersIsUsedWithAWarningAndOneThatStopsIs
   static_cast<void>(judge(minutes(1)));
   answer(1, PathKind::Missing);
   EXPECT_TRUE(judge(minutes(1) + HostPaths::kAnswerPatience)
-                  .wait.starts_with("/a may be on n2, which is away"));
+                  .wait.starts_with("/a may be on n2, which is unavailable"));
 }
 
 }  // namespace

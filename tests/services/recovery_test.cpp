@@ -32,7 +32,7 @@ TEST(Resumption, WithWhatRunsGoesOnWithAnUpdateOfTheBackup) {
   ready_service(state, spec_of("web", 2));
   bring_up(state, {spec_of("web", 2, "two")});
   add_instance(*state.find("web"), 2);
-  EXPECT_EQ(resume(state, Change::Kind::ResumeRunning, {}), "web: goes on with its update\n");
+  EXPECT_EQ(resume(state, Change::Kind::ResumeRunning, {}), "web: continues its update\n");
   EXPECT_EQ(state.find("web")->terms.instances, 2);
   EXPECT_FALSE(state.find("web")->adopted);
 }
@@ -45,7 +45,7 @@ TEST(Resumption, MakesUpNoRun) {
   Service& job = *state.find("bill");
   static_cast<void>(advance_job(job, Time{} + minutes(1)));
   const Time now = Time{} + minutes(200);
-  EXPECT_EQ(difference_of(state, job, now), "a time of its schedule has passed");
+  EXPECT_EQ(difference_of(state, job, now), "a scheduled run time has passed");
   resume(state, Change::Kind::ResumeStored, {.at = now});
   EXPECT_EQ(next_run(job), Time{} + hours(4));
   ASSERT_EQ(job.job.runs.size(), 1);

@@ -54,8 +54,8 @@ TEST_F(SharedDataTest, TheVolumeIsDeletedOnlyAfterTheLastInstanceThatSharesIt) {
   add_instance(proxy(), 1);
   ask(Change::Kind::Down, "app");
   const std::string refusal =
-      "refused: 'proxy' has data of 'app', which would end too; if they are not needed, first run "
-      "`meseta down proxy`";
+      "refused: 'proxy' uses the data of 'app', which it would lose too; if the data is not "
+      "needed, first run `meseta down proxy`";
   EXPECT_EQ(ask(Change::Kind::DeleteData, "app"), refusal);
   ask(Change::Kind::Down, "proxy");
   EXPECT_EQ(ask(Change::Kind::DeleteData, "app"), refusal);

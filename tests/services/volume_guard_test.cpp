@@ -70,7 +70,7 @@ TEST(VolumeGuard, ACopyFromBeforeAReleaseDoesNotTakeThePlaceOfItsSource) {
   EXPECT_EQ(source.phase, Phase::Sealed);
   source.obey({.kind = Kind::Retire, .seal = source.seal, .successor = "copy"});
   source.obey({.kind = Kind::Release});
-  EXPECT_EQ(source.obstacle(), "it is an old copy, as its data have moved to b");
+  EXPECT_EQ(source.obstacle(), "it is an old copy, as its data has moved to b");
 }
 
 }  // namespace

@@ -74,11 +74,11 @@ std::optional<Condition> describe_team_limit(const QuotaLimit& limit, Quantity n
                            meseta::to_string(limit.used) + " is in use";
   if (limit.used + needed <= limit.limit) {
     return Condition{ConditionKind::Quota,
-                     what + ", and agents that the new leader has not heard from may have more",
+                     what + ", and agents that the new leader has not heard from may be using more",
                      "wait until they are back or marked unreachable; see `meseta agents`", team};
   }
   return Condition{ConditionKind::Quota, what,
-                   "ask for less, or let an admin raise the limit of the team", team};
+                   "request less, or have an admin raise the team's limit", team};
 }
 
 }  // namespace
@@ -193,7 +193,7 @@ std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std:
                        "the quota of the role " + quota.role + " is " + quota.resource + ":" +
                            meseta::to_string(quota.limit) + ", of which " +
                            meseta::to_string(quota.used) + " is in use",
-                       "raise it with `meseta quota set`, or ask for less", quota.role};
+                       "raise it with `meseta quota set`, or request less", quota.role};
     }
     const auto is_own_guarantee = [&](const QuotaLimit& one) {
       return one.kept > Quantity{} && one.resource == quota.resource && covers(one);
@@ -201,9 +201,10 @@ std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std:
     if (quota.kept > Quantity{} && quota.used + needed <= quota.limit + quota.kept &&
         std::ranges::none_of(quotas, is_own_guarantee)) {
       return Condition{ConditionKind::Quota,
-                       "what is free of " + quota.resource +
-                           " is kept for the guarantee of the role " + quota.role,
-                       "lower or lend that with `meseta quota set`, or add an agent", quota.role};
+                       "the free " + quota.resource +
+                           " capacity is kept for the guarantee of the role " + quota.role,
+                       "lower or lend that guarantee with `meseta quota set`, or add an agent",
+                       quota.role};
     }
   }
   return std::nullopt;
@@ -244,7 +245,7 @@ std::optional<Condition> watch_offers(Service& service, Time now) {
   since = is_unexplained ? std::min(since, now) : kTimeMax;
   if (!is_unexplained) return std::nullopt;
   if (now >= since + kOfferPatience)
-    return Condition{ConditionKind::NoRoom, "no room: the master offers it no agent",
+    return Condition{ConditionKind::NoRoom, "no room: the master sends no offers for it",
                      "see `meseta why " + service.name + "`"};
   service.due = std::min(service.due, since + kOfferPatience);
   return std::nullopt;

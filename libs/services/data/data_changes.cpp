@@ -22,7 +22,7 @@ Result<std::string> forget_bindings(Service& service, const Change::Subject& sub
   for (const Instance& one : service.instances) {
     if (!is_named(one) || one.is_away()) continue;
     return refuse(one.task.str() + " uses its folder on " + one.hostname +
-                  "; name another with --index, or stop it first with `meseta scale " +
+                  "; choose another instance with --index, or stop it first with `meseta scale " +
                   service.name + "=" + std::to_string(one.index) + "`");
   }
   const std::size_t count = std::erase_if(service.bindings, is_named);
@@ -41,7 +41,7 @@ Result<DataVolume*> volume_to_transfer(Service& service, Change::Subject subject
     subject.index = old->index;
   }
   if (!service.bindings.empty()) {
-    return refuse(name + " has its data in a folder of " + service.bindings.front().hostname +
+    return refuse(name + " has its data in a folder on " + service.bindings.front().hostname +
                   "; only `data` can be copied");
   }
   if (!subject.index && service.volumes.size() > 1)
@@ -51,10 +51,11 @@ Result<DataVolume*> volume_to_transfer(Service& service, Change::Subject subject
     if (subject.index.value_or(volume.index) != volume.index) continue;
     if (volume.phase == DataVolume::Phase::Ready) return &volume;
     return refuse("volume " + std::to_string(volume.index) + " of " + name + " is being " +
-                  (volume.phase == DataVolume::Phase::Creating ? "made" : "deleted"));
+                  (volume.phase == DataVolume::Phase::Creating ? "created" : "deleted"));
   }
   const std::string& owner = service.target.task.container.data_of;
-  if (!owner.empty()) return refuse(name + " has data of '" + owner + "'; name that service");
+  if (!owner.empty())
+    return refuse(name + " uses the data of '" + owner + "'; specify that service instead");
   return refuse(name + " has no " +
                 (subject.index ? "volume " + std::to_string(*subject.index) : "data"));
 }
@@ -85,7 +86,8 @@ Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Su
   if (std::ranges::any_of(service.transfers, is_named) ||
       std::ranges::any_of(service.volumes, is_closed))
     return refuse("the data of '" + service.name +
-                  "' are being copied; wait for that, see `meseta ps " + service.name + "`");
+                  "' is being copied; wait for the copy to finish, see `meseta ps " + service.name +
+                  "`");
   if (forgets) return std::erase_if(service.copies, is_named);
   std::size_t count = 0;
   for (DataVolume& copy : service.copies) {
@@ -113,30 +115,31 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
     const DataVolume* const copy = copy_with(service, other->copy);
     if (subject.to.empty() || subject.to == other->to ||
         (!stays && copy != nullptr && subject.to == copy->hostname))
-      return "moves " + name + " already";
+      return "is already moving " + name;
   }
   if (other != service.transfers.end() && stays && other->failure.empty()) {
-    other->failure = "it was called off";
+    other->failure = "it was cancelled";
     if (other->phase == DataTransfer::Phase::Copying) other->phase = DataTransfer::Phase::Releasing;
-    return (other->kind == DataTransfer::Kind::Move ? "calls off the move of "
-                                                    : "calls off the copy of ") +
+    return (other->kind == DataTransfer::Kind::Move ? "cancels the move of "
+                                                    : "cancels the copy of ") +
            name;
   }
-  if (moves && volume.closed && (stays || subject.to.empty())) return "moves " + name + " already";
+  if (moves && volume.closed && (stays || subject.to.empty())) return "is already moving " + name;
   if (other != service.transfers.end() || volume.closed) {
     return refuse(name + " of '" + service.name +
-                  "' is being copied; wait for that, see `meseta ps " + service.name + "`");
+                  "' is being copied; wait for the copy to finish, see `meseta ps " + service.name +
+                  "`");
   }
   if (!subject.archive.part.folder.empty() && !volume.id.ends_with(kFoldersSuffix))
     return refuse(name + " of '" + service.name + "' has no folders; import it as a whole");
   service.transfer_failure.clear();
-  if (stays) return "has " + name + " on " + volume.hostname + " already";
+  if (stays) return name + " is already on " + volume.hostname;
   using Does = DataTransfer::Kind;
   const Does does = moves                              ? Does::Move
                     : kind == Change::Kind::ImportData ? Does::Import
                     : subject.live                     ? Does::LiveExport
                                                        : Does::Export;
-  if (does != Does::Move && subject.key.empty()) return refuse("expected the key of the client");
+  if (does != Does::Move && subject.key.empty()) return refuse("expected the client's key");
   // Refuse an import while an export stops an instance. If the export is piped into the import,
   // each would wait for the other, because instances are stopped one after another.
   const auto is_awaited = [](const DataTransfer& one) {
@@ -167,8 +170,8 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
   const bool forgets = kind == Change::Kind::ForgetData;
   if (!service.bindings.empty() && !subject.old) {
     if (forgets) return forget_bindings(service, subject);
-    return refuse("'" + service.name + "' has its data in a folder of " +
-                  service.bindings.front().hostname + "; delete that there");
+    return refuse("'" + service.name + "' has its data in a folder on " +
+                  service.bindings.front().hostname + "; delete the folder on that machine");
   }
   const auto is_named = [&](const DataVolume& one) {
     return subject.index.value_or(one.index) == one.index;
@@ -196,7 +199,7 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
       });
     if (volume.phase == DataVolume::Phase::Creating && !forgets) {
       return refuse("volume " + std::to_string(volume.index) + " of '" + service.name +
-                    "' is still being made; try again soon");
+                    "' is still being created; try again soon");
     }
     volume.phase = DataVolume::Phase::Deleting;
     volume.abandoned = false;
@@ -230,7 +233,7 @@ Result<std::string> change_data(const State& state, Service& service, Change::Ki
   const std::string hostname = service.path_home.hostname;
   const bool leaves_folders = kind == Change::Kind::ForgetData && !subject.old && !hostname.empty();
   if (!leaves_folders && remembers_folders(service)) {
-    return refuse("'" + service.name + "' has its data in a folder of " + hostname +
+    return refuse("'" + service.name + "' has its data in a folder on " + hostname +
                   ", which only you can delete; `meseta data forget " + service.name +
                   "` removes the record of that folder");
   }
@@ -242,7 +245,7 @@ Result<std::string> change_data(const State& state, Service& service, Change::Ki
   const auto dropped = has_more ? drop_data(service, kind, subject) : "forgets its folders";
   TRY(dropped);
   service.path_home.hostname.clear();
-  return *dropped + ", and no longer stays on " + hostname;
+  return *dropped + ", and is no longer tied to " + hostname;
 }
 
 }  // namespace meseta::services

@@ -13,8 +13,8 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
     return refuse(name + " runs without data; remove it first with " + down);
   const auto refusal = [&](const std::string& what) {
     return refuse(name + " has " + what +
-                  "; keep that, or give the service a new name in the file, which keeps the data. "
-                  "To start again without them, run " +
+                  "; leave that unchanged, or give the service a new name in the file, which keeps "
+                  "the data. To start again without the data, run " +
                   down + " and `meseta data delete " + service.name + "`");
   };
   if (task.data.empty()) return refusal("data, so it must mount at least one folder of its volume");
@@ -33,7 +33,7 @@ Result<void> check_no_shrinking(const Service& service, const TaskSpec& task) {
   for (const DataVolume& one : service.volumes) {
     if (one.megabytes <= task.data.megabytes) continue;
     return refuse("'" + service.name + "' has volumes of " + std::to_string(one.megabytes) +
-                  " MB, which cannot shrink; name that size, or none");
+                  " MB, which cannot shrink; specify that size, or omit the size");
   }
   return {};
 }

@@ -75,7 +75,7 @@ void end_transfer(Service& service, std::uint32_t index, const std::string& fail
   const DataTransfer transfer = *transfer_of(service, index);
   std::string text = std::string("the ") + kNames.at(static_cast<std::size_t>(transfer.kind)) +
                      " of volume " + std::to_string(index);
-  text += failure.empty() ? " is complete" : " has failed: " + failure;
+  text += failure.empty() ? " is complete" : " failed: " + failure;
   if (!failure.empty()) service.transfer_failure = text;
   note_event(service, {.kind = "data", .text = text, .at = wall});
   if (DataVolume* const copy = copy_with(service, transfer.copy)) {

@@ -83,9 +83,9 @@ void DataPlanner::report_left_behind() {
     plan_.left_behind.push_back(
         "'" + specs_[(*empty)->service].name + "' gets an empty volume at " +
         (*empty)->volume.target + ", while the file does not name the data " +
-        (name.empty() ? "" : "'" + name + "' ") + "of '" + owner.name + "', which stay on " +
+        (name.empty() ? "" : "'" + name + "' ") + "of '" + owner.name + "', which stays on " +
         owner.volumes.front().hostname +
-        (source.empty() ? "" : "; to use them, mount '" + source + "' there"));
+        (source.empty() ? "" : "; to use that data, mount '" + source + "' there"));
   }
 }
 

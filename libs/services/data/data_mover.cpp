@@ -174,7 +174,7 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   const DataVolume* const copy = step.copy();
   step.tell(progress.limit.empty()
                 ? "prepares the copy of " + step.name()
-                : "has no room for a copy of " + step.name() + ": " + progress.limit);
+                : "has no capacity for a copy of " + step.name() + ": " + progress.limit);
   if (step.orders) send(volume, progress, {});
   const ImportedPart& part = step.transfer.archive.part;
   if (step.orders && copy != nullptr) send(*copy, progress, {.part = part});
@@ -183,7 +183,7 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
     return step.drop(copy->hostname + ": " + copy->refusal);
   const auto lack = [](const DataVolume& one, const std::optional<DataAnswer>& answer) {
     if (!answer)
-      return one.hostname + " does not answer; its agent is away, or of an earlier release";
+      return one.hostname + " does not answer; its agent is unavailable or runs an earlier release";
     return answer->found ? "" : one.hostname + ": " + answer->failure;
   };
   std::string why = lack(volume, progress.source);
@@ -193,10 +193,10 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   if (why.empty() && copy == nullptr && fills) {
     const bool is_named =
         !step.transfer.to.empty() || step.transfer.kind != DataTransfer::Kind::Move;
-    why = "no room for a copy: " + (!progress.limit.empty()      ? progress.limit
-                                    : !progress.obstacle.empty() ? progress.obstacle
-                                    : is_named                   ? "the agent is not offered"
-                                                                 : "no other agent is offered");
+    why = "no capacity for a copy: " + (!progress.limit.empty()      ? progress.limit
+                                        : !progress.obstacle.empty() ? progress.obstacle
+                                        : is_named ? "there is no offer from the agent"
+                                                   : "there is no offer from another agent");
   }
   if (!why.empty()) {
     if (step.is_late(kPreparationPatience)) step.drop(why);
@@ -232,7 +232,7 @@ void DataMover::export_old_copy(Step& step) {
   };
   if (step.transfer.phase == TransferPhase::Releasing || !step.transfer.failure.empty())
     return end(std::string(step.transfer.failure));
-  if (old == nullptr) return end("the old copy is gone");
+  if (old == nullptr) return end("the old copy no longer exists");
   if (answer && !answer->found) return end(old->hostname + ": " + answer->failure);
   if (step.transfer.phase == TransferPhase::Copying) return let_client_read(step, *old);
   step.tell("prepares the export of an old copy");
@@ -240,7 +240,7 @@ void DataMover::export_old_copy(Step& step) {
   if (!answer) {
     if (step.is_late(kPreparationPatience)) end(old->hostname + " does not answer");
   } else if (answer->guard.phase == GuardPhase::Incomplete) {
-    end(old->id + " is what a failed copy has left, and lacks files");
+    end(old->id + " was left by a failed copy and is incomplete");
   } else {
     step.transfer.phase = TransferPhase::Copying;
   }
@@ -260,7 +260,8 @@ void DataMover::copy(Step& step) {
     return;
   }
   const DataVolume* const copy = step.copy();
-  if (step.transfer.fills_copy() && copy == nullptr) return step.give_up("its copy is gone");
+  if (step.transfer.fills_copy() && copy == nullptr)
+    return step.give_up("the new copy no longer exists");
   const std::optional<DataAnswer> source = progress.source;
   if (step.orders) {
     send(volume, progress,
@@ -273,7 +274,7 @@ void DataMover::copy(Step& step) {
     return copy == nullptr ? let_client_read(step, volume) : fill(step, *source);
   step.tell("waits for " + volume.hostname + " to copy " + step.name());
   if (!step.is_late(kSilencePatience)) return;
-  step.give_up(source ? "a task on " + volume.hostname + " uses it"
+  step.give_up(source ? "a task on " + volume.hostname + " is still using the volume"
                       : volume.hostname + " does not answer");
 }
 
@@ -301,7 +302,7 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
                  progress.breaks > kBreaksMax))
     return step.give_up(copy.hostname + ": " + answer->failure);
   if (is_current && answer->work == DataWork::Waiting && step.is_late(kClientPatience))
-    return step.give_up("the client has sent no archive");
+    return step.give_up("the client did not send an archive");
   if (step.is_late(kSilencePatience)) {
     const bool is_silent = progress.source_answers || progress.breaks == 0;
     return step.give_up((is_silent ? copy : step.volume()).hostname + " does not answer");
@@ -329,7 +330,7 @@ void DataMover::let_client_read(Step& step, const DataVolume& volume) {
   if (work == DataWork::Done) return step.give_up("");
   if (work == DataWork::Failed || work == DataWork::Broken) return step.give_up(answer->failure);
   if (step.is_late(work == DataWork::Waiting ? kClientPatience : kSilencePatience)) {
-    return step.give_up(work == DataWork::Waiting ? "the client has not asked for the archive"
+    return step.give_up(work == DataWork::Waiting ? "the client did not request the archive"
                                                   : volume.hostname + " does not answer");
   }
   if (step.orders)
@@ -375,7 +376,7 @@ bool DataMover::advance(State& state, Service& service, DataOffers& data, OfferP
     DataTransfer& transfer = service.transfers[i];
     const DataVolume* const volume = volume_of(service, transfer.index);
     if (volume == nullptr || volume->phase != DataVolume::Phase::Ready) {
-      end_transfer(service, transfer.index, "the volume is gone", false, wall);
+      end_transfer(service, transfer.index, "the volume no longer exists", false, wall);
       has_changed = true;
       continue;
     }
@@ -456,7 +457,7 @@ Service* DataMover::hear(State& state, const DataAnswer& answer) {
     note_event(*service, {.kind = "data",
                           .text = from == next.hostname
                                       ? name + " was replaced by a copy on " + from
-                                      : name + " has moved from " + from + " to " + next.hostname,
+                                      : name + " moved from " + from + " to " + next.hostname,
                           .at = host_.wall_time(now)});
     return &*service;
   }

@@ -245,7 +245,7 @@ void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
     return offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
   }
   if (volume != all.end() && volume->phase == DataVolume::Phase::Ready) {
-    if (volume->proven) volume->refusal = "it was destroyed from outside";
+    if (volume->proven) volume->refusal = "it was destroyed by another client";
     return;
   }
   if (volume != all.end() && volume->phase == DataVolume::Phase::Deleting) {

@@ -104,7 +104,7 @@ bool DataPlanner::keeps_present_mount(const DataUse& use) {
     const auto position = std::min(path - present.volumes.begin(), std::ssize(spec.task.volumes));
     spec.task.volumes.insert(spec.task.volumes.begin() + position,
                              {path->host, target, use.volume.read_only});
-    note(spec.name, source + " stays the path " + path->host + " of its agent");
+    note(spec.name, source + " still refers to the path " + path->host + " on its agent");
     return true;
   }
   if (!use.written || copy == present.container.mounts.end()) return false;
@@ -112,8 +112,8 @@ bool DataPlanner::keeps_present_mount(const DataUse& use) {
   const auto position = std::min(copy - present.container.mounts.begin(), std::ssize(mounts));
   mounts.insert(mounts.begin() + position, *copy);
   note(spec.name, source +
-                      " has no files here, and stays the read-only copy that was deployed, until "
-                      "`meseta down " +
+                      " has no files here, so the read-only copy that was deployed stays in use "
+                      "until `meseta down " +
                       spec.name + "`");
   return true;
 }
@@ -142,8 +142,8 @@ Result<void> DataPlanner::check_replicas(std::size_t index) const {
           std::max<std::size_t>(holder->volumes.size(), holder->terms.instances))
     return {};
   return refuse("'" + spec.name +
-                "' holds the volume that it shares, so its new instances would get empty ones; "
-                "give it a new name in the file, and all its instances share that volume");
+                "' owns the volume that it shares, so its new instances would get empty volumes; "
+                "give it a new name in the file, so that all its instances share that volume");
 }
 
 bool DataPlanner::is_same_folder(const DataUse& a, const DataUse& b) const {
@@ -189,10 +189,9 @@ Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
   const std::string& source = use.volume.source;
   const bool is_known = std::ranges::count(holder.data_names, source, &DataName::source) > 0;
   if (!is_known && (!of_project_ || !holder.project.empty())) {
-    return refuse(
-        "'" + name + "' has a volume without folders, which cannot also hold '" + source +
-        "'; keep only its volume at " + holder.target.task.data.path +
-        ", or export its data, and import them into a service and a volume with new names");
+    return refuse("'" + name + "' has a volume without folders, which cannot also hold '" + source +
+                  "'; keep only its volume at " + holder.target.task.data.path +
+                  ", or export its data, and import it into a service and a volume with new names");
   }
   if (!is_known) plan_.names[name].push_back({.source = source, .stored = false});
   note(name, "warning: its volume has no folders, so the files in " + use.volume.target +
@@ -268,20 +267,20 @@ Result<void> DataPlanner::check_same_machine(const std::string& name,
   if (before == owners) return {};
   const auto advice = [](const auto& volume, const std::string& hostname) {
     const auto& [holder, index] = volume;
-    return "; first bring them together with `meseta data move " + holder->name +
+    return "; first put them on one machine with `meseta data move " + holder->name +
            (holder->volumes.size() > 1 ? " --index " + std::to_string(index) : "") + " --to " +
            hostname + "`";
   };
   const std::string home = of_project_ ? host_of_paths(name) : "";
   for (const auto& [hostname, volume] : machines) {
     if (home.empty() || hostname == home) continue;
-    return refuse("'" + name + "' has a folder on " + home + ", and mounts data of '" +
+    return refuse("'" + name + "' has a folder on " + home + ", but mounts the data of '" +
                   volume.first->name + "' on " + hostname + advice(volume, home));
   }
   if (owners.size() < 2 || machines.size() < 2) return {};
   const auto& [here, first] = *machines.begin();
   const auto& [there, second] = *machines.rbegin();
-  return refuse("'" + name + "' mounts data of '" + first.first->name + "' on " + here +
+  return refuse("'" + name + "' mounts the data of '" + first.first->name + "' on " + here +
                 " and of '" + second.first->name + "' on " + there + advice(second, here));
 }
 
@@ -332,8 +331,8 @@ Result<void> DataPlanner::write_mounts(std::size_t index) {
     if (folder.empty() && (owner != spec.name || !task.data.empty())) {
       return refuse("'" + spec.name + "' cannot mount the volume of '" + owner + "' at " +
                     volume.target +
-                    ", as it was made without folders; export its data, and import them into a "
-                    "service and a volume with new names");
+                    ", as the volume was created without folders; export its data, and import it "
+                    "into a service and a volume with new names");
     }
     if (holder != nullptr && holder->volumes.size() > 1 && spec.terms.instances > 1 &&
         !is_used_by_owner(*use->found) && is_new(spec.name)) {

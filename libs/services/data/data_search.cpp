@@ -170,8 +170,9 @@ class DataSearch {
              may_be_folder_of(one.place.folder, use.volume.source);
     };
     if (std::ranges::count_if(present_mounts(use), may_be_it) < 2) return {};
-    return refuse("'" + spec_of(use).name + "' has two folders that may be " + use.volume.source +
-                  "; first deploy it at its earlier path in the container, and then change that");
+    return refuse(
+        "'" + spec_of(use).name + "' has two folders that may be " + use.volume.source +
+        "; first deploy it at its earlier path in the container, and then change the path");
   }
 
   // Returns the volume and folder that the project has stored for the source of `use`, if any. If

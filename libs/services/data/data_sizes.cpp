@@ -42,7 +42,7 @@ void DataPlanner::write_size(ServiceSpec& spec, std::uint32_t named) {
   const auto summed =
       static_cast<std::uint32_t>(std::min<std::uint64_t>(size_of_sources(spec.name), UINT32_MAX));
   if (named == 0 && summed != 0 && summed < present)
-    note(spec.name, "its volume keeps " + std::to_string(present) + " MB, as it cannot shrink");
+    note(spec.name, "its volume stays at " + std::to_string(present) + " MB, as it cannot shrink");
   if (const std::uint32_t size = named != 0 ? named : std::max(summed, present); size != 0)
     spec.task.data.megabytes = size;
 }

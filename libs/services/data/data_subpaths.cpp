@@ -36,7 +36,7 @@ bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subp
   const std::string& target = use.volume.target;
   if (use.found->folder.empty()) {
     note(name, "warning: " + target + " shows the whole volume and not its subpath " + subpath +
-                   ", as the volume was made without folders");
+                   ", as the volume was created without folders");
     return true;
   }
   if (!of_project_) return false;

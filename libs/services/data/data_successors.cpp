@@ -109,8 +109,9 @@ Result<void> DataPlanner::find_successors() {
       }
       if (!has_left && !removed) continue;
       if (has_transfers(earlier))
-        return refuse("the data of '" + earlier.name +
-                      "' are being copied; wait for that, and then rename it");
+        return refuse(
+            "the data of '" + earlier.name +
+            "' is being copied; wait for the copy to finish, and then rename the service");
       plan_.successors[earlier.name] = name;
     }
   }

@@ -192,7 +192,8 @@ void HostPaths::note_launch(Service& service, const Instance& instance, Time now
     Sighting& seen = agent->second.paths[one.host];
     if (seen.kind != PathKind::Missing) continue;
     seen.kind = PathKind::EmptyFolder;
-    const std::string where = home.created ? "each agent" : instance.hostname + ", and stays there";
+    const std::string where =
+        home.created ? "each agent" : instance.hostname + " and stays on that agent";
     give_notice(service, "no agent had " + one.host + ", so it creates that folder on " + where,
                 now, host_.wall_time(now));
   }

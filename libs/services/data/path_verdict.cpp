@@ -243,7 +243,7 @@ class PathJudge {
     const bool is_away = !unsure.empty();
     if (!is_away) unsure = hosts_that_are(Standing::Mute);
     return path + " may be on " + some_of(unsure) +
-           (is_away ? ", which is away" : ", which cannot tell") +
+           (is_away ? ", which is unavailable" : ", which cannot check paths") +
            "; if it is not, name the right agent in a constraint";
   }
 
@@ -280,7 +280,7 @@ class PathJudge {
     if (agent->standing == Standing::Absent) {
       const bool returns =
           service_.instances.empty() && service_.bindings.empty() && !service_.has_data();
-      return stays + "is away" +
+      return stays + "is unavailable" +
              (returns ? "; bring it back, and only if its folders are not needed, use `meseta data "
                         "forget " +
                             service_.name + "`"
@@ -301,7 +301,8 @@ class PathJudge {
     const auto lacking =
         std::ranges::find_if(needed, [&](const auto& one) { return !allowed_.contains(one); });
     if (lacking == needed.end() && !allowed_.empty()) return "";
-    if (!hosts_that_are(Standing::Asked).empty()) return "asks the agents for " + some_of(names_);
+    if (!hosts_that_are(Standing::Asked).empty())
+      return "checks which agents have " + some_of(names_);
     if (lacking != needed.end()) return why_not_on(*lacking);
     if (agents_.empty())
       return "no agent meets its constraints and those of the services that share its folders";
@@ -318,7 +319,8 @@ class PathJudge {
   [[nodiscard]] std::string warning(const Hostnames& mute) const {
     if (!mute.empty() && !names_.empty()) {
       return some_of(mute) + " cannot tell whether " + some_of(names_) +
-             " is there; agents before 0.4.0 never can, and create a missing path as a folder";
+             " exists; agents older than 0.4.0 cannot check paths, and create a missing path as a "
+             "folder";
     }
     if (!own_.empty() || !homes_.empty() || allowed_.size() < 2) return "";
     for (const std::string& path : filled_) {

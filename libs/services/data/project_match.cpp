@@ -66,7 +66,7 @@ std::string mismatch_of(const Stack& stack, const State& state) {
     } else if (service->project.empty()) {
       replaced = spec.name;
       if (!names_its_data(spec, service->target.task))
-        return "'" + spec.name + "' has other volumes than the file names";
+        return "'" + spec.name + "' has different volumes from those in the file";
     }
   }
   if (replaced.empty() || added.empty()) return "";
@@ -81,7 +81,7 @@ std::string mismatch_of(const Stack& stack, const State& state) {
     });
   };
   if (missing.empty() || std::ranges::all_of(added, is_renamed)) return "";
-  return "'" + replaced + "' runs beside '" + missing.front()->name + "', which the file lacks";
+  return "'" + replaced + "' runs beside '" + missing.front()->name + "', which is not in the file";
 }
 
 // Returns the project that the service belongs to. A service that has no project of its own belongs
@@ -170,7 +170,7 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
   if (own.from_folder && !own.names_namespace && !stack.takes_over) {
     if (const std::string why = mismatch_of(stack, state); !why.empty()) {
       return refuse("the services in the namespace " + stack.space +
-                    " may not be of the project '" + own.name + "': " + why + "; " +
+                    " might not belong to the project '" + own.name + "': " + why + "; " +
                     kProjectAdvice);
     }
   }

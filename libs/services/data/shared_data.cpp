@@ -18,7 +18,7 @@ Result<void> check_owner_of(const State& state, const Service& service) {
   for (const std::string& name : owners_of(service.target.task)) {
     const Service* const owner = state.find(name);
     if (owner == nullptr || (owner->removed && shared_volume(state, name) == nullptr)) {
-      return refuse("'" + service.name + "' has data of '" + name +
+      return refuse("'" + service.name + "' uses the data of '" + name +
                     "'; expected both services, or neither");
     }
     TRY(check_sharing(service.name, service.target.task, name, owner->target.task));
@@ -142,7 +142,7 @@ TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task) {
 
 Result<void> check_sharing(const std::string& name, const TaskSpec& task, const std::string& owner,
                            const TaskSpec& of_owner) {
-  const std::string shares = "'" + name + "' has data of '" + owner + "', which ";
+  const std::string shares = "'" + name + "' uses the data of '" + owner + "', which ";
   if (of_owner.data.empty() || of_owner.container.data_folders.empty())
     return refuse(shares + "has no volume with folders; expected a service with data.folders");
   if (task.role == of_owner.role) return {};
@@ -164,8 +164,8 @@ Result<void> check_sharers_may_stop(const State& state, const Change::Subject& s
   if (subject.index.value_or(0) != 0 || subject.live) return {};
   for (const Service& other : state.services) {
     if (other.removed || other.terms.at_least == 0 || !shares_with(other, subject.name)) continue;
-    return refuse("'" + other.name + "' has data of '" + subject.name +
-                  "', and would have to stop; take its at_least away first");
+    return refuse("'" + other.name + "' uses the data of '" + subject.name +
+                  "', and would have to stop; remove its at_least first");
   }
   return {};
 }
@@ -185,7 +185,7 @@ std::string beyond_transfer(const State& state, const Service& service,
   for (const std::string& other : others) {
     text += kind == Change::Kind::MoveData
                 ? "; warning: a service that also mounts the volume of " + other +
-                      " waits until that is on the same machine"
+                      " waits until both volumes are on the same machine"
                 : "; warning: this leaves out its folders in the volume of " + other;
   }
   if (kind != Change::Kind::ImportData || !subject.archive.part.folder.empty() ||
@@ -194,7 +194,7 @@ std::string beyond_transfer(const State& state, const Service& service,
   for (const Service& user : state.services) {
     if (!user.removed && shares_with(user, service.name))
       text += "; warning: this also replaces the data of " + user.name +
-              ", which are in that volume (--volume replaces only one folder)";
+              ", which is in that volume (--volume replaces only one folder)";
   }
   return text;
 }
@@ -218,8 +218,8 @@ Result<void> check_unshared(const State& state, Change::Kind kind, const Change:
     if (!shares_with(other, subject.name) ||
         !(wants || std::ranges::any_of(other.instances, may_run)))
       continue;
-    return refuse("'" + other.name + "' has data of '" + subject.name +
-                  "', which would end too; if they are not needed, first run `meseta down " +
+    return refuse("'" + other.name + "' uses the data of '" + subject.name +
+                  "', which it would lose too; if the data is not needed, first run `meseta down " +
                   other.name + "`");
   }
   return {};

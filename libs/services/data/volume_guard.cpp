@@ -40,9 +40,9 @@ void VolumeGuard::obey(const DataOrder& order) {
 
 std::string VolumeGuard::obstacle() const {
   if (phase == Phase::Open) return "";
-  if (phase == Phase::Sealed) return "its data are being copied";
-  if (phase == Phase::Retired) return "it is an old copy, as its data have moved to " + hostname;
-  return "it is a copy that has not taken the place of its source";
+  if (phase == Phase::Sealed) return "its data is being copied";
+  if (phase == Phase::Retired) return "it is an old copy, as its data has moved to " + hostname;
+  return "it is a copy that has not replaced its source volume";
 }
 
 }  // namespace meseta::services

@@ -75,7 +75,7 @@ void note_run_outcome(Service& job) {
     job.journal.succeeded = run->ended;
     return;
   }
-  note_event(job, {.kind = "run", .text = name + " has failed: " + run->failure, .at = run->ended});
+  note_event(job, {.kind = "run", .text = name + " failed: " + run->failure, .at = run->ended});
 }
 
 }  // namespace
@@ -157,7 +157,7 @@ void note_outcome_event(Service& service, Time wall) {
     return;
   const std::uint32_t version = service.undone != 0 ? service.undone : service.target.number;
   std::string text = "version " + std::to_string(version);
-  text += service.undone != 0 ? " was rolled back" : has_stopped ? " has failed" : " is ready";
+  text += service.undone != 0 ? " was rolled back" : has_stopped ? " failed" : " is ready";
   const std::string before = std::exchange(service.journal.outcome, text);
   // A journal without an outcome and without events comes from an earlier release. The service has
   // then been in this state for an unknown time, so no event is recorded.

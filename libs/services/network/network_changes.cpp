@@ -40,11 +40,11 @@ std::string network_warnings(const Stack& stack, const State& state) {
     if (named.contains(other.name) || !has_only_default_network(&other)) continue;
     if (!leaver.empty()) {
       lines += other.name + ": warning: it has no `networks`, so it no longer reaches " + leaver +
-               "; deploy it again with them\n";
+               "; deploy it again with `networks`\n";
     } else if (uses_default && !stack.project.empty() && !other.project.empty() &&
                !are_same_project(stack.project, other.project, stack.space)) {
       lines += other.name + ": warning: its project " + other.project.name +
-               " shares the default network of the namespace with this one\n";
+               " shares the namespace's default network with this project\n";
       uses_default = false;
     }
   }

@@ -115,7 +115,7 @@ std::optional<Condition> NetworkDirectory::review_way_out(
   if (names.empty()) return std::nullopt;
   return Condition{
       ConditionKind::NotEnforced,
-      "it reaches the outside, although another file defines " + names + " as internal",
+      "it has external access, although another file defines " + names + " as internal",
       "add `internal: true` beside `external` in its own file", "networks"};
 }
 

@@ -69,7 +69,7 @@ Result<void> check_joined_networks(const State& state, const Service& service) {
         std::ranges::any_of(used->terms.networks, is_shared))
       continue;
     return refuse("'" + service.name + "' uses '" + name +
-                  "', but they share no network; expected a common item of networks");
+                  "', but they share no network; expected a common entry in networks");
   }
   return {};
 }
@@ -129,7 +129,7 @@ Result<void> check_private_network(const State& state) {
       const Service* const used = state.find(name);
       if (used == nullptr || used->removed || !used->target.task.private_network) continue;
       return refuse("'" + service.name + "' uses '" + name +
-                    "', which is in the private network; expected both there");
+                    "', which is in the private network; expected both services in that network");
     }
   }
   return {};

@@ -329,11 +329,11 @@ std::string NetworkTables::path_problem(
     const Sender& its = other->second->sender;
     if (std::ranges::count(other->second->report.silent, own.agents.front()) == 0) {
       return its.hostname + " does not answer in the private network, so connections avoid its " +
-             "instances; the machine is down, or cut off";
+             "instances; the machine is down or unreachable";
     }
     const auto& [first, second] = own.link < its.link ? std::tie(own, its) : std::tie(its, own);
     return "the private network carries no packets between " + first.hostname + " and " +
-           second.hostname + ", although both run; " + ports(first, second);
+           second.hostname + ", although both are running; " + ports(first, second);
   }
   for (const Endpoint& endpoint : session.report.unreached) {
     const auto peer = peers_.find(endpoint);
@@ -370,9 +370,9 @@ std::vector<std::string> NetworkTables::problems(Time now) const {
   for (const auto& [link, session] : sessions_) {
     const std::string& host = session.sender.hostname;
     if (!session.report.failure.empty()) {
-      add(failures, "the private network fails on " + host + ": " + session.report.failure);
+      add(failures, "the private network is failing on " + host + ": " + session.report.failure);
     } else if (session.has_not_answered(now)) {
-      add(failures, host + " does not apply the changes of the private network");
+      add(failures, host + " is not applying changes to the private network");
     }
     add(paths, path_problem(session, by_agent));
     for (const std::string& fault : session.report.faults) add(faults, "on " + host + ", " + fault);

@@ -82,7 +82,7 @@ std::string AgentRoster::hostname(AgentId agent) const {
 std::string AgentRoster::absence(AgentId agent) const {
   if (!told_) return "";
   const auto found = agents_.find(agent);
-  if (found == agents_.end()) return "is away";
+  if (found == agents_.end()) return "is unavailable";
   return found->second.offered ? "" : "is drained or deactivated";
 }
 

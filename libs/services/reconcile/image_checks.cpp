@@ -77,7 +77,7 @@ std::optional<Condition> find_unchecked_image(const Service& service) {
   for (const Instance& one : service.instances) {
     if (!one.live() || one.checked || !follows_image(service, one)) continue;
     return Condition{ConditionKind::NotEnforced,
-                     "if its image has a HEALTHCHECK, that is not run: the agent of " +
+                     "if its image has a HEALTHCHECK, the check is not run: the agent on " +
                          one.hostname + " could not do so when " + one.task.str() + " was launched",
                      "upgrade that agent, and run `meseta restart " + service.name + "`", "health"};
   }

@@ -31,7 +31,7 @@ bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cau
   const bool lacks_image =
       cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin;
   const std::string old_image =
-      ended.hostname + " uses the image that it has, if any, which may be old: ";
+      ended.hostname + " uses its cached image, if any, which may be old: ";
   if (ended.pulls) {
     note_asked(service, ended);
     if (lacks_image) service.pull_warning = old_image + why;

@@ -194,7 +194,7 @@ std::string follow_running(Service& service) {
   const auto is_known = [&](const auto& one) { return service.version(one.first) != nullptr; };
   // During an update or a canary there are more instances than desired, so the count must not
   // become the desired number.
-  if (counts.size() > 1 && std::ranges::all_of(counts, is_known)) return "goes on with its update";
+  if (counts.size() > 1 && std::ranges::all_of(counts, is_known)) return "continues its update";
   service.removed = service.removed && count == 0;
   if (!service.terms.everywhere) {
     service.scaled = count != 1 && (service.scaled || service.terms.instances == 1);
@@ -209,22 +209,24 @@ std::string follow_running(Service& service) {
   if (const Version* const known = service.version(latest); known && counts.size() == 1) {
     service.aim_at(*known);
     service.promoted = latest;
-    return "returns to version " + std::to_string(latest) + ", which runs";
+    return "returns to version " + std::to_string(latest) + ", which is running";
   }
   // Clear the stable version, so that it is not launched as a replacement. It may not understand
   // the data that a later version has written.
   if (service.stable) service.previous = *std::exchange(service.stable, std::nullopt);
   service.adopted = true;
   service.stage = Service::Stage::Done;
-  return "keeps what runs, and launches nothing until `meseta up`";
+  return "keeps its running instances, and launches nothing until `meseta up`";
 }
 
 std::string resume_job(const State& state, Service& job, Time wall) {
   const bool was_due = next_run(job) <= wall;
-  miss_runs(job, wall, "it lies between a backup and its restore");
-  if (!may_have_run(state, job)) return was_due ? "skips the times since the backup" : "goes on";
+  miss_runs(job, wall, "it was due between the backup and the restore");
+  if (!may_have_run(state, job))
+    return was_due ? "skips the runs that were due since the backup" : "continues";
   abandon_run(job, kNotMadeUp, wall);
-  return "does not repeat the run of the backup; `meseta restart " + job.name + "` would";
+  return "does not repeat the run from the backup; use `meseta restart " + job.name +
+         "` to repeat it";
 }
 
 }  // namespace
@@ -243,12 +245,12 @@ std::string difference_of(const State& state, const Service& service, Time wall)
   if (!silent.empty()) add("stored, but not confirmed: " + first_of(silent));
   if (const auto unknown = unknown_instances_of(state, service); !unknown.empty())
     add("running, but not stored: " + first_of(unknown));
-  if (service.terms.job && next_run(service) <= wall) add("a time of its schedule has passed");
+  if (service.terms.job && next_run(service) <= wall) add("a scheduled run time has passed");
   if (!text.empty()) return text;
   const bool rests = service.terms.job ? !may_have_run(state, service) : is_settled(state, service);
   const auto is_ready = [](const DataVolume& one) { return one.phase == DataVolume::Phase::Ready; };
   if (rests && std::all_of(service.volumes.begin(), service.volumes.end(), is_ready)) return "";
-  return service.terms.job ? "it was about to run" : "it was not at rest";
+  return service.terms.job ? "it was about to run" : "it was not in a steady state";
 }
 
 std::string resume(State& state, Change::Kind kind, const ChangeFacts& facts) {
@@ -266,7 +268,7 @@ std::string resume(State& state, Change::Kind kind, const ChangeFacts& facts) {
   std::string lines;
   for (Service& service : state.services) {
     service.waits.clear();
-    std::string line = "returns to what was stored";
+    std::string line = "returns to the stored state";
     if (service.terms.job) {
       line = resume_job(state, service, facts.at);
     } else if (kind == Change::Kind::ResumeRunning) {

@@ -21,8 +21,8 @@
 namespace meseta::services {
 
 inline constexpr const char* kHeldText =
-    "it is held after a restore, and starts and stops nothing; compare in `meseta ps`, then use "
-    "`meseta resume --with running` or `meseta resume --with stored`";
+    "it is on hold after a restore, and starts and stops nothing; review the differences in "
+    "`meseta ps`, then use `meseta resume --with running` or `meseta resume --with stored`";
 
 // Returns a message that says how the running service differs from the backup, or what cannot be
 // verified. Returns an empty string if the service matches the backup.

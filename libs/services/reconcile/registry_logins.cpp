@@ -96,7 +96,7 @@ Result<std::string> update_logins(Service& service, const std::vector<RegistryLo
   for (const RegistryLogin& login : stored) bytes += login.secret.size();
   if (stored.size() > kLoginsPerServiceMax || bytes > kLoginBytesPerServiceMax) {
     return refuse("'" + service.name + "' would have more than " +
-                  std::to_string(kLoginsPerServiceMax) + " logins for registries, or more than " +
+                  std::to_string(kLoginsPerServiceMax) + " registry logins, or more than " +
                   std::to_string(kLoginBytesPerServiceMax) +
                   " bytes of them; remove the stored ones with --forget-registry-auth");
   }

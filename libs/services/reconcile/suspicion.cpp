@@ -240,9 +240,9 @@ void note_failed_volume(Service& service, const DataVolume& volume, Time now) {
   const Instance failed{.task = task_name(service.name, last + 1),
                         .agent = volume.agent,
                         .hostname = volume.hostname};
-  add_suspect(service, failed, Blame::Agent,
-              "a volume could not be made" + (volume.refusal.empty() ? "" : ": " + volume.refusal),
-              now);
+  add_suspect(
+      service, failed, Blame::Agent,
+      "a volume could not be created" + (volume.refusal.empty() ? "" : ": " + volume.refusal), now);
   service.suspects.agents[volume.agent].retry = now + kVolumePause;
   service.asked = false;  // Revive offers, because the offers of the other agents were declined.
 }

@@ -51,17 +51,17 @@ std::optional<Condition> move_of(const Service& service, const Instance& one) {
                                               std::to_string(service.terms.at_least)};
   }
   if (one.is_lost() ? service.terms.job : one.lost_since != kTimeMax) {
-    return Condition{ConditionKind::AgentAway,
-                     "waits for " + one.task.str() + " on " + one.hostname + ", which is away"};
+    return Condition{ConditionKind::AgentAway, "waits for " + one.task.str() + " on " +
+                                                   one.hostname + ", which is unavailable"};
   }
   if (!one.live() || service.terms.job) return std::nullopt;
   const StopReason reason = one.departure.reason;
   if (reason == StopReason::Stale)
-    return Condition{ConditionKind::Move, "restarts for new addresses"};
+    return Condition{ConditionKind::Move, "restarts to pick up new addresses"};
   if (reason == StopReason::Drain)
     return Condition{ConditionKind::Move, "leaves " + one.hostname + ", which is being drained"};
   if (reason == StopReason::Maintenance && !service.has_slots())
-    return Condition{ConditionKind::Move, "leaves " + one.hostname + " before its maintenance"};
+    return Condition{ConditionKind::Move, "leaves " + one.hostname + " ahead of maintenance"};
   return std::nullopt;
 }
 
@@ -100,7 +100,7 @@ void add_lack_of_room(const Service& service, Conditions& all) {
   if (lacks_ability)
     std::erase_if(all, [](const Condition& one) { return one.kind == ConditionKind::AgentRoom; });
   all.push_back({ConditionKind::NoRoom,
-                 (lacks_ability ? "no place: " : "no room: ") + service.obstacle,
+                 (lacks_ability ? "no suitable agent: " : "no room: ") + service.obstacle,
                  remedy_for_room(service)});
 }
 
@@ -189,7 +189,7 @@ void add_ignored_fields(const Service& service, Conditions& all) {
   const auto first = std::ranges::find_if(service.instances, is_warned);
   if (first == service.instances.end()) return;
   all.push_back({ConditionKind::FieldIgnored,
-                 "the agent of " + first->hostname + " warns: " + first->warning +
+                 "the agent on " + first->hostname + " warns: " + first->warning +
                      and_more_instances(std::ranges::count_if(service.instances, is_warned))});
 }
 
@@ -237,7 +237,8 @@ std::vector<Condition> conditions_of(const State& state, const Service& service)
   Conditions all;
   if (service.adopted) {
     all.push_back({ConditionKind::Adopted,
-                   "keeps what ran at a restore, and launches nothing until `meseta up`"});
+                   "keeps the instances that were running at the restore, and launches nothing "
+                   "until `meseta up`"});
     add_checks(service, all);
   } else if (service.removed) {
     all = service.waits;
