@@ -102,7 +102,7 @@ Result<Toleration> parse_toleration(std::string_view text) {
   const std::size_t sign = text.find('=');
   if (sign == 0 || text.empty() || text.find(' ') != std::string_view::npos ||
       sign != text.rfind('=')) {
-    return refuse("expected KEY or KEY=VALUE without blanks, as in 'gpu=true'");
+    return refuse("expected KEY or KEY=VALUE without spaces, as in 'gpu=true'");
   }
   if (sign != std::string_view::npos) made.value = text.substr(sign + 1);
   if (text.substr(0, sign) != "*") made.key = text.substr(0, sign);

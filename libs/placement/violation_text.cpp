@@ -44,7 +44,7 @@ std::string RuleIndex::explain(RuleViolation violation, std::uint32_t kind,
                                   ? to_string(rules.constraints[violation.item])
                                   : describe_any(rules.any_of));
     case Rule::Volume:
-      return "volume only where " + describe_any(rules.volumes[violation.item].any_of);
+      return "the volume requires " + describe_any(rules.volumes[violation.item].any_of);
     case Rule::TasksMax:
       return "at most " + std::to_string(terms.tasks_max.value_or(0)) + " tasks on the agent";
     case Rule::HostPort:

@@ -65,10 +65,10 @@ struct OtherFormat {
 };
 
 constexpr OtherFormat kOtherFormats[] = {
-    {1, "7zXZ", "compressed by xz", "text or gzip, such as after unxz"},
-    {4, "1AY&SY", "compressed by bzip2", "text or gzip, such as after bunzip2"},
-    {0, "\x28\xb5\x2f\xfd", "compressed by zstd", "text or gzip, such as after unzstd"},
-    {0, "\x1f\x9d", "compressed by compress", "text or gzip, such as after uncompress"},
+    {1, "7zXZ", "compressed by xz", "text or gzip, so unpack it with unxz"},
+    {4, "1AY&SY", "compressed by bzip2", "text or gzip, so unpack it with bunzip2"},
+    {0, "\x28\xb5\x2f\xfd", "compressed by zstd", "text or gzip, so unpack it with unzstd"},
+    {0, "\x1f\x9d", "compressed by compress", "text or gzip, so unpack it with uncompress"},
     {0, "7z\xbc\xaf\x27\x1c", "a 7z archive", "the file in it"},
     {0, "PK\x03\x04", "a zip archive or a workbook", "the file in it, or the table as CSV"},
     {257, "ustar", "a tar archive", "the file in it"},
@@ -94,7 +94,8 @@ std::string too_large(std::size_t bytes_max) {
 Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
   if (!is_gzip(bytes)) return checked(std::move(bytes));
   Inflater inflater;
-  if (!inflater.ready()) return refuse("there is no memory to unpack it; expected a smaller file");
+  if (!inflater.ready())
+    return refuse("there is not enough memory to unpack it; expected a smaller file");
   z_stream& stream = inflater.stream;
   stream.next_in = reinterpret_cast<Bytef*>(bytes.data());
   stream.avail_in = static_cast<uInt>(bytes.size());

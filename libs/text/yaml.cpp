@@ -51,7 +51,7 @@ void apply_standard_tag(std::string_view type, YamlNode& node) {
   if (type != "binary") return;
   auto bytes = from_base64(node.text);
   if (!bytes || find_non_utf8(*bytes) != std::string_view::npos)
-    throw Stop{node.place, "the value of !!binary is no text; expected UTF-8 in base64"};
+    throw Stop{node.place, "the value of !!binary is not text; expected UTF-8 in base64"};
   node.text = *std::move(bytes);
 }
 
@@ -172,7 +172,7 @@ class TreeBuilder final : public YAML::EventHandler {
   YamlNode copy_of(const YamlNode& node, TextPlace at) {
     copied_bytes_ += bytes_of(node);
     if (copied_bytes_ <= kYamlCopiedBytesMax) return node;
-    throw Stop{at, "the aliases repeat too much; expected at most " +
+    throw Stop{at, "the aliases expand to too much data; expected at most " +
                        std::to_string(kYamlCopiedBytesMax >> 20U) + " MB of copies"};
   }
 
@@ -262,7 +262,7 @@ class TreeBuilder final : public YAML::EventHandler {
     if (stack_.empty() || stack_.back().node.kind != YamlNode::Kind::Map) return;
     if (!stack_.back().key_is_next || node.kind == YamlNode::Kind::Scalar) return;
     throw Stop{node.place,
-               describe(node) + " is used as a key; expected a text (is a bracket missing?)"};
+               describe(node) + " is used as a key; expected a string (is a bracket missing?)"};
   }
 
   std::int32_t override_index_ = -1;
@@ -336,15 +336,16 @@ Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string
   if (error.msg.starts_with(messages::UNKNOWN_ANCHOR) || is(messages::ALIAS_NOT_FOUND) ||
       is(messages::CHAR_IN_ALIAS)) {
     return {place,
-            "the text begins with '*', but repeats no earlier '&name'; expected quotes around it, "
-            "as in \"*/5 * * * *\""};
+            "the text begins with '*', but refers to no earlier '&name'; expected quotes around "
+            "it, as in \"*/5 * * * *\""};
   }
   if (const auto mistake = invisible_mistake(text, place.line)) return *mistake;
   if (is(messages::END_OF_MAP) || is(messages::END_OF_SEQ)) {
-    return {place, "wrong indentation; expected as many spaces as in the lines that belong to it"};
+    return {place,
+            "wrong indentation; expected the same indentation as the other lines of its block"};
   }
   if (is(messages::MAP_VALUE)) {
-    return {place, "unexpected ':'; expected quotes around the text, or another indentation"};
+    return {place, "unexpected ':'; expected quotes around the text, or different indentation"};
   }
   if (is(messages::EOF_IN_SCALAR))
     return {place, "the text ends within quotes; expected a closing quote"};
@@ -373,7 +374,7 @@ class StreamBuffer final : public std::streambuf {
     if (std::exchange(nodes_seen_, builder_.nodes()) != builder_.nodes()) ahead_ = 0;
     if (ahead_ >= kAheadBytesMax) {
       throw Stop{builder_.last_place(),
-                 "the next value has more than 4 MiB; expected a shorter text, or a map or list "
+                 "the next value is larger than 4 MiB; expected a shorter text, or a map or list "
                  "without brackets"};
     }
     piece_ = text_.view().substr(0, kPieceBytes);
@@ -402,7 +403,7 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
   }
   if (const auto zero = text.find('\0'); zero != std::string_view::npos) {
     return refuse_there(place_at(text, zero),
-                        "the text contains a zero byte; expected readable text");
+                        "the text contains a null byte; expected readable text");
   }
   if (const auto byte = find_non_utf8(text); byte != std::string_view::npos) {
     return refuse_there(place_at(text, byte),

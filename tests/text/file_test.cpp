@@ -45,9 +45,9 @@ TEST(File, DamagedOrCutOffGzipIsRefused) {
 
 TEST(File, OtherCompressionsAndArchivesAreNamed) {
   EXPECT_EQ(error_of_file(unpacked("\xfd\x37zXZ and more")),
-            "the file is compressed by xz; expected text or gzip, such as after unxz");
+            "the file is compressed by xz; expected text or gzip, so unpack it with unxz");
   EXPECT_EQ(error_of_file(unpacked("BZh91AY&SY")),
-            "the file is compressed by bzip2; expected text or gzip, such as after bunzip2");
+            "the file is compressed by bzip2; expected text or gzip, so unpack it with bunzip2");
   EXPECT_EQ(
       error_of_file(unpacked("PK\x03\x04")),
       "the file is a zip archive or a workbook; expected the file in it, or the table as CSV");

@@ -60,8 +60,8 @@ std::shared_ptr<const Keys> KeyFile::present() {
   if (seen == seen_) return keys_;
   seen_ = seen;
   auto keys = text.and_then(options_.parse);
-  const std::string news =
-      keys ? "read again; " + summary_of(*keys) : keys.error().message + "; the earlier keys stay";
+  const std::string news = keys ? "reloaded; " + summary_of(*keys)
+                                : keys.error().message + "; the previous keys remain in use";
   report(about(news));
   if (keys) keys_ = std::make_shared<const Keys>(*std::move(keys));
   return keys_;

@@ -60,7 +60,7 @@ Result<Key> public_key(const char* type, OSSL_PARAM_BLD& parts, std::vector<jwt_
   const Owned<BIO> text(BIO_new(BIO_s_mem()), BIO_free_all);
   if (!valid || !text || PEM_write_bio_PUBKEY(text.get(), key.get()) != 1) {
     ERR_clear_error();
-    return refuse("its numbers are no public key");
+    return refuse("its parameters do not form a valid public key");
   }
   std::string pem(BIO_ctrl_pending(text.get()), '\0');
   BIO_read(text.get(), pem.data(), static_cast<int>(pem.size()));
@@ -73,7 +73,7 @@ Result<Key> rsa_key(const JsonValue& key, OSSL_PARAM_BLD& parts) {
   const int bits = modulus ? BN_num_bits(modulus.get()) : 0;
   if (bits < kRsaBitsMin || bits > kRsaBitsMax) return refuse("expected n with 2048 to 16384 bits");
   if (!exponent || BN_is_odd(exponent.get()) == 0 || BN_is_one(exponent.get()) == 1) {
-    return refuse("expected e with an odd number above 1");
+    return refuse("expected e to be an odd number above 1");
   }
   OSSL_PARAM_BLD_push_BN(&parts, OSSL_PKEY_PARAM_RSA_N, modulus.get());
   OSSL_PARAM_BLD_push_BN(&parts, OSSL_PKEY_PARAM_RSA_E, exponent.get());
@@ -125,7 +125,8 @@ bool is_for_signatures(const JsonValue& key) {
 }
 
 Result<Key> usable_key(const JsonValue& from, std::optional<jwt_alg_t> only) {
-  if (!is_for_signatures(from)) return refuse("expected use sig, and key_ops with verify");
+  if (!is_for_signatures(from))
+    return refuse("expected 'use' to be sig, and 'key_ops' to include verify");
   auto key = key_of_its_type(from, only.has_value());
   TRY(key);
   const std::string own = member(from, "alg");
@@ -145,7 +146,7 @@ Result<Key> usable_key(const JsonValue& from, std::optional<jwt_alg_t> only) {
 Result<Keys> parse_key_set(std::string_view text, std::optional<jwt_alg_t> algorithm) {
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
   if (text.find('\0') != std::string_view::npos)
-    return refuse("it has zero bytes; expected UTF-8, not UTF-16");
+    return refuse("it contains null bytes; expected UTF-8, not UTF-16");
   const auto set = parse_json(text);
   if (!set) {
     const char* const column = set.error().message.c_str() + std::string_view("column ").size();

@@ -12,14 +12,14 @@ namespace {
 // be used as an HMAC secret.
 Result<void> check_key(const std::string& key, const std::string& algorithm) {
   if (key.find("\"kty\"") != std::string::npos) {
-    return refuse("it has JSON Web Keys; name it in the parameter jwks_file");
+    return refuse("it contains JSON Web Keys; pass it in the parameter jwks_file");
   }
   if (!algorithm.starts_with("HS")) {
     if (key.find("-----END PUBLIC KEY-----") != std::string::npos) return {};
     return refuse(algorithm + " needs a public key in PEM, as `openssl pkey -pubout` writes it");
   }
   if (key.find("-----BEGIN ") != std::string::npos) {
-    return refuse("it has a key in PEM, but " + algorithm +
+    return refuse("it contains a PEM key, but " + algorithm +
                   " needs a secret; set the parameter algorithm, such as RS256");
   }
   if (key.size() >= kSecretBytesMin) return {};

@@ -55,7 +55,7 @@ Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
   if (expected.empty()) return refuse("the token is signed with an unknown key");
   std::string names;
   for (const jwt_alg_t one : expected) names += std::string(jwt_alg_str(one)) + ", ";
-  return refuse("the token has no valid signature of " + names + "or a typ other than JWT");
+  return refuse("the token is not validly signed with " + names + "or its typ is not JWT");
 }
 
 // Verifies the token's signature and returns its claims.
@@ -100,7 +100,7 @@ Result<std::string> TokenCheck::principal_of(const std::string& token, const Key
   const auto claims = claims_of(token, keys);
   TRY(claims);
   const auto end = seconds_of(claims->find("exp"));
-  if (!end) return refuse("the token has no time of expiry; expected the claim exp");
+  if (!end) return refuse("the token has no expiry time; expected the claim exp");
   if (now - leeway_seconds >= *end) return refuse("the token has expired");
   if (const JsonValue* const begin = claims->find("nbf")) {
     if (now + leeway_seconds < seconds_of(begin).value_or(INT64_MAX)) {

@@ -83,7 +83,7 @@ Result<void> check_descriptor(const ModuleHead& head, std::string_view program_v
   // The magic number is compared with memcmp(), because the symbol may be of any type and need not
   // be aligned.
   if (std::memcmp(static_cast<const void*>(&head), &ModuleHead::kMagic, sizeof(head.magic)) != 0) {
-    return refuse("the symbol is not a module of Meseta; expected one made by MESETA_MODULE");
+    return refuse("the symbol is not a Meseta module; expected one made by MESETA_MODULE");
   }
   if (head.api_version == nullptr) return refuse("its descriptor has no api_version");
   if (std::string_view(head.api_version) != kModuleApiVersion) {

@@ -114,7 +114,7 @@ Result<void> check_variables(const NamedValues& variables) {
     if (name.empty() || name.find('=') != std::string::npos ||
         (name + value).find('\0') != std::string::npos) {
       return refuse("variable " + quote_input(name) +
-                    ": expected a name without '=', and no zero bytes");
+                    ": expected a name without '=', and no null bytes");
     }
   }
   return check_size(variables);

@@ -54,7 +54,7 @@ class GuardedController final : public QosController {
     std::erase_if(*wanted, [&](const Eviction& each) {
       if (is_revocable(each.container, load)) return false;
       module_.failed(module_.name, "evictions(): " + quote_input(each.container) +
-                                       " is no container with revocable resources");
+                                       " is not a container with revocable resources");
       return true;
     });
     return wanted;

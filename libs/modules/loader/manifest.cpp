@@ -41,7 +41,7 @@ class ManifestReader {
     ModuleRequest made{.name = text(from, "name")};
     if (!is_module_name(made.name)) {
       fail(from, "a module has the name " + quote_input(made.name) +
-                     "; expected that of its symbol, of letters, digits and '_'");
+                     "; expected its symbol name, made of letters, digits and '_'");
     }
     for (const JsonValue& item : list(from, "parameters")) {
       expect_object(item, "a parameter", {"key", "value"});

@@ -31,7 +31,7 @@ tl::unexpected<Refusal> refuse_module(const std::string& name, const std::string
 }
 
 std::string policy_failure(const std::string& /*policy*/, const std::string& why) {
-  return "the allocation policy failed: " + why + "; then drf decided";
+  return "the allocation policy failed: " + why + "; drf was used instead";
 }
 
 std::string module_failure(const std::string& name, const std::string& why) {

@@ -44,7 +44,7 @@ void Script::charge(lua_State* state, std::size_t entries) {
   Script& script = owner_of(state);
   script.entries_visited_ += entries;
   if (script.entries_visited_ <= script.limits_.instructions_max) return;
-  luaL_error(state, "more than %I entries of tables visited; use fewer, or raise instructions_max",
+  luaL_error(state, "more than %I table entries visited; use fewer, or raise instructions_max",
              static_cast<lua_Integer>(script.limits_.instructions_max));
 }
 
@@ -71,7 +71,7 @@ Result<void> Script::protect(const Function& about, lua_CFunction call, void* bo
   std::string message = place_of(about) + "raised an error that is not a string";
   if (status == LUA_ERRMEM) {
     message = place_of(about) + "needs more than " + std::to_string(limits_.memory_bytes_max) +
-              " bytes; keep less, or raise memory_bytes_max";
+              " bytes; keep less data, or raise memory_bytes_max";
   } else if (lua_type(state_, -1) == LUA_TSTRING) {
     message = lua_tostring(state_, -1);
   }
@@ -82,11 +82,11 @@ Result<void> Script::protect(const Function& about, lua_CFunction call, void* bo
 Result<std::unique_ptr<Script>> Script::load(const std::string& path, std::string_view text,
                                              const ScriptLimits& limits) {
   std::unique_ptr<Script> script(new Script(path, limits));
-  if (script->state_ == nullptr) return refuse(path + ": there is no memory for Lua");
+  if (script->state_ == nullptr) return refuse(path + ": not enough memory for Lua");
   constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   if (text.find('\0') != std::string_view::npos || text.starts_with(LUA_SIGNATURE)) {
-    return refuse(path + ": not a text in UTF-8; expected the source of a Lua script");
+    return refuse(path + ": not UTF-8 text; expected the source of a Lua script");
   }
   const std::string name = "@" + path;
   const auto ran = script->protect({}, [&](lua_State* state) {

@@ -33,7 +33,7 @@ TEST(Manifest, EachErrorHasItsColumn) {
            {R"({"libraries": [{"file": "a\u0000"}]})",
             "column 25: 'file' must be a string without null bytes"},
            {in_library + R"({"name": "a-b"}]}]})",
-            "column 42: a module has the name 'a-b'; expected that of its symbol, of letters, "
+            "column 42: a module has the name 'a-b'; expected its symbol name, made of letters, "
             "digits and '_'"},
            {in_library + R"({"name": "a", "parameters": [{"key": "k"}]}]}]})",
             "column 71: a parameter needs a 'key' and a 'value'"}}) {

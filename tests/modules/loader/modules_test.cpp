@@ -70,8 +70,8 @@ TEST_F(LoadedModules, ALibraryMustBeAnElfFile) {
 TEST_F(LoadedModules, AnErrorLeavesNothingLoaded) {
   for (const auto& [name, why] :
        {std::pair{"absent", "libsamples.so has no symbol of this name"},
-        {"no_module", "the symbol is not a module of Meseta"},
-        {"malloc", "the symbol is not a module of Meseta"},
+        {"no_module", "the symbol is not a Meseta module"},
+        {"malloc", "the symbol is not a Meseta module"},
         {"without_author", "its descriptor has no author"},
         {"from_the_future", "it was built with Meseta 99.0.0, which is newer"},
         {"local", "a built-in part has this name"},

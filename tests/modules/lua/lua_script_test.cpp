@@ -102,9 +102,8 @@ TEST(LuaScript, WorkOnTablesCountsToo) {
   const std::string thousand = "local t = {} for i = 1, 1000 do table.insert(t, i) end\n";
   EXPECT_EQ(in_a_decision(thousand + "for _ = 1, 100 do pairs(t) end return table.remove(t)"), "");
   for (const std::string work : {"pairs(t)", "table.insert(t, 1, 0)", "table.concat(t)"}) {
-    EXPECT_EQ(
-        in_a_decision(thousand + "for _ = 1, 101 do " + work + " end return 0"),
-        "3: more than 100000 entries of tables visited; use fewer, or raise instructions_max");
+    EXPECT_EQ(in_a_decision(thousand + "for _ = 1, 101 do " + work + " end return 0"),
+              "3: more than 100000 table entries visited; use fewer, or raise instructions_max");
   }
 }
 
@@ -115,8 +114,9 @@ TEST(LuaScript, PairsSkipsWhatWasRemoved) {
 }
 
 TEST(LuaScript, HasALimitOfMemoryForWhatItKeeps) {
-  EXPECT_EQ(in_a_decision("local s = 'x' while true do s = s .. s end"),
-            "1: rank_agent needs more than 16777216 bytes; keep less, or raise memory_bytes_max");
+  EXPECT_EQ(
+      in_a_decision("local s = 'x' while true do s = s .. s end"),
+      "1: rank_agent needs more than 16777216 bytes; keep less data, or raise memory_bytes_max");
   EXPECT_EQ(in_a_decision("for i = 1, 9000 do local garbage = {i, i, i, i} end return 0",
                           {{"memory_bytes_max", "262144"}}),
             "");
@@ -131,7 +131,7 @@ TEST(LuaScript, IsRefusedAtTheStartIfItCannotDecide) {
   EXPECT_THAT(LuaPolicy("admits = true").error(),
               HasSubstr("admits is a boolean; expected a function"));
   EXPECT_THAT(LuaPolicy("while true do end").error(), HasSubstr("more than 100000 instructions"));
-  EXPECT_THAT(LuaPolicy("\x1bLuaT").error(), HasSubstr("not a text in UTF-8"));
+  EXPECT_THAT(LuaPolicy("\x1bLuaT").error(), HasSubstr("not UTF-8 text"));
   EXPECT_THAT(LuaPolicy("absent.lua").error(), HasSubstr("No such file or directory"));
 }
 
