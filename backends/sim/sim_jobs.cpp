@@ -205,7 +205,8 @@ void SimJobs::occupy(const Job& job, const Piece& piece, bool takes) {
     if (!full) return;
     return checkers_.violated(now, agents_[*full].node,
                               "capacity: " + std::to_string(piece.each) + " tasks of job " +
-                                  task.name.str() + " run on an agent that has no room for them");
+                                  task.name.str() +
+                                  " run on an agent that has no capacity for them");
   }
   const TaskInfo together{.name = task.name,
                           .resources = make_ref(times(*task.resources, piece.each))};

@@ -123,7 +123,7 @@ void SimTransfers::serve(NodeId agent, const services::DataOrder& order, Time no
     answer.guard = volume.guard;
     answer.in_use = volume.tasks > 0;
     answer.failure =
-        volume.work == CopyWork::Failed ? "No space left on device" : "the source has ended";
+        volume.work == CopyWork::Failed ? "No space left on device" : "the source stopped sending";
     if (order.kind == Fetch) answer.work = volume.work;
     if (order.kind == Fetch && volume.work == CopyWork::Broken) volume.work = CopyWork::None;
     if (volume.guard.phase == Guarded::Sealed && !answer.in_use) answer.secret = order.mark;
@@ -180,7 +180,7 @@ void SimTransfers::launched(const Run& run, Time now) {
   };
   if (!before.empty() && before != volume.origin &&
       std::ranges::none_of(data_[before].marks, is_given_up))
-    violated(now, run.agent, what + ", but its data are those of " + before);
+    violated(now, run.agent, what + ", but its data is that of " + before);
   volume.write = ++data.write;
   data.used = mark;
   data.marks.insert(mark);

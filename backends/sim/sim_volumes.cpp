@@ -64,7 +64,7 @@ Text SimVolumes::carry_out(const Request& request, std::uint64_t number) {
   for (const Resource& volume : request.wanted.to.list()) {
     if (troubles_->at(place, Trouble::FullDisk)) return Text("No space left on device");
     Folder& folder = folders_[disk][folder_of(volume)];
-    if (folder.written) return Text("There are data in its place");
+    if (folder.written) return Text("The volume's folder already contains data");
     folder.made_for = volume.disk->container_path;
   }
   return {};

@@ -27,9 +27,9 @@ TaskCounts present_tasks(std::uint64_t on_agents, const Census::Counts& counts) 
 }  // namespace
 
 std::string why_not_judged(const Goal& goal) {
-  if (goal.partial()) return "it is about a part of the run";
+  if (goal.partial()) return "it covers only part of the run";
   if (counts_present_tasks(goal) || goal.path == "violations") return "";
-  return "faults can change this figure for good";
+  return "faults can change this figure permanently";
 }
 
 Result<std::vector<Goal>> parse_goals(const Scenario& scenario) {

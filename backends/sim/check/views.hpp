@@ -28,7 +28,7 @@ class Views final : public Checker {
   // leads, all components agree, and no framework is waiting. A process that is down is treated as
   // knowing no tasks.
   [[nodiscard]] std::string disagreement(const World& world) const {
-    if (world.leader() == nullptr) return "no master leads";
+    if (world.leader() == nullptr) return "no master is the leader";
     std::string found = difference("the master", master(world));
     if (found.empty()) found = difference("its framework", frameworks(world));
     if (!found.empty()) return found;

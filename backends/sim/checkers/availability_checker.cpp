@@ -176,7 +176,7 @@ void AvailabilityChecker::check_count(const services::Service& service, Course& 
            "availability: service " + service.name + " has had " + std::to_string(course.running) +
                " of " + std::to_string(terms.instances) + " instances for " +
                std::to_string((now - course.short_since) / seconds(1)) +
-               " s, although a working agent has room");
+               " s, although a working agent has free capacity");
   course.short_since = kTimeMax;
 }
 
@@ -193,7 +193,7 @@ void AvailabilityChecker::check_blame(const services::Service& service, Course& 
   }
   violated(now, {},
            "availability: version " + std::to_string(version->number) + " of " + service.name +
-               " has failed because of its agents, although a working agent had room");
+               " has failed because of its agents, although a working agent had free capacity");
 }
 
 }  // namespace meseta

@@ -63,7 +63,7 @@ void DataChecker::handled(const Handled& what, std::span<const Want> wants, Time
     if (!want.body.is<Kill>()) continue;
     const Text& task = want.body.as<Kill>().task;
     if (!SimulatedTeam::of(cast_)->protects(services::instance_of(task))) continue;
-    violated(now, node_, "data: the unknown task " + task.str() + " is killed unasked");
+    violated(now, node_, "data: the unknown task " + task.str() + " is killed without a request");
   }
 }
 
@@ -98,7 +98,7 @@ void DataChecker::check_operation(const Operation& operation, Time now) {
       if (latest != latest_.end() && latest->second == mark) latest_.erase(latest);
       continue;
     }
-    violated(now, node_, "data: the volume " + mark + " is destroyed unasked");
+    violated(now, node_, "data: the volume " + mark + " is destroyed without a request");
   }
 }
 

@@ -64,9 +64,9 @@ void JobChecker::check_schedule(const services::Service& service, Job& job, Time
       return one.missed() && one.began <= time && time <= one.ended;
     };
     if (std::any_of(runs.begin(), runs.end(), covers) || std::exchange(has_run, false)) continue;
-    return violated(now, node_,
-                    "jobs: a time of the schedule of " + service.name +
-                        " has neither a run nor a recorded reason");
+    return violated(
+        now, node_,
+        "jobs: a scheduled time of " + service.name + " has neither a run nor a recorded reason");
   }
 }
 
@@ -83,7 +83,7 @@ void JobChecker::check_end(const services::Service& service, Job& job, Time now)
   }
   violated(now, node_,
            "jobs: run " + std::to_string(run.number) + " of " + service.name +
-               " is recorded as failed, but no task of it has: " + run.failure);
+               " is recorded as failed, but none of its tasks failed: " + run.failure);
 }
 
 }  // namespace meseta

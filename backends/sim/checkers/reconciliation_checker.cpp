@@ -117,7 +117,7 @@ void ReconciliationChecker::handled(const Handled& what, std::span<const Want> w
     if (status.uuid.valid() || status.source != StatusSource::Master ||
         status.reason != StatusReason::Reconciliation) {
       report(framework, status.task,
-             "an update that is no answer, expected one without uuid, from the master and with "
+             "an update that is not an answer, expected one without uuid, from the master and with "
              "REASON_RECONCILIATION",
              now);
     }

@@ -41,7 +41,7 @@ void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
     if (epoch != elected.epoch) continue;
     violated(now, master,
              "registry: the master was elected with epoch " + std::to_string(epoch.value) +
-                 ", which node " + std::to_string(other.value) + " has had");
+                 ", which node " + std::to_string(other.value) + " has already used");
   }
   masters_[master] = elected.epoch;
   // Ignore an outdated election. A master whose process was paused can learn of its election after

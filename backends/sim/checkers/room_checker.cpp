@@ -37,7 +37,7 @@ void RoomChecker::make_rooms(Time clock, Time now) {
     if (rooms_for(key) >= books().waiting(key)) {
       broken(now, "in vain: task " + id.name.str() + " was ended for " + key.str() +
                       ", which waits for " + std::to_string(books().waiting(key)) +
-                      " copies and has room for " + std::to_string(rooms_for(key)));
+                      " copies and has capacity for " + std::to_string(rooms_for(key)));
     }
     rooms_.push_back(
         {.key = key,
@@ -156,10 +156,11 @@ void RoomChecker::judge(const Handled& what, Time now) {
     if (room.inherited && !news.offered.empty() &&
         !unclaimed(room.agent).contains(room.shape->resources.scalars())) {
       broken(now, "in vain: task " + room.victim.name.str() + " was ended for " + room.key.str() +
-                      ", but the new leader has offered the room to others");
+                      ", but the new leader has offered the freed capacity to others");
     } else if (overdue(room, what.now)) {
       broken(now, "in vain: task " + room.victim.name.str() + " has ended for " + room.key.str() +
-                      ", which is not offered the room on agent " + to_string(room.agent));
+                      ", which is not offered the freed capacity on agent " +
+                      to_string(room.agent));
     } else {
       open.push_back(room);
     }

@@ -124,7 +124,7 @@ void RouteChecker::check_kill(const Text& task, Time now) {
       continue;
     return violated(now, node_,
                     "routes: " + task.str() + " is stopped while " +
-                        world_.cast().agent(agent)->hostname.str() + " leads connections to it");
+                        world_.cast().agent(agent)->hostname.str() + " routes connections to it");
   }
 }
 
@@ -153,7 +153,7 @@ void RouteChecker::check_tables(Time now) {
         if (member.serves && !serving.contains(name)) served = now;
         if (!member.serves || now - served <= kRouteDelay) continue;
         violated(now, node_,
-                 "routes: " + world_.cast().agent(agent)->hostname.str() + " leads " + name +
+                 "routes: " + world_.cast().agent(agent)->hostname.str() + " routes " + name +
                      " to " + holders_[member.address].str() + ", which is not healthy");
         served = now;
       }
@@ -182,7 +182,7 @@ void RouteChecker::check_paths(Time now) {
         const auto outage = outages.find(target.agent);
         if (outage == outages.end() || outage->second > now - kDeadPathUseMax) continue;
         violated(now, node_,
-                 "routes: " + world_.cast().agent(agent)->hostname.str() + " leads " + name +
+                 "routes: " + world_.cast().agent(agent)->hostname.str() + " routes " + name +
                      " to " + holders_[target.address].str() + ", which it cannot reach");
         outage->second = now;
       }

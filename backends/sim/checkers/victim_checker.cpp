@@ -27,7 +27,7 @@ void VictimChecker::check_priority(const Victim& victim, Time now) const {
     }
   }
   broken(now, "priority: " + ended + ", but has the priority " + std::to_string(own) + " against " +
-                  std::to_string(other) + ", and uses no loan of it");
+                  std::to_string(other) + ", and uses no loan that the demand could take back");
 }
 
 void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {

@@ -69,7 +69,7 @@ TEST(DataOfServices, AreUsedAsTheyAreIfTheyCanNeitherGrowNorMove) {
   EXPECT_THAT(volumes_in(db), ElementsAre("used 100"));
   EXPECT_EQ(db.healthy, 1);
   EXPECT_THAT(db.detail, HasSubstr("volume 0 has not grown"));
-  EXPECT_THAT(db.transfer_failure, HasSubstr("no room for a copy"));
+  EXPECT_THAT(db.transfer_failure, HasSubstr("no capacity for a copy"));
 }
 
 TEST(DataOfServices, GrowMoveAndLoseTheirOldCopiesUnderAllFaults) {

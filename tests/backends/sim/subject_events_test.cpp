@@ -57,7 +57,7 @@ TEST(SubjectEvents, AreAboutTheFrameworkThatIsNamed) {
 }
 
 TEST(SubjectEvents, AreTheLastOfAllIfNothingIsNamed) {
-  EXPECT_EQ(lines(events_about("no master leads")), SubjectEvents::kKept);
+  EXPECT_EQ(lines(events_about("no master is the leader")), SubjectEvents::kKept);
 }
 
 }  // namespace

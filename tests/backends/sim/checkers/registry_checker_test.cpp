@@ -75,7 +75,8 @@ TEST_F(RegistryCheckerTest, WhatAnOldLeaderWritesIsNeverDurable) {
 
 TEST_F(RegistryCheckerTest, NoTwoMastersHaveTheSameEpoch) {
   feed_.handled(kSecond, Elected{{1}, {admission(1), admission(2)}});
-  EXPECT_THAT(feed_.found(), ElementsAre(HasSubstr("elected with epoch 1, which node 0 has had")));
+  EXPECT_THAT(feed_.found(),
+              ElementsAre(HasSubstr("elected with epoch 1, which node 0 has already used")));
 }
 
 TEST_F(RegistryCheckerTest, WhoStoodStillMayHearLateThatItLed) {
