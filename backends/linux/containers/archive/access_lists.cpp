@@ -74,8 +74,9 @@ Result<void> add_access_list(archive_entry* from, int kind, const KnownNames& na
       const auto& known = tag == ARCHIVE_ENTRY_ACL_USER ? names.users : names.groups;
       const auto found = known.find(who);
       if (found == known.end() && !names.takes_any) {
-        return refuse_at(to.path, "its ACL names '" + who + "', which the agent does not know; " +
-                                      "make the archive with tar --xattrs, which stores numbers");
+        return refuse_at(to.path,
+                         "its ACL names '" + who + "', which the agent does not know; " +
+                             "create the archive with tar --xattrs, which stores numeric ids");
       }
       number = found == known.end() ? 0 : found->second;
     }
@@ -123,7 +124,7 @@ KnownNames KnownNames::of_this_machine() {
 
 Result<void> add_access_lists(archive_entry* from, const KnownNames& names, TreeEntry& to) {
   if ((archive_entry_acl_types(from) & ARCHIVE_ENTRY_ACL_TYPE_NFS4) != 0)
-    return refuse_at(to.path, "an ACL of NFSv4 cannot be stored; expected one of POSIX");
+    return refuse_at(to.path, "an NFSv4 ACL cannot be stored; expected a POSIX ACL");
   TRY(add_access_list(from, ARCHIVE_ENTRY_ACL_TYPE_ACCESS, names, to));
   return add_access_list(from, ARCHIVE_ENTRY_ACL_TYPE_DEFAULT, names, to);
 }

@@ -67,9 +67,9 @@ std::string_view ArchiveInput::read_stdin() {
   if (error == Z_ERRNO) {
     failure_ = std::string("cannot read the archive: ") + strerror(errno);
   } else if (error == Z_BUF_ERROR) {
-    failure_ = "the archive is cut: its gzip has no end";
+    failure_ = "the archive is truncated: its gzip stream is incomplete";
   } else if (error != Z_OK) {
-    failure_ = "the archive is damaged: its gzip is invalid";
+    failure_ = "the archive is damaged: its gzip stream is invalid";
   }
   return {};
 }
@@ -94,7 +94,7 @@ std::string_view ArchiveInput::decompress() {
   if (status == ARCHIVE_OK) return {static_cast<const char*>(data), size};
   if (status != ARCHIVE_EOF && !failure_) {
     const char* const why = archive_error_string(others_.get());
-    failure_ = std::string("the archive is cut or damaged: ") +
+    failure_ = std::string("the archive is truncated or damaged: ") +
                (why != nullptr ? why : "it cannot be decompressed");
   }
   return {};

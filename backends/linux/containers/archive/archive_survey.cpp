@@ -37,7 +37,7 @@ class ArchiveSurvey {
     std::uint64_t end = 0;
     return reader.read_data([&](std::uint64_t offset, std::string_view part) -> Result<void> {
       if (offset < end || offset + part.size() > entry.size)
-        return refuse_at(entry.path, "the archive is damaged: the map of its holes is invalid");
+        return refuse_at(entry.path, "the archive is damaged: the sparse file map is invalid");
       bytes_ += bytes_added_to_file(end, offset, part.size());
       end = offset + part.size();
       return {};

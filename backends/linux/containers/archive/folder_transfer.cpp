@@ -53,7 +53,7 @@ Result<void> verify(int top, const EntryRules& rules, const std::string& seal) {
   };
   TRY(read_tree(top, {.rules = rules, .from_disk = true, .found = found}));
   if (digest.matches(seal, geteuid() == 0)) return {};
-  return refuse("the verification has failed: the disk does not have what the sender has read");
+  return refuse("verification failed: the data on the disk differs from what the sender read");
 }
 
 // Copies the folders of the volume `kept` except `replaced`, as exactly as a move does.
@@ -147,7 +147,7 @@ Result<void> FolderTransfer::unpack() const {
   }
   const auto seal = reader.finish();
   TRY(seal);
-  if (!has_part) return refuse_at(from, "the archive has no such folder");
+  if (!has_part) return refuse_at(from, "the archive does not contain this folder");
   TRY(writer.finish());
   return rules.is_move ? verify(top.get(), rules, *seal) : Result<void>();
 }

@@ -81,7 +81,7 @@ Result<void> print_survey() {
   const std::string text = contents->to_text();
   if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
     return {};
-  return refuse("cannot write what the archive contains");
+  return refuse("cannot write the summary of the archive's contents");
 }
 
 void prepare_process() {

@@ -145,16 +145,17 @@ Result<std::string> TarReader::finish() {
   if (input_.failure()) return refuse(*input_.failure());
   if (!last_path_) return refuse("the archive has no entries");
   if (is_tar && input_.bytes() < mark + kEndMarkBytes)
-    return refuse("the archive is cut: the mark of its end is missing");
+    return refuse("the archive is truncated: the end-of-archive marker is missing");
   if (!is_move_) {
     if (input_.ended() && input_.bytes_before_zeros() <= end) return "";
-    return refuse("the archive is damaged, or is several archives: data follow its end");
+    return refuse(
+        "the archive is damaged, or consists of several archives: there is data after its end");
   }
   if (input_.bytes() == end + TreeDigest::kSealBytes) {
     std::string seal = input_.tail().substr(input_.tail().size() - TreeDigest::kSealBytes);
     if (seal.starts_with(TreeDigest::kSealStart)) return seal;
   }
-  return refuse("the archive is cut: the digest of a move does not follow its end");
+  return refuse("the archive is truncated: the digest that must follow it in a move is missing");
 }
 
 // TarWriter names every pax header exactly kPaxHeaderName, whereas other programs append the name
@@ -167,12 +168,15 @@ tl::unexpected<Refusal> TarReader::broken() const {
   if (input_.failure()) return refuse(*input_.failure());
   if (input_.bytes() == 0) return refuse("the archive is empty");
   if (!last_path_ && input_.head().starts_with("PK\3\4"))
-    return refuse("the archive is a zip file, whose modes and links come too late; expected a tar");
+    return refuse(
+        "the archive is a zip file, which stores file modes and links only at its end; expected a "
+        "tar archive");
   if (!last_path_ && archive_format(reader_.get()) == 0)
     return refuse(
-        "this is no archive, or only its first bytes; expected a tar, which can be compressed");
+        "the input is not an archive, or is only the first bytes of one; expected a tar archive, "
+        "optionally compressed");
   const char* const why = archive_error_string(reader_.get());
-  return refuse(std::string("the archive is ") + (input_.ended() ? "cut" : "damaged") +
+  return refuse(std::string("the archive is ") + (input_.ended() ? "truncated" : "damaged") +
                 (last_path_ ? " at or after './" + shown_line(*last_path_, 300) + "'" : "") +
                 (why != nullptr ? ": " + shown_line(why, 200) : ""));
 }

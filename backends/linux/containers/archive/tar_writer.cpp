@@ -137,7 +137,7 @@ Result<void> TarWriter::begin(const TreeEntry& entry, const FileData& data) {
   append_record(records, "atime", pax_time(entry.accessed));
   append_attributes(records, entry, lists_as_text_);
   if (records.size() > kPaxBytesMax)
-    return refuse_at(entry.path, "its names and attributes have more than 1 MB");
+    return refuse_at(entry.path, "its names and attributes exceed 1 MB");
   // Tar programs treat a file whose name ends with a slash as a folder. Replace the slash if the
   // name would end with it after being truncated to the size of the header field.
   if (name.size() > kTarNameMax && name[kTarNameMax - 1] == '/') name[kTarNameMax - 1] = '_';

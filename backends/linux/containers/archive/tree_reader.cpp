@@ -197,7 +197,7 @@ class TreeReader {
 
   [[nodiscard]] Result<void> changed() const {
     if (reading_.is_live) return {};
-    return refuse_at(path_, "it has changed while it was read");
+    return refuse_at(path_, "it changed while it was being read");
   }
 
   // Handles the error in errno. The errors listed here mean that the entry has been removed or

@@ -100,11 +100,11 @@ Result<void> TreeWriter::go_to(const std::vector<std::string>& names, bool repla
     struct stat about {};
     bool is_new = mkdirat(here(), name, 0700) == 0;
     if (!is_new && (errno != EEXIST || fstatat(here(), name, &about, AT_SYMLINK_NOFOLLOW) != 0))
-      return refuse_by_errno(path_, "make a folder");
+      return refuse_by_errno(path_, "create a folder");
     if (!is_new && !S_ISDIR(about.st_mode)) {
       if (!is_entry) return refuse_at(path_, "its path leads through a link or a file");
       is_new = unlinkat(here(), name, 0) == 0 && mkdirat(here(), name, 0700) == 0;
-      if (!is_new) return refuse_by_errno(path_, "make a folder");
+      if (!is_new) return refuse_by_errno(path_, "create a folder");
     }
     if (!is_new && !runs_as_root()) fchmodat(here(), name, about.st_mode | S_IRWXU, 0);
     TRY(enter(here(), names[same], is_new));
@@ -181,7 +181,7 @@ Result<void> TreeWriter::add_file(const char* name, const TreeEntry& entry, cons
         open_within(here(), name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, kInMountWithoutLinks);
     return file.get() >= 0;
   };
-  if (!make(name, create)) return refuse_by_errno(path_, "make the file");
+  if (!make(name, create)) return refuse_by_errno(path_, "create the file");
   const std::uint64_t before = bytes_;
   TRY(fill(file.get(), entry, read));
   if (const char* const failed = set_all_of(file.get(), entry))
@@ -203,10 +203,10 @@ Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
   struct stat about {};
   if (fstatat(above.get(), first, &about, AT_SYMLINK_NOFOLLOW) != 0 || S_ISDIR(about.st_mode)) {
     return refuse_at(
-        path_, "hard link to '" + entry.target + "', which is no earlier file of the archive");
+        path_, "hard link to '" + entry.target + "', which is not an earlier file in the archive");
   }
   if (!make(name, [&] { return linkat(above.get(), first, here(), name, 0) == 0; }))
-    return refuse_by_errno(path_, "make the hard link");
+    return refuse_by_errno(path_, "create the hard link");
   if (entry.size == 0 || !S_ISREG(about.st_mode)) return {};
   // In a cpio archive, the data of a file with several hard links are stored with the last link.
   if (!runs_as_root()) fchmodat(here(), name, S_IRUSR | S_IWUSR, 0);
@@ -220,7 +220,7 @@ Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
 
 Result<void> TreeWriter::add_symbolic_link(const char* name, const TreeEntry& entry) {
   if (!make(name, [&] { return symlinkat(entry.target.c_str(), here(), name) == 0; }))
-    return refuse_by_errno(path_, "make the link");
+    return refuse_by_errno(path_, "create the link");
   if (runs_as_root() && fchownat(here(), name, entry.uid, entry.gid, AT_SYMLINK_NOFOLLOW) != 0)
     return refuse_by_errno(path_, "set its owner");
   for (const auto& [key, value] : entry.attributes) {
@@ -238,7 +238,7 @@ Result<void> TreeWriter::add_symbolic_link(const char* name, const TreeEntry& en
 
 Result<void> TreeWriter::add_pipe(const char* name, const TreeEntry& entry) {
   if (!make(name, [&] { return mkfifoat(here(), name, 0600) == 0; }))
-    return refuse_by_errno(path_, "make the pipe");
+    return refuse_by_errno(path_, "create the pipe");
   const Descriptor pipe =
       open_within(here(), name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW, kInMountWithoutLinks);
   const char* const failed = pipe.get() < 0 ? "open it" : set_all_of(pipe.get(), entry);
@@ -250,7 +250,7 @@ Result<void> TreeWriter::fill(int file, const TreeEntry& entry, const ReadData& 
   std::uint64_t flushed = 0;
   const auto take = [&](std::uint64_t offset, std::string_view part) -> Result<void> {
     if (offset < end || offset + part.size() > entry.size)
-      return refuse_at(path_, "the archive is damaged: the map of its holes is invalid");
+      return refuse_at(path_, "the archive is damaged: the sparse file map is invalid");
     TRY(count(bytes_added_to_file(end, offset, part.size()), 0));
     for (end = offset; !part.empty();) {
       const ssize_t size = pwrite(file, part.data(), part.size(), static_cast<off_t>(end));

@@ -32,7 +32,7 @@ Result<std::string> dns_word(const JsonValue* value) {
   if (value->kind == JsonValue::Kind::String && !value->text.empty() &&
       std::ranges::all_of(value->text, is_visible))
     return value->text;
-  return refuse(dns_place(*value) + "expected a string of one word");
+  return refuse(dns_place(*value) + "expected a string with a single word");
 }
 
 Result<void> read_dns_words(const JsonValue* list, std::vector<std::string>& words) {

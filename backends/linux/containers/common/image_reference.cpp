@@ -153,7 +153,8 @@ Result<std::string> parse_registry(std::string_view address) {
                   "': expected a host such as registry.example:5000 or registry.example/mirror");
   }
   if (plain && !is_loopback_registry(host)) {
-    return refuse("'" + std::string(address) + "': expected https; http is for this machine only");
+    return refuse("'" + std::string(address) +
+                  "': expected https; http is allowed only for this machine");
   }
   return known_registry(host).append(path);
 }

@@ -60,7 +60,7 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
     return refuse(name + "expected a host_path or a sandbox_path");
   }
   if (volume.from == Volume::From::Parent && container.parent.empty()) {
-    return refuse(name + "type PARENT is for tasks of a group only");
+    return refuse(name + "type PARENT is only for tasks in a task group");
   }
   if (volume.from == Volume::From::Parent && is_of_members(volume.path)) {
     return refuse(name + volume.path + " is reserved for the sandboxes of the group's tasks");

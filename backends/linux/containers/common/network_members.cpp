@@ -63,7 +63,7 @@ Result<void> NetworkMembers::add(const std::string& container, const std::string
   std::filesystem::create_directory(folder_ + kNetworkMembers, error);
   if (!error) std::filesystem::create_symlink(task, folder_ + kNetworkMembers + container, error);
   if (!error) std::filesystem::create_directory(folder_ + kConnectedMark, error);
-  if (error) return refuse("write to " + folder_ + ": " + error.message());
+  if (error) return refuse("cannot write to " + folder_ + ": " + error.message());
   return {};
 }
 

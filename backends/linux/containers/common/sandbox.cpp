@@ -45,7 +45,7 @@ std::string or_new(const std::string& container) {
 
 Result<void> give_to_owner(const fs::path& sandbox, const std::optional<Owner>& owner) {
   if (!owner || chown(sandbox.c_str(), owner->uid, owner->gid) == 0) return {};
-  return refuse("cannot give the sandbox to its user: " + std::string(strerror(errno)));
+  return refuse("cannot change the owner of the sandbox: " + std::string(strerror(errno)));
 }
 
 // Allows all users to traverse a folder of the agent. A folder that an earlier version of the agent
@@ -83,7 +83,7 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
     if (reason == ENOENT && error && error.value() != EEXIST) reason = error.value();
   }
   if (reason != 0)
-    return refuse("cannot make the sandbox " + run.string() + ": " + strerror(reason));
+    return refuse("cannot create the sandbox " + run.string() + ": " + strerror(reason));
   TRY(give_to_owner(run, owner));
   const fs::path latest = runs / "latest";
   fs::remove(latest, error);
@@ -138,7 +138,8 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
     fs::create_directory_symlink(fs::path("..") / kMemberSandboxes / sandbox.filename(), link,
                                  error);
   }
-  if (error) return refuse("cannot make the sandbox " + sandbox.string() + ": " + error.message());
+  if (error)
+    return refuse("cannot create the sandbox " + sandbox.string() + ": " + error.message());
   TRY(give_to_owner(sandbox, owner));
   if (owner) open_way_to(executor);
   allow_traversal(executor, owner ? owner->uid : geteuid());
@@ -150,7 +151,7 @@ Result<void> make_shared_sandbox(const std::string& path, const std::optional<Ow
   if (mkdir(path.c_str(), 0700) == 0 && chmod(path.c_str(), 0777) == 0)
     return give_to_owner(path, owner);
   if (errno == EEXIST) return {};
-  return refuse("cannot make the sandbox " + path + ": " + strerror(errno));
+  return refuse("cannot create the sandbox " + path + ": " + strerror(errno));
 }
 
 void remove_dead_links(const std::string& executor) {

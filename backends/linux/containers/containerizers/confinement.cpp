@@ -154,7 +154,8 @@ bool is_closed(const std::filesystem::path& folder) {
 
 Result<void> close_folder(const std::filesystem::path& folder) {
   if (is_closed(folder) || chmod(folder.c_str(), S_ISVTX | S_IRWXU) == 0) return {};
-  return refuse("cannot close " + folder.string() + " to other users: " + strerror(errno));
+  return refuse("cannot make " + folder.string() +
+                " inaccessible to other users: " + strerror(errno));
 }
 
 // Returns an error unless one of the folders above the volume's disk can be entered only by root.
@@ -168,8 +169,9 @@ Result<void> check_disk_is_hidden(const PlannedVolume& volume) {
       return {};
     }
   }
-  return refuse(volume.error("other users of the machine could reach what the image writes to " +
-                             volume.folder + "; mount that disk in a folder with the mode 700"));
+  return refuse(volume.error(
+      "other users of the machine could access the files that the container writes to " +
+      volume.folder + "; mount that disk in a folder with mode 700"));
 }
 
 // Closes the folder above the container's sandbox to the users of the machine. The task's own user
@@ -200,7 +202,7 @@ Result<std::uint64_t> added_capabilities(const api::Container& wants, const Cont
     cap_value_t one = 0;
     if (cap_from_name(("CAP_" + name).c_str(), &one) != 0 || cap_get_bound(one) != 1 ||
         (plan.bounding.value_or(~std::uint64_t{0}) >> one & 1U) == 0) {
-      return refuse("capabilities: this agent cannot give " + name);
+      return refuse("capabilities: this agent cannot grant " + name);
     }
     set |= std::uint64_t{1} << one;
   }

@@ -26,7 +26,7 @@ constexpr const char* kDocker = "docker";
 constexpr const char* kDockerKeeper = "meseta-docker";
 constexpr std::array kNames{kMesos, "process", kDocker};
 constexpr const char* kExpected =
-    "expected some of mesos, process and docker, or modules that --modules loads";
+    "expected one or more of mesos, process and docker, or modules that --modules loads";
 
 // Returns the path of the program `name`, which is installed in the same folder as meseta-init
 // (`init`).
@@ -38,11 +38,11 @@ Result<void> check_capabilities(std::string_view isolation, const IsolationOptio
   if (!options.capabilities && !options.bounding) return {};
   if (isolation.find("linux/capabilities") == std::string_view::npos) {
     return refuse(
-        "--effective-capabilities and --bounding-capabilities need the containerizer mesos with "
+        "--effective-capabilities and --bounding-capabilities need the mesos containerizer with "
         "--isolation=linux/capabilities");
   }
   if (!options.bounding || (options.capabilities.value_or(0) & ~*options.bounding) == 0) return {};
-  return refuse("--effective-capabilities: expected some of --bounding-capabilities");
+  return refuse("--effective-capabilities: expected a subset of --bounding-capabilities");
 }
 
 api::fields::Column column_of(const Containerizer& containerizer) {
@@ -223,10 +223,13 @@ std::vector<std::string> Containerizers::warnings(const Containerizer& chosen,
                                                   const api::fields::UnmetFields& fields) const {
   std::vector<std::string> all = fields.warnings(column_of(chosen));
   if (container.has_gpus && !isolates_gpus_) {
-    all.emplace_back("resources: gpus are only counted: cards of its own need --isolation=gpu/cdi");
+    all.emplace_back(
+        "resources: gpus are only counted: giving the task its own cards needs "
+        "--isolation=gpu/cdi");
   }
   if (chosen.name() == kDocker && limits_disk_ && container.disk_bytes > 0)
-    all.emplace_back("resources: disk is only counted: Docker's sandbox has no limit");
+    all.emplace_back(
+        "resources: disk is only counted: a Docker container's sandbox has no size limit");
   if (chosen.name() != kMesos) return all;
   for (std::string& text : of_mesos_->warnings(container)) all.push_back(std::move(text));
   return all;

@@ -70,7 +70,7 @@ Result<Descriptor> make_output(const ContainerConfig& container, const char* nam
   // Change the owner through the descriptor, because the user may already have replaced the file at
   // that path.
   const bool made = file.get() >= 0 && (!owner || fchown(file.get(), owner->uid, owner->gid) == 0);
-  if (!made) return refuse("cannot make " + path + ": " + strerror(errno));
+  if (!made) return refuse("cannot create " + path + ": " + strerror(errno));
   return moved_up(file);
 }
 

@@ -98,7 +98,7 @@ Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
       std::string list;
       for (const std::string_view each : known) list.append(list.empty() ? "" : ", ").append(each);
       return refuse("--isolation-on-request: '" + std::string(name) +
-                    "': expected all, none, or some of " + list);
+                    "': expected all, none, or one or more of " + list);
     }
     if (has(name) || (name == "filesystem/shared" && mounted)) continue;
     // With port mapping, CNI is not offered by default, because a task in a CNI network would
@@ -219,7 +219,7 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
     // the task.
     const auto freezer = cgroups_.enable("freezer");
     if (!freezer) {
-      return refuse("container.linux_info.share_pid_namespace: a task of a group needs a cgroup: " +
+      return refuse("container.linux_info.share_pid_namespace: a task in a group needs a cgroup: " +
                     freezer.error().message);
     }
     static_cast<void>(cgroup_in(*freezer, container.id, plan));
@@ -247,7 +247,9 @@ Result<void> Isolation::clean_up(const ContainerPlan& plan) const {
     const auto found = std::find_if(isolators_.begin(), isolators_.end(),
                                     [&](const Named& each) { return each.name == *name; });
     const Result<void> removed = found == isolators_.end()
-                                     ? refuse("the agent no longer uses it, so what it made stays")
+                                     ? refuse(
+                                           "the agent no longer uses this isolator, so it cannot "
+                                           "clean up what the isolator created")
                                      : found->isolator->clean_up(plan);
     if (!removed) result = refuse(*name + ": " + removed.error().message);
   }

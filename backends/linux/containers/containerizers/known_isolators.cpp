@@ -90,7 +90,7 @@ Made make_perf(const Tools& tools) {
 }
 
 Made make_gpus(const Tools& tools) {
-  if (!tools.options.gpus) return refuse("this process has no agent with cards");
+  if (!tools.options.gpus) return refuse("this process does not run an agent that has GPU cards");
   auto controller = tools.cgroups.enable("devices");
   TRY(controller);
   return std::make_unique<GpuCards>(*controller, tools.options.gpus);
@@ -125,7 +125,8 @@ Made make_port_mapping(const Tools& tools) {
 Made make_cni(const Tools& tools) { return Cni::make(tools.options.cni); }
 
 Made make_private_network(const Tools& tools) {
-  if (!tools.options.private_network) return refuse("this process has no agent with a master");
+  if (!tools.options.private_network)
+    return refuse("this process does not run an agent that has a master");
   return std::make_unique<PrivateNetwork>(tools.options.private_network);
 }
 
@@ -198,7 +199,7 @@ Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
     std::string names;
     for (const KnownIsolator& each : kIsolators)
       names.append(names.empty() ? "" : ", ").append(each.name);
-    return refuse("unknown isolator '" + std::string(name) + "'; expected some of " + names +
+    return refuse("unknown isolator '" + std::string(name) + "'; expected one or more of " + names +
                   ", or modules that --modules loads");
   }
   if (const std::string right = missing_right(name, tools); !right.empty()) {

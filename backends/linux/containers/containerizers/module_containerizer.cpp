@@ -26,16 +26,16 @@ const char* unseen_wish(const ContainerConfig& container) {
   if (container.has_secrets) return "secrets";
   if (!container.places.empty()) return "persistent volumes";
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), is_other)) {
-    return "volumes that are not from the host";
+    return "volumes other than host paths";
   }
   if (!container.shared_sandbox.empty()) return "a shared sandbox";
   if (!wants.networks.empty()) return "networks";
   if (!wants.limits.empty()) return "limits";
   if (wants.capabilities || wants.bounding) return "capabilities";
-  if (has_restrictions(wants) || wants.processes_max != 0) return "the restrictions of a service";
+  if (has_restrictions(wants) || wants.processes_max != 0) return "a service's restrictions";
   if (!wants.seccomp.empty()) return "seccomp profiles";
   // A check command would run on the host, outside the container that the module's command creates.
-  if (container.checks_by_command) return "checks by a command";
+  if (container.checks_by_command) return "command checks";
   return nullptr;
 }
 
@@ -57,7 +57,8 @@ Preparation ModuleContainerizer::prepare(const ContainerConfig& container) const
   }
   auto launch = module_->prepare(new_container(container));
   if (!launch) return {.answer = Answer::Refused, .why = launch.error().message};
-  if (!launch->has_value()) return {.answer = Answer::PassedOn, .why = "it does not run this task"};
+  if (!launch->has_value())
+    return {.answer = Answer::PassedOn, .why = "the module declined this task"};
   ModuleLaunch planned{.command = std::move((*launch)->command)};
   if (auto added = planner_.add((*launch)->setup, container, planned.plan); !added) {
     return {.answer = Answer::Refused, .why = added.error().message};

@@ -16,11 +16,11 @@ services::Abilities Containerizers::abilities() const {
   };
   const bool has_mesos = place_of("mesos") != tried_.end();
   services::Abilities all;
-  all.note(
-      Ability::Docker, place_of("docker") != tried_.end(),
-      {"--containerizers lacks docker", "install Docker, and set --containerizers=docker,mesos"});
+  all.note(Ability::Docker, place_of("docker") != tried_.end(),
+           {"--containerizers does not include docker",
+            "install Docker, and set --containerizers=docker,mesos"});
   all.note(Ability::DiskLimit, limits_disk_,
-           {"its agent lacks disk/du or --enforce-container-disk-quota",
+           {"its agent runs without disk/du or without --enforce-container-disk-quota",
             "add disk/du to --isolation, and set --enforce-container-disk-quota"});
   // A module can run a task in any way, so with a module the remaining abilities are left unknown.
   const auto is_module = [](const Containerizer* one) {
@@ -31,7 +31,7 @@ services::Abilities Containerizers::abilities() const {
   const auto note = [&](Ability ability, bool has, const std::string& isolator) {
     if (!has_mesos) {
       return all.note(ability, false,
-                      {"--containerizers lacks mesos", "add mesos to --containerizers"});
+                      {"--containerizers does not include mesos", "add mesos to --containerizers"});
     }
     if (geteuid() != 0 && isolator != "posix/rlimits") {
       return all.note(
@@ -42,8 +42,8 @@ services::Abilities Containerizers::abilities() const {
     }
     const std::string obstacle = of_mesos_->obstacle_to(isolator);
     all.note(ability, has,
-             {obstacle.empty() ? "--isolation lacks " + isolator : obstacle,
-              obstacle.empty() ? "add " + isolator + " to --isolation of an agent" : ""});
+             {obstacle.empty() ? "--isolation does not include " + isolator : obstacle,
+              obstacle.empty() ? "add " + isolator + " to an agent's --isolation" : ""});
   };
   note(Ability::Mounts, of_mesos_->mounts(), "filesystem/shared");
   for (const auto& [ability, isolator] : {std::pair{Ability::Images, "filesystem/linux"},
@@ -55,8 +55,9 @@ services::Abilities Containerizers::abilities() const {
                                           {Ability::ProcessCount, "cgroups/pids"},
                                           {Ability::HostNames, "namespaces/uts"}})
     note(ability, of_mesos_->has(isolator), isolator);
-  all.note(Ability::IsolatedCommands, !has_mesos || place_of("mesos") < place_of("process"),
-           {"process comes before mesos in --containerizers", "put mesos first there"});
+  all.note(
+      Ability::IsolatedCommands, !has_mesos || place_of("mesos") < place_of("process"),
+      {"process comes before mesos in --containerizers", "put mesos first in --containerizers"});
   return all;
 }
 

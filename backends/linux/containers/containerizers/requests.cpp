@@ -68,7 +68,8 @@ Result<void> check_not_raised(Wants wants, const ContainerPlan& plan) {
     if (plan.limits[i].hard <= own.rlim_max) continue;
     return refuse("container.rlimit_info: RLMT_" + wants.limits[i].name + ": a hard limit above " +
                   std::to_string(own.rlim_max) +
-                  " needs a task of root, or an agent of root with --isolation=posix/rlimits");
+                  " needs a task that runs as root, or an agent that runs as root with "
+                  "--isolation=posix/rlimits");
   }
   return {};
 }
@@ -88,7 +89,8 @@ Result<void> keep_rights(std::string_view isolator, const ContainerConfig& conta
   if ((container.owner ? container.owner->uid : geteuid()) == 0) return {};
   if (isolator == "posix/rlimits") return check_not_raised(container.wants, plan);
   const auto not_granted = [&](const std::string& what) {
-    return refuse(what + " needs a task of root, or --isolation=" + std::string(isolator));
+    return refuse(what +
+                  " needs a task that runs as root, or --isolation=" + std::string(isolator));
   };
   if (isolator == "linux/capabilities" && plan.capabilities.value_or(0) != 0) {
     return not_granted("container.linux_info.effective_capabilities:");
@@ -97,7 +99,8 @@ Result<void> keep_rights(std::string_view isolator, const ContainerConfig& conta
   // that the host hides with `hidepid`.
   if (isolator == "filesystem/linux" && !container.wants.image.empty() &&
       (plan.namespaces & CLONE_NEWPID) == 0) {
-    return not_granted("container.linux_info.share_pid_namespace: with an image it");
+    return not_granted(
+        "container.linux_info.share_pid_namespace: in a container with an image, this setting");
   }
   // A set-uid program must not gain privileges in an environment, such as mounts and namespaces,
   // that the task has chosen.
@@ -117,7 +120,7 @@ Result<void> check_beyond_isolators(const api::Container& wants) {
   for (const auto& parameter : wants.docker.parameters) {
     if (mounts_engine(parameter)) continue;
     return refuse("container.docker.parameters: '" + parameter.first +
-                  "' needs the type DOCKER and --containerizers=docker,mesos");
+                  "' needs the container type DOCKER and --containerizers=docker,mesos");
   }
   return {};
 }
@@ -125,11 +128,10 @@ Result<void> check_beyond_isolators(const api::Container& wants) {
 std::vector<std::string> warnings_beyond_isolators(const api::Container& wants) {
   std::vector<std::string> all;
   if (!wants.docker.parameters.empty()) {
-    all.emplace_back("container.docker.parameters is ignored: needs the type DOCKER");
+    all.emplace_back("container.docker.parameters is ignored: needs the container type DOCKER");
   }
   if (wants.maps_ports) {
-    all.emplace_back(
-        "container.network_infos.port_mappings is ignored: needs the name of a network");
+    all.emplace_back("container.network_infos.port_mappings is ignored: needs a network name");
   }
   return all;
 }

@@ -38,7 +38,8 @@ Result<void> plan_sysctls(const api::Container& wants, ContainerPlan& plan) {
   for (const auto& [name, value] : wants.sysctls) {
     if (has_namespace_of(services::scope_of_sysctl(name), plan)) continue;
     return refuse("sysctls: " + quote_input(name) +
-                  " would change the machine, as the container has no namespace for it");
+                  " would affect the whole machine, because the container has no namespace of its "
+                  "own for this setting");
   }
   plan.sysctls = wants.sysctls;
   return {};

@@ -81,7 +81,7 @@ Result<CdiDevices> cdi_devices_in(const std::string& folder, const CdiSearch& se
     TRY(file);
     for (const auto& [name, edits] : file->devices) {
       if (!kind.empty() && kind != file->kind) {
-        return refuse("there are cards of " + kind + " and of " + file->kind +
+        return refuse("found cards of two kinds, " + kind + " and " + file->kind +
                       "; choose one kind, as in --gpu-devices=" + kind + "=all");
       }
       kind = file->kind;
@@ -110,11 +110,11 @@ Result<void> number_nodes(const std::string& file, DeviceEdits& edits,
     const bool given = node.number.major != 0;
     if (!real && !given) {
       return refuse(file + ": " + node.source +
-                    " is no device; load its driver, or generate the file again");
+                    " is not a device; load its driver, or regenerate the file");
     }
     if (real && given && (real->major != node.number.major || real->minor != node.number.minor)) {
       return refuse(file + ": " + node.source + " is " + to_string(*real) + ", not " +
-                    to_string(node.number) + "; generate the file again");
+                    to_string(node.number) + "; regenerate the file");
     }
     node.number = real.value_or(node.number);
     numbers.insert(node.number);
@@ -191,7 +191,7 @@ Result<void> check_separable(const std::vector<CdiCard>& cards) {
     const auto own = [&](const DeviceNumber& number) { return users[number] == 1; };
     if (std::any_of(card.nodes.begin(), card.nodes.end(), own)) continue;
     return refuse(card.file + ": device '" + card.names.front() +
-                  "' has no device node of its own, so it cannot be kept from other tasks");
+                  "' has no device node of its own, so it cannot be isolated from other tasks");
   }
   return {};
 }
@@ -231,7 +231,7 @@ Result<CdiCards> find_cdi_cards(const CdiSearch& search) {
   }
   if (found.cards.empty() && found.problem.empty()) {
     found.problem =
-        "no *.json or *.yaml in " + folders + " has a card of the kind " +
+        "no *.json or *.yaml file in " + folders + " defines a card of the kind " +
         (search.kind.empty() ? "VENDOR/gpu" : search.kind) +
         "; run `nvidia-ctk cdi generate` or `amd-ctk cdi generate`, or set --cdi-spec-dirs";
   }

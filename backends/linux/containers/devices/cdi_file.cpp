@@ -124,7 +124,7 @@ void read_cdi_node(const YamlNode& item, Findings& findings, DeviceEdits& edits)
     node.access = access == "none" ? "" : access;
   }
   map.expect(node.access.find_first_not_of("rwm") == std::string::npos, "permissions",
-             "some of the letters rwm, or none");
+             "one or more of the letters rwm, or none");
   edits.nodes.push_back(std::move(node));
 }
 

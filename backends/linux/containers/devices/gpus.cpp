@@ -13,10 +13,10 @@ namespace meseta {
 
 namespace {
 
-constexpr const char* kDamagedDevicePlan = "gpus: the plan of the container is damaged";
+constexpr const char* kDamagedDevicePlan = "gpus: the container's launch plan is damaged";
 constexpr const char* kFixedCards =
-    ", but Docker cannot change the cards of a running executor; use an executor for each task, or "
-    "the Mesos containerizer";
+    ", but Docker cannot change the cards of a running executor; use a separate executor for each "
+    "task, or the Mesos containerizer";
 
 template <class Item>
 void add_new_edits(const std::vector<Item>& items, std::vector<Item>& to) {
@@ -77,7 +77,7 @@ Result<void> keep_named_cards(const std::vector<std::string>& names,
       kept.insert(card.names.front());
       found = true;
     }
-    if (!found) return refuse("--gpu-devices: '" + name + "': expected some of " + known);
+    if (!found) return refuse("--gpu-devices: '" + name + "': expected one or more of " + known);
   }
   if (names.empty()) return {};
   std::erase_if(cards, [&](const CdiCard& card) { return !kept.contains(card.names.front()); });
@@ -126,7 +126,7 @@ CdiCard* Gpus::present_card(std::uint32_t number, std::vector<CdiCard>& cards) c
 
 Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) const {
   if (container.has_gpus && container.cards.empty()) {
-    return refuse("gpus: only tasks that a master launches get cards");
+    return refuse("gpus: only tasks that are launched through a master can get cards");
   }
   DevicePlan plan{.rules = {.guarded = {guarded_.begin(), guarded_.end()}}};
   const std::set<std::uint32_t> allocated(container.cards.begin(), container.cards.end());
@@ -140,7 +140,7 @@ Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) con
     CdiCard* const card = present_card(number, now->cards);
     if (card == nullptr) {
       if (!allocated.contains(number)) continue;
-      return refuse("gpus: the CDI files no longer have card " + std::to_string(number) +
+      return refuse("gpus: the CDI files no longer list card " + std::to_string(number) +
                     "; restart the agent" +
                     (now->problem.empty() ? "" : " (" + now->problem + ")"));
     }

@@ -164,7 +164,7 @@ struct CurlClient::Transfer {
 
   [[nodiscard]] std::string attempts_text() const {
     if (retry_after() > kRetryAfterMax) {
-      return " (it asks to wait " + std::to_string(retry_after().count()) + " s)";
+      return " (the server asks to retry after " + std::to_string(retry_after().count()) + " s)";
     }
     return attempts > 1 ? " (" + std::to_string(attempts) + " attempts)" : "";
   }
@@ -290,7 +290,9 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Sink& 
     if (!pause) break;
     std::this_thread::sleep_for(*pause);
   }
-  if (latest.wrong_range) return refuse("the server does not send the rest of a broken download");
+  if (latest.wrong_range)
+    return refuse(
+        "the download was interrupted, and the server did not resume it at the requested position");
   if (transfer.too_long() || code == CURLE_FILESIZE_EXCEEDED) return refuse(options_.too_long);
   if (code == CURLE_OK && latest.is_body) {
     return Answer{.status = 200, .digest = header_of(curl, "Docker-Content-Digest")};

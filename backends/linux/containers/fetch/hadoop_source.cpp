@@ -38,7 +38,7 @@ constexpr int kNotStarted = 127;
   if (arguments.report >= 0) close(arguments.report);
   if (dup2(output, STDOUT_FILENO) >= 0 && dup2(errors, STDERR_FILENO) >= 0)
     execvp(words.front().c_str(), pointers(words).data());
-  dprintf(errors, "cannot run %s: %s; see --hadoop-home of the agent", words.front().c_str(),
+  dprintf(errors, "cannot run %s: %s; see the agent's --hadoop-home", words.front().c_str(),
           strerror(errno));
   _exit(kNotStarted);
 }
@@ -67,7 +67,8 @@ std::string cause_in(int errors, const std::string& uri) {
       std::max<ssize_t>(pread(errors, text.data(), text.size(), start), 0)));
   text.erase(std::min(text.find("\n\tat "), text.find_last_not_of('\n') + 1));
   text.erase(0, text.rfind('\n') + 1);
-  if (masked_uri(uri) != uri) return "its message is not shown, as the URI has a secret";
+  if (masked_uri(uri) != uri)
+    return "its error message is hidden because the URI contains a secret";
   return text;
 }
 
@@ -95,7 +96,7 @@ Result<void> copy_with_hadoop(const std::string& uri, const FetchArguments& argu
   waitpid(child, &status, 0);
   TRY(taken);
   if (status == 0) return {};
-  return refuse("hadoop has failed: " + cause_in(errors.get(), uri));
+  return refuse("hadoop failed: " + cause_in(errors.get(), uri));
 }
 
 }  // namespace meseta

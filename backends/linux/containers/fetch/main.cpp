@@ -60,7 +60,7 @@ Result<void> copy_cached(const Source& source, const std::string& uri,
   return copy(source, arguments, file).map([&] {
     const auto kept = entry.keep(file, arguments.limits.cache_bytes_max);
     if (kept) return;
-    std::fprintf(stderr, "%s: not kept: %s\n", masked_uri(uri).c_str(),
+    std::fprintf(stderr, "%s: not cached: %s\n", masked_uri(uri).c_str(),
                  kept.error().message.c_str());
   });
 }

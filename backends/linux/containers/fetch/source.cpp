@@ -85,7 +85,7 @@ Result<Source> place_of(const std::string& uri) {
   const std::string scheme = part(url.get(), CURLUPART_SCHEME);
   const bool is_ftp = uri.starts_with("ftp://") || uri.starts_with("ftps://");
   if (uri.find("://") == std::string::npos && ("/" + uri + "/").find("/../") != std::string::npos)
-    return refuse("a relative path cannot have the part '..'; expected an absolute path");
+    return refuse("a relative path cannot contain '..'; expected an absolute path");
   if (scheme != "http" && scheme != "https" && (!is_ftp || scheme.empty())) {
     return refuse(
         "expected http://, https://, ftp://, hdfs://, s3a://, file:/// or an absolute path");

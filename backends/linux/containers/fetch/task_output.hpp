@@ -24,8 +24,8 @@ namespace meseta {
 [[nodiscard]] inline std::string place_in_sandbox(const std::string& path) {
   std::string place = beside_task_output(path);
   if (place != path)
-    std::fprintf(stderr, "%s is the output of the task; the fetched file is %s\n", path.c_str(),
-                 place.c_str());
+    std::fprintf(stderr, "%s holds the task's output, so the fetched file is saved as %s\n",
+                 path.c_str(), place.c_str());
   return place;
 }
 

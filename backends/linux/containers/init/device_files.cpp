@@ -39,7 +39,7 @@ void add_device_files(const ContainerPlan& plan, const Ids& owner, int root, con
                       const ErrorPipe& errors) {
   if (plan.devices.empty()) return;
   const auto devices = parse_device_plan(plan.devices);
-  if (!devices) errors.fail("gpus: the plan of the container is damaged");
+  if (!devices) errors.fail("gpus: the container's launch plan is damaged");
   // Device nodes do not work on the container's own file systems, which are mounted with `nodev`.
   // So the nodes are created on a separate tmpfs and bind-mounted from there.
   const std::string bundle = plan.scratch + "/bundle";

@@ -92,7 +92,7 @@ void run_hook(const DeviceEdits::Hook& hook, const std::string& bundle, const Er
   if (status == 0) return;
   errors.fail(name +
               (WIFEXITED(status) ? " exited with status " + std::to_string(WEXITSTATUS(status))
-                                 : " ended by signal " + std::to_string(WTERMSIG(status))) +
+                                 : " was killed by signal " + std::to_string(WTERMSIG(status))) +
               last_words_of_hook(bundle));
 }
 

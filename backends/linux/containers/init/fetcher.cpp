@@ -66,7 +66,8 @@ std::string Fetcher::failure(int status) const {
   std::array<char, 2'000> text{};
   const ssize_t size = pread(report_.get(), text.data(), text.size(), 0);
   if (size > 0) return {text.data(), static_cast<std::size_t>(size)};
-  if (WIFSIGNALED(status)) return "meseta-fetch got signal " + std::to_string(WTERMSIG(status));
+  if (WIFSIGNALED(status))
+    return "meseta-fetch was killed by signal " + std::to_string(WTERMSIG(status));
   return "meseta-fetch exited with status " + std::to_string(WEXITSTATUS(status));
 }
 

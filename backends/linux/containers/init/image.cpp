@@ -101,7 +101,7 @@ void pull_image(const std::string& folder, ContainerPlan& plan, const Progress& 
   auto image = parse_container_plan(text);
   if (!image || image->layers.empty()) errors.fail("the image has no layers");
   if (plan.image.stop_signal.empty() && stop_signal_of(*image) == 0) {
-    errors.fail("StopSignal of the image: '" + image->image.stop_signal +
+    errors.fail("the image's StopSignal: '" + image->image.stop_signal +
                 "': expected a signal such as SIGQUIT or 3");
   }
   const std::string path = folder + init_protocol::kImageFile;

@@ -131,7 +131,8 @@ void await_turn(const Task& task, const ErrorPipe& errors) {
   struct stat about {};
   for (useconds_t pause = 1'000; lstat(link.c_str(), &about) == 0;
        pause = std::min(pause + 1'000, kPauseMax)) {
-    if (agent.expired()) errors.fail("the agent was away for too long while the task waited");
+    if (agent.expired())
+      errors.fail("the agent was down for too long while the task was waiting to start");
     usleep(pause);
   }
 }
@@ -384,7 +385,7 @@ int main(int argc, char** argv) {
   if (argc == 2 && std::string_view(argv[1]) == protocol::kKeepPids)
     return meseta::init::keep_shared_pids();
   if (argc < 6) {
-    std::fprintf(stderr, "meseta-init: started by agents only; run `meseta agent`\n");
+    std::fprintf(stderr, "meseta-init: only an agent can start this program; run `meseta agent`\n");
     return 2;
   }
   return meseta::init::main(argv);

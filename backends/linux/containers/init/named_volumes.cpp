@@ -77,7 +77,7 @@ std::string lock_named_volumes(const ContainerPlan& plan) {
     const std::string path = volume_folder(data) + "/lock";
     const int lock = open(path.c_str(), O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
     if (lock >= 0 && flock(lock, LOCK_SH | LOCK_NB) == 0) continue;
-    return path + ": " + (errno == EWOULDBLOCK ? "another process holds it" : strerror(errno));
+    return path + ": " + (errno == EWOULDBLOCK ? "locked by another process" : strerror(errno));
   }
   return {};
 }

@@ -100,7 +100,8 @@ Descriptor open_subpath(const PlannedVolume& volume) {
 }
 
 std::string subpath_error(const PlannedVolume& volume) {
-  const std::string why = errno == EXDEV ? "a link leads out of the volume" : strerror(errno);
+  const std::string why =
+      errno == EXDEV ? "a symbolic link points outside the volume" : strerror(errno);
   return "the subpath " + volume.subpath + " at " + volume.target + ": " + why;
 }
 
@@ -112,9 +113,10 @@ const PlannedVolume* subpath_at(const ContainerPlan& plan, const std::string& ta
 std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volume, const Ids& user,
                            int sandbox) {
   const auto failed = [&](const std::string& what) {
-    return volume.error(what + ": " + (errno == ELOOP ? "expected no link" : strerror(errno)));
+    return volume.error(what + ": " +
+                        (errno == ELOOP ? "symbolic links are not allowed" : strerror(errno)));
   };
-  const std::string closed = "cannot open it to user " + std::to_string(user.uid);
+  const std::string closed = "cannot grant access to user " + std::to_string(user.uid);
   const Descriptor whole =
       open_within(AT_FDCWD, volume.folder, O_PATH | O_DIRECTORY, RESOLVE_NO_SYMLINKS);
   if (whole.get() < 0) return failed(volume.folder);
@@ -138,8 +140,8 @@ std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volum
   if (!volume.in_sandbox() || make_volume_entry(plan, volume, of_folder, sandbox)) return {};
   if (errno != ENOTEMPTY && errno != ENOTDIR) return failed("container_path");
   return volume.error(
-      "container_path: the sandbox has files there, such as those of command.uris; expected a free "
-      "path");
+      "container_path: the sandbox already has files at this path, for example from command.uris; "
+      "expected an unused path");
 }
 
 }  // namespace meseta::init

@@ -45,7 +45,7 @@ bool RestartPause::wait(const std::string& end) {
   constexpr std::chrono::seconds kPauseMax{32};
   if (std::chrono::steady_clock::now() - started_ > kPauseMax) next_ = std::chrono::seconds(1);
   const timespec pause{.tv_sec = next_.count(), .tv_nsec = 0};
-  std::fprintf(stderr, "meseta: the program has failed (%s), and starts again in %d s\n",
+  std::fprintf(stderr, "meseta: the program failed (%s); restarting in %d s\n",
                for_memory ? "killed for memory" : end.substr(0, end.find('\n')).c_str(),
                static_cast<int>(next_.count()));
   next_ = std::min(next_ * 2, kPauseMax);

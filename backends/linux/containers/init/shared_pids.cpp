@@ -137,8 +137,8 @@ int keep_shared_pids() {
   // With SIGCHLD ignored, the kernel reaps the orphans that this process adopts.
   signal(SIGCHLD, SIG_IGN);
   const int empty = new_file_system("tmpfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY);
-  errors.check(empty >= 0 && fchdir(empty) == 0 && chroot(".") == 0, "root of the keeper");
-  errors.check(set_byte_lock(kKeeperLocks, LockByte::Keeper, F_WRLCK), "lock of the keeper");
+  errors.check(empty >= 0 && fchdir(empty) == 0 && chroot(".") == 0, "the keeper's root folder");
+  errors.check(set_byte_lock(kKeeperLocks, LockByte::Keeper, F_WRLCK), "the keeper's lock");
   close(kKeeperErrors);
   return set_byte_lock(kKeeperLocks, LockByte::Members, F_WRLCK) ? 0 : 1;
 }

@@ -11,13 +11,13 @@ Result<void> IpcNamespace::check(const ContainerConfig& container) {
   if (!container.wants.share_ipc_namespace) return {};
   if (!container.parent.empty()) {
     return refuse(
-        "container.linux_info.ipc_mode: SHARE_PARENT: containers of a group cannot share an IPC "
-        "namespace");
+        "container.linux_info.ipc_mode: SHARE_PARENT: containers in a task group cannot share an "
+        "IPC namespace");
   }
   if (container.wants.shared_memory == 0) return {};
   return refuse(
-      "container.linux_info.shm_size: cannot be set for the shared memory of the agent; leave out "
-      "shm_size or ipc_mode");
+      "container.linux_info.shm_size: cannot be set when the container uses the agent's shared "
+      "memory; leave out shm_size or ipc_mode");
 }
 
 Result<void> IpcNamespace::prepare(const ContainerConfig& container, ContainerPlan& plan) const {

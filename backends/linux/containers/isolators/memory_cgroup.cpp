@@ -87,7 +87,8 @@ Result<void> MemoryCgroup::check_swap_limit(const Cgroups::Controller& controlle
   // which is checked here, has it.
   const std::string file = controller.folder + "/" + (controller.version == 1 ? kBoth : kSwap);
   if (access(file.c_str(), F_OK) == 0) return {};
-  return refuse("--cgroups-limit-swap needs a kernel that counts swap; " + file + " is missing");
+  return refuse("--cgroups-limit-swap needs a kernel with swap accounting; " + file +
+                " is missing");
 }
 
 Result<void> MemoryCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {

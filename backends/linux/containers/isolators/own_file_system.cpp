@@ -99,7 +99,7 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   plan.image.folder = wants.working_folder;
   plan.read_only_root = wants.read_only;
   if (!wants.image_user.empty() && plan.pull.empty())
-    return refuse("image_user: an unpacked image has no settings; expected an archive");
+    return refuse("image_user: an unpacked image has no configuration; expected an image archive");
   return add_volumes(container, plan);
 }
 
@@ -118,7 +118,7 @@ Result<std::optional<std::vector<std::string>>> OwnFileSystem::layers_of(
   for (std::string name; std::getline(file, name);) {
     if (layers.size() == kLayersMax) {
       return refuse(path + ": an image can have at most " + std::to_string(kLayersMax) +
-                    " layers; expected at most as many lines");
+                    " layers; expected one line for each layer");
     }
     if (!is_name(name) || !std::filesystem::is_directory(images_.folder + "/" + name, error)) {
       return refuse(path + ":" + std::to_string(layers.size() + 1) +
@@ -126,7 +126,7 @@ Result<std::optional<std::vector<std::string>>> OwnFileSystem::layers_of(
     }
     layers.push_back(images_.folder + "/" + name);
   }
-  if (layers.empty()) return refuse(path + ": expected names of folders, one a line");
+  if (layers.empty()) return refuse(path + ": expected folder names, one per line");
   return layers;
 }
 

@@ -110,7 +110,7 @@ Result<std::unique_ptr<const Isolator>> PerfCgroup::make(Cgroups::Controller con
   const Descriptor cgroup = open_cgroup_folder(made->controller_.folder);
   const PerfEvent clock{.type = PERF_TYPE_SOFTWARE, .config = PERF_COUNT_SW_CPU_CLOCK};
   if (open_perf_counter(clock, cgroup, sched_getcpu()).get() < 0) {
-    return refuse("cannot count the events of " + made->controller_.folder + ": " +
+    return refuse("cannot count perf events in " + made->controller_.folder + ": " +
                   strerror(errno));
   }
   made->sampler_ = std::make_unique<Sampler<PerfSample>>(

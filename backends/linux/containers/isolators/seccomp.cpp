@@ -175,7 +175,7 @@ Result<void> add_rule(const Filter& filter, const JsonValue& rule, std::uint32_t
     if (call == __NR_SCMP_ERROR) continue;
     const int added = seccomp_rule_add_array(filter.get(), *action, call,
                                              static_cast<unsigned>(all.size()), all.data());
-    if (added != 0) return refuse(place + "cannot make a rule for " + name.text);
+    if (added != 0) return refuse(place + "cannot create a rule for " + name.text);
   }
   return {};
 }
@@ -202,7 +202,7 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
   const auto otherwise = action_of(*profile, "defaultAction", "defaultErrnoRet");
   if (!otherwise) return refuse("expected a defaultAction such as SCMP_ACT_ERRNO");
   const Filter filter(seccomp_init(*otherwise), seccomp_release);
-  if (!filter) return refuse("cannot make a filter with this defaultAction");
+  if (!filter) return refuse("cannot create a filter with this defaultAction");
   // Compile the rules as a binary tree instead of a list. This speeds up each launch, because the
   // kernel evaluates a new filter once for every existing system call.
   seccomp_attr_set(filter.get(), SCMP_FLTATR_CTL_OPTIMIZE, 2);

@@ -31,8 +31,9 @@ Result<CgroupHome> scope_beside(const ServiceUnit& service, const std::string& p
                                 const Cgroups& cgroups, const std::string& root) {
   const std::string scope = root + ".scope";
   if (percent_encoded(scope, "") != scope) {
-    return refuse("--cgroups-root: '" + root +
-                  "' cannot name a scope; expected letters, digits, '-', '_' and '.'");
+    return refuse(
+        "--cgroups-root: '" + root +
+        "' is not a valid systemd scope name; expected letters, digits, '-', '_' and '.'");
   }
   std::string manager = cgroup_above(path);
   while (manager.ends_with(".slice")) manager = cgroup_above(manager);

@@ -76,7 +76,7 @@ std::string largest_disk_user(const std::string& work) {
     for_each_entry(role,
                    [&](const std::string& one) { measure("the volume " + name_of(one), {one}); });
   });
-  if (largest.empty()) return "no sandbox or volume takes much of it";
+  if (largest.empty()) return "no sandbox or volume uses much of the disk";
   const auto amount = [&](std::uint64_t count) {
     return counts_files ? counted(count, "file") : readable_bytes(static_cast<double>(count));
   };

@@ -86,8 +86,8 @@ Result<void> ExecutorVolumes::add(PlannedVolume volume) {
   }));
   for (const PlannedVolume& other : plan_.volumes) {
     if (!path_holds(volume.target, other.target)) continue;
-    return refuse(volume.error("container_path: the executor has '" + other.id +
-                               "' there, in mode " + (other.read_only ? "RO" : "RW")));
+    return refuse(volume.error("container_path: the executor already has volume '" + other.id +
+                               "' at this path, in mode " + (other.read_only ? "RO" : "RW")));
   }
   struct stat owner {};
   if (fstat(sandbox_.get(), &owner) != 0)
@@ -96,7 +96,7 @@ Result<void> ExecutorVolumes::add(PlannedVolume volume) {
   if (as_link) TRY(allow_link_to(volume, owner.st_uid));
   if (!as_link && geteuid() != 0) {
     return refuse(
-        volume.error("only an agent that runs as root can add it to a container that runs"));
+        volume.error("only an agent that runs as root can add it to a running container"));
   }
   volume.state = VolumeState::Changing;
   plan_.volumes.push_back(volume);
@@ -177,7 +177,7 @@ Result<void> ExecutorVolumes::remove_if(const std::function<bool(const PlannedVo
     }
     const char* const name = volume->target.c_str();
     if (volume->target.find('/') != std::string::npos)
-      return refuse(volume->error("cannot take it from the executor"));
+      return refuse(volume->error("cannot detach it from the executor"));
     volume->state = VolumeState::Changing;
     TRY(folder_.write_plan(plan_));
     fault_point("unmount: noted");
@@ -188,7 +188,7 @@ Result<void> ExecutorVolumes::remove_if(const std::function<bool(const PlannedVo
       }
     } else if (unlinkat(sandbox_.get(), name, AT_REMOVEDIR) != 0 && was_there && errno != ENOENT) {
       return refuse(
-          volume->error(std::string("cannot take it from the executor: ") + strerror(errno)));
+          volume->error(std::string("cannot detach it from the executor: ") + strerror(errno)));
     }
     fault_point("unmount: detached");
     volume = plan_.volumes.erase(volume);

@@ -15,7 +15,7 @@ Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& c
     const std::string label = "label " + key + ": " + quote_input(value) + ": ";
     if (!orders && value == "false") continue;
     if (!task.group || container.parent.empty())
-      return refuse(label + "only for tasks of a group with the default executor");
+      return refuse(label + "allowed only for tasks in a group that uses the default executor");
     if (container.wants.type == api::Container::Type::Docker)
       return refuse(label + "expected a container of the type MESOS, not DOCKER");
     if (!orders) {
@@ -23,10 +23,10 @@ Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& c
       (key == api::kRestartLabel ? terms.restarts : terms.shares_sandbox) = true;
       continue;
     }
-    if (!terms.after.empty()) return refuse(label + "a task can wait for only one other");
+    if (!terms.after.empty()) return refuse(label + "a task can wait for only one other task");
     const auto& names = task.group->tasks;
     if (std::find(names.begin(), names.end(), Text(value)) == names.end())
-      return refuse(label + "expected the id of a task of the same group");
+      return refuse(label + "expected the id of a task in the same group");
     terms.after = value;
     terms.after_start = key == api::kAfterStartLabel;
   }

@@ -80,7 +80,7 @@ Result<void> NamedContainer::send_signal(int signal) const {
   if (signal != SIGTERM) {
     const ContainerPlan plan = InitFolder(host.folder).plan();
     if (!plan.docker.socket.empty())
-      return refuse("A Docker container can only get SIGTERM and SIGKILL");
+      return refuse("A Docker container can only receive SIGTERM and SIGKILL");
     receiver = oldest_child(init);
     if (kept || (kind != Kind::Nested && (plan.namespaces & CLONE_NEWPID) != 0))
       receiver = oldest_child(receiver);

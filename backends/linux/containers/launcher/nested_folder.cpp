@@ -43,7 +43,7 @@ Result<void> NestedFolder::make(const std::string& user) const {
     for (const std::string& step : {std::string(kNestedRecords), "/" + id}) {
       path += step;
       if (mkdir(path.c_str(), 0700) != 0 && errno != EEXIST)
-        return refuse("cannot make " + path + ": " + strerror(errno));
+        return refuse("cannot create " + path + ": " + strerror(errno));
     }
   }
   return user.empty() ? Result<void>() : write_durably(path + kNestedUserFile, user);

@@ -44,7 +44,7 @@ Result<void> make_nested_output(const std::string& sandbox, const std::vector<st
   if (folder.get() >= 0) to.output = Descriptor(openat(folder.get(), "stdout", kNew, 0644));
   if (to.output.get() >= 0) to.errors = Descriptor(openat(folder.get(), "stderr", kNew, 0644));
   if (to.errors.get() >= 0) return {};
-  return refuse("cannot make containers/" + ids.back() +
+  return refuse("cannot create containers/" + ids.back() +
                 " in the parent's sandbox: " + strerror(errno));
 }
 

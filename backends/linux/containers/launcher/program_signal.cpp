@@ -114,14 +114,15 @@ Result<std::vector<int>> signal_program(const HostLauncher::StartedContainer& co
                                         int signal) {
   const auto receivers = find_receivers(container, signal);
   TRY(receivers);
-  if (receivers->empty()) return refuse("no process of the task handles it");
+  if (receivers->empty()) return refuse("none of the task's processes handles the signal");
   std::string denied;
   for (const int pid : *receivers) {
     if (::kill(pid, signal) != 0 && errno == EPERM)
       denied += " " + proc_value(proc_text(pid, "status"), "NSpid");
   }
   if (denied.empty() || kill_from_inside(container, signal, denied)) return *receivers;
-  return refuse("the agent may not send it, and `kill` in the container has failed");
+  return refuse(
+      "the agent is not permitted to send the signal, and `kill` failed inside the container");
 }
 
 bool is_at_work(int pid) {

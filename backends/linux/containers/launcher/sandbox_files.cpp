@@ -84,7 +84,7 @@ Result<void> take_sandbox_files(const std::string& sandbox, api::Command& comman
 Result<void> open_to_image_users(const std::string& sandbox) {
   const std::string runs = sandbox.substr(0, sandbox.rfind('/'));
   if (chmod(runs.c_str(), S_ISVTX | S_IRWXU) == 0 && chmod(sandbox.c_str(), 0755) == 0) return {};
-  return refuse("cannot open the sandbox to the users of the image: " +
+  return refuse("cannot make the sandbox accessible to the image's users: " +
                 std::string(strerror(errno)));
 }
 

@@ -131,7 +131,7 @@ Result<void> ServiceUnit::start_scope(const std::string& scope, const std::strin
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }
   if (runs()) return {};
-  return refuse("systemd-run has not started " + scope + " in " + folder);
+  return refuse("systemd-run did not start " + scope + " in " + folder);
 }
 
 bool kills_tasks(std::string_view kill_mode) {

@@ -38,8 +38,8 @@ Result<void> TaskOrder::enter(const RunTask& run, const GroupTerms& terms) {
   if (!waits) return {};
   for (std::optional next = wait.task; next; next = awaited_by({run.framework, *next})) {
     if (*next != name) continue;
-    return refuse("the order of the group has a cycle: '" + name.str() + "' waits for '" +
-                  terms.after + "', and so for itself");
+    return refuse("the group's start order has a cycle: '" + name.str() + "' waits for '" +
+                  terms.after + "', and therefore for itself");
   }
   waits_.insert_or_assign({run.framework, name}, wait);
   return {};

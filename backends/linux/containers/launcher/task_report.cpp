@@ -27,7 +27,8 @@ std::string command_failure(const std::vector<std::string>& words,
   std::string line;
   for (const std::string& word : words) line += (line.empty() ? "" : " ") + word;
   return "`" + first_words(line) + "` " +
-         (value ? "exited with status " + std::to_string(*value) : "timed out or got a signal");
+         (value ? "exited with status " + std::to_string(*value)
+                : "timed out or was killed by a signal");
 }
 
 }  // namespace
@@ -40,9 +41,9 @@ std::string end_failure(const ContainerEnd& end) {
 std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> value) {
   const std::string failed = "the health check failed: ";
   const auto check = api::check_of(task, CheckPurpose::Health);
-  if (!check) return failed + "it is invalid";
+  if (!check) return failed + "its definition is invalid";
   const std::string port = "port " + std::to_string(check->port);
-  if (check->kind == CheckKind::Tcp) return failed + "no connection to " + port;
+  if (check->kind == CheckKind::Tcp) return failed + "cannot connect to " + port;
   const std::string status = "status " + std::to_string(value.value_or(0));
   if (check->kind == CheckKind::Http) {
     return failed + "GET " + first_words(check->path.empty() ? "/" : check->path) + " on " + port +

@@ -97,7 +97,7 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
   auto command = api::command_of(*run.task);
   if (!command) return refuse("task has no command to run");
   if (!run.task->command && !host.access) {
-    return refuse("this agent cannot run executors of frameworks");
+    return refuse("this agent cannot run custom executors");
   }
   if (hook_) decorate_environment(*hook_, run, command->environment);
   const SandboxPlace place = sandbox_place(host.work, run);

@@ -25,9 +25,8 @@ std::optional<std::uint32_t> firewall_generation() {
       generation = ntohl(nla_get_u32(id));
   };
   constexpr int kType = NFNL_SUBSYS_NFTABLES << 8 | NFT_MSG_GETGEN;
-  const Result<void> sent = socket->send({.what = "get the generation of nftables",
-                                          .build = query(kType, 0, nfgenmsg{}),
-                                          .read = read});
+  const Result<void> sent = socket->send(
+      {.what = "get the nftables generation", .build = query(kType, 0, nfgenmsg{}), .read = read});
   return sent ? generation : std::nullopt;
 }
 

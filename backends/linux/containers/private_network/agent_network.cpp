@@ -21,7 +21,7 @@ constexpr std::chrono::nanoseconds kProbeRound(services::PeerLiveness::kRound.ns
 constexpr std::chrono::seconds kAdmissionWait(20);
 
 std::string obstacle_of_machine() {
-  if (geteuid() != 0) return "its agent is not root";
+  if (geteuid() != 0) return "its agent does not run as root";
   for (const int capability : {CAP_SYS_ADMIN, CAP_NET_ADMIN}) {
     if (prctl(PR_CAPBSET_READ, capability) != 1)
       return "its agent lacks CAP_SYS_ADMIN or CAP_NET_ADMIN";
@@ -130,7 +130,8 @@ Result<void> AgentNetwork::admit(const ContainerPlan& plan) {
   applied_.wait_for(lock, kAdmissionWait, [&] { return stopping_ || keeper_->expects(ip); });
   if (keeper_->expects(ip)) return keeper_->admit(plan);
   const std::string& failure = keeper_->report().failure;
-  return refuse(failure.empty() ? "the master has not given this address to this agent" : failure);
+  return refuse(failure.empty() ? "the master has not assigned this address to this agent"
+                                : failure);
 }
 
 void AgentNetwork::remove(const std::string& work) {

@@ -163,7 +163,7 @@ Result<void> send_to_machine(const std::vector<Words>& packets, const netlink::M
   for (const Words& packet : packets) {
     if (sendto(sender.get(), packet.data(), 2 * packet.size(), 0,
                reinterpret_cast<const sockaddr*>(&to), sizeof to) < 0)
-      return refuse("the router cannot send");
+      return refuse("the router cannot send packets");
   }
   return {};
 }
@@ -239,7 +239,7 @@ std::string firewall_fault(const BlockedWays& blocked, const std::string& chains
   suspects.resize(std::min(suspects.size(), kChainsMax));
   return "the firewall blocks connections " + separated(ways, " and ") + "; let " +
          (suspects.empty() ? "it" : "its chain " + separated(suspects, " or ")) +
-         " accept forwarded packets from and to the link " + link + " (tested with " +
+         " accept forwarded packets to and from the interface " + link + " (tested with " +
          services::ip_text(blocked.outsider) + ")";
 }
 

@@ -62,11 +62,11 @@ void MachineChecks::check_set_up(Router& router, const RouterTable& table) {
   const services::IpRange& range = table.terms().range;
   overlap_ = overlap_with(range, used_ranges({agent}), Overlap::Within);
   if (!overlap_.empty()) {
-    overlap_ += "; give the masters another --private-network-range";
+    overlap_ += "; set a different --private-network-range on the masters";
   } else if (ip_towards(services::ip_text(router.uplink())) !=
              services::ip_text(router.machine_end())) {
-    overlap_ = "a routing rule, such as that of a VPN, takes the packets for instances away from " +
-               router.link_name() + "; exclude " + range.text() + " from it";
+    overlap_ = "a routing rule, such as a VPN's, diverts packets for instances away from " +
+               router.link_name() + "; exclude " + range.text() + " from that rule";
   }
 }
 
@@ -85,9 +85,12 @@ void MachineChecks::check_resolver(const Router& router, const services::IpRange
 std::vector<std::string> MachineChecks::faults() const {
   std::vector<std::string> all{firewall_, overlap_};
   if (resolver_misses_ == kResolverMissesMax && firewall_.empty()) {
-    all.push_back("instances get no answer from the name server " + name_server_ +
-                  ", although the machine does" +
-                  (is_relayed_ ? "" : "; let its firewall forward their UDP port 53"));
+    all.push_back(
+        "instances get no answer from the name server " + name_server_ +
+        ", although it answers the machine itself" +
+        (is_relayed_
+             ? ""
+             : "; let the machine's firewall forward the instances' packets to UDP port 53"));
   }
   std::erase(all, "");
   return all;

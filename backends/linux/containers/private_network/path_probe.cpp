@@ -47,7 +47,7 @@ Result<Descriptor> open_echo_socket(Ip own) {
   setsockopt(made.get(), SOL_IP, IP_MTU_DISCOVER, &kProbing, sizeof kProbing);
   const sockaddr_in address = socket_address(own);
   if (bind(made.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-    return refuse("no raw socket");
+    return refuse("cannot open a raw socket");
   return made;
 }
 

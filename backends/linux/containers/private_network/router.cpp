@@ -156,11 +156,11 @@ Result<void> Router::check_uplink(netlink::Socket& machine) const {
   const auto addresses = netlink::addresses(machine, *link);
   TRY(addresses);
   if (std::ranges::count(*addresses, machine_end(), &netlink::Address::ip) == 0)
-    return refuse("the link " + link_name() + " has lost its address");
+    return refuse("the interface " + link_name() + " has lost its address");
   const auto routes = netlink::routes(machine);
   TRY(routes);
   if (std::ranges::count(*routes, netlink::Address{uplink_}, &netlink::Route::to) == 0)
-    return refuse("the link " + link_name() + " has lost its route");
+    return refuse("the interface " + link_name() + " has lost its route");
   return {};
 }
 
@@ -194,7 +194,8 @@ Result<void> Router::make_uplink(const services::IpRange& range) {
 }
 
 Result<void> Router::make(const services::IpRange& range, Ip own) {
-  if (own == 0) return refuse("--private-network-range of the masters has no room for this agent");
+  if (own == 0)
+    return refuse("the masters' --private-network-range has no free addresses for this agent");
   ports_.reset();
   TRY(open_namespace());
   auto router = inside_->run([] { return netlink::Socket::open(); });

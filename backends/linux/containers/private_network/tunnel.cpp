@@ -118,7 +118,7 @@ Result<std::string> Tunnel::public_key() const {
   std::size_t size = bytes.size();
   if (!key || EVP_PKEY_get_raw_public_key(key.get(), reinterpret_cast<unsigned char*>(bytes.data()),
                                           &size) != 1) {
-    return refuse("OpenSSL has no X25519");
+    return refuse("OpenSSL does not support X25519");
   }
   return to_base64(bytes);
 }
@@ -133,7 +133,7 @@ Result<void> Tunnel::make_link(const RouterTable& table, const std::string& name
     const auto in_kernel = netlink::add_wireguard(*machine, name);
     TRY(in_kernel);
     if (!*in_kernel && system_program("wireguard-go").empty())
-      return refuse("the kernel has no WireGuard; install wireguard-go, or use VXLAN");
+      return refuse("the kernel does not support WireGuard; install wireguard-go, or use VXLAN");
     if (!*in_kernel) {
       TRY(run_tool({"wireguard-go", name}));
       // Wait until the background process of wireguard-go answers. It would exit if the link were
@@ -150,7 +150,8 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   const std::string name = (is_vxlan(table) ? "mv" : "mw") + router_.id();
   TRY(remove_link_named(inside, (is_vxlan(table) ? "mw" : "mv") + router_.id()));
   if (!is_vxlan(table) && system_program("wg").empty())
-    return refuse("several machines need the program wg; install wireguard-tools");
+    return refuse(
+        "a private network with several machines needs the program wg; install wireguard-tools");
   const std::uint32_t mtu = private_mtu(table.own_endpoint().ip);
   if (!netlink::get_link(inside, name)) TRY(make_link(table, name));
   auto link = netlink::get_link(inside, name);

@@ -48,14 +48,14 @@ Result<ImageManifest> parse_manifest(const JsonValue& json) {
   ImageManifest manifest{.config = text_at(json, {"config", "digest"}), .layers = {}};
   const JsonValue* const layers = json.find("layers");
   if (layers == nullptr || !is_image_digest(manifest.config)) {
-    return refuse("the manifest is older than version 2, or none of an image");
+    return refuse("the manifest is older than version 2, or does not describe an image");
   }
   if (layers->items.size() > kLayersMax) {
     return refuse("more than " + std::to_string(kLayersMax) + " layers");
   }
   for (const JsonValue& layer : layers->items) {
     manifest.layers.push_back(text_at(layer, {"digest"}));
-    if (!is_image_digest(manifest.layers.back())) return refuse("a layer has no SHA-256");
+    if (!is_image_digest(manifest.layers.back())) return refuse("a layer has no SHA-256 digest");
   }
   return manifest;
 }
@@ -94,12 +94,12 @@ Result<ImageManifest> find_manifest(std::string text, const ReadDocument& read) 
     if (manifests == nullptr) return parse_manifest(*json);
     const auto digest = choose(*manifests);
     TRY(digest);
-    if (!is_image_digest(*digest)) return refuse("a manifest has no SHA-256");
+    if (!is_image_digest(*digest)) return refuse("a manifest has no SHA-256 digest");
     auto next = read(*digest);
     TRY(next);
     text = *std::move(next);
   }
-  return refuse("the index leads to other indexes");
+  return refuse("the image's indexes are nested too deeply");
 }
 
 Result<ImageConfig> parse_image_config(std::string_view text) {
@@ -115,7 +115,7 @@ Result<ImageConfig> parse_image_config(std::string_view text) {
     return refuse("expected 1 to " + std::to_string(kLayersMax) + " layers");
   }
   if (!std::all_of(config.layers.begin(), config.layers.end(), is_image_digest)) {
-    return refuse("configuration: a layer has no SHA-256");
+    return refuse("configuration: a layer has no SHA-256 digest");
   }
   config.program.stop_signal = text_at(*json, {"config", "StopSignal"});
   if (const JsonValue* const volumes = value_at(*json, {"config", "Volumes"})) {

@@ -19,7 +19,7 @@ void ImageNames::keep(const ImageReference& name, const std::string& config,
   const auto keep_as = [&](const std::string& entry) {
     if (store_.find_image(entry) == config) return;
     if (const auto kept = store_.keep_image(entry, config); !kept) {
-      std::fprintf(stderr, "%s: not kept: %s\n", to_string(name).c_str(),
+      std::fprintf(stderr, "%s: not cached: %s\n", to_string(name).c_str(),
                    kept.error().message.c_str());
     }
   };

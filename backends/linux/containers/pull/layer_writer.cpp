@@ -156,7 +156,7 @@ Result<LayerWriter::Place> LayerWriter::place_of(std::string_view path) {
     const std::string_view part = path.substr(0, end);
     path.remove_prefix(std::min(end + 1, path.size()));
     if (part.empty() || part == ".") continue;
-    if (part == "..") return refuse("path with ..");
+    if (part == "..") return refuse("the path contains ..");
     if (!name.empty()) parent.append(parent.empty() ? "" : "/").append(name);
     name = part;
   }
@@ -172,7 +172,8 @@ void LayerWriter::remove(const Place& place) {
 // Applies a whiteout, which hides `name` in the lower layers. An entry with that name in this layer
 // stays visible.
 Result<void> LayerWriter::hide(const Place& place, const std::string& name) const {
-  if (name.empty() || name == "." || name == "..") return refuse("removes no file");
+  if (name.empty() || name == "." || name == "..")
+    return refuse("the whiteout entry does not name a file");
   const Found found(place.folder, name);
   bool done = found.there;
   if (found.is_folder()) {
@@ -241,7 +242,7 @@ Result<void> LayerWriter::make(const Place& place, archive* reader, archive_entr
   const char* const name = place.name.c_str();
   const auto type = archive_entry_filetype(entry);
   if (type == AE_IFDIR) return make_folder(place, entry);
-  if (place.name.empty()) return refuse("the root is no folder");
+  if (place.name.empty()) return refuse("the root is not a folder");
   if (const char* const target = archive_entry_hardlink(entry)) return make_link(place, target);
   if (type != AE_IFREG && type != AE_IFLNK && type != AE_IFIFO) {
     return leave_out(parent_path_ + "/" + place.name);

@@ -81,7 +81,7 @@ Result<std::optional<FoundImage>> find_in_layout(const Files& files, const Wante
   const auto chosen = choose_by_name(names, wanted);
   if (!chosen) return std::nullopt;
   const std::string digest = text_at(manifests->items[*chosen], {"digest"});
-  if (!is_image_digest(digest)) return refuse("index.json: a manifest has no SHA-256");
+  if (!is_image_digest(digest)) return refuse("index.json: a manifest has no SHA-256 digest");
   const auto read = [&files](const std::string& which) { return read_blob(files, which); };
   auto text = read(digest);
   TRY(text);

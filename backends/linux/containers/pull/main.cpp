@@ -320,7 +320,7 @@ Result<std::string> resolve(const Arguments& arguments) {
   if (!digest->empty()) return digest;
   const auto text = (*registry)->manifest("");
   if (!text) return refuse(name->registry + ": " + text.error().message);
-  if (!parse_json(*text)) return refuse(name->registry + ": the answer is no manifest");
+  if (!parse_json(*text)) return refuse(name->registry + ": the answer is not a manifest");
   return digest_of(*text);
 }
 
@@ -333,7 +333,8 @@ int main(int argc, char** argv) {
   std::setlocale(LC_CTYPE, "C.UTF-8");
   const auto arguments = meseta::read_arguments(argc, argv);
   if (!arguments) {
-    std::fprintf(stderr, "meseta-pull: started by containers only; run `meseta agent`\n");
+    std::fprintf(stderr,
+                 "meseta-pull: only a container can start this program; run `meseta agent`\n");
     return 2;
   }
   if (arguments->resolve) {

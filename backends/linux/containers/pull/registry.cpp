@@ -55,7 +55,7 @@ std::string meaning_of(long status) {
     case 404:
       return "no such image";
     case 429:
-      return "too many requests; a login may allow more";
+      return "too many requests; logging in may raise the limit";
     default:
       return "the registry answered " + std::to_string(status) + "; expected 200";
   }
@@ -82,7 +82,8 @@ std::string own_words_in(const std::string& body) {
 std::string refusal_of(const CurlClient::Answer& answer) {
   // The most bytes of the server's own message that are shown.
   constexpr std::size_t kOwnWordsMax = 200;
-  if (answer.status == 0) return "no TLS connection with the registry: " + answer.tls_error;
+  if (answer.status == 0)
+    return "cannot establish a TLS connection to the registry: " + answer.tls_error;
   const std::string words = shown_line(own_words_in(answer.error_body), kOwnWordsMax);
   return meaning_of(answer.status) + (words.empty() ? "" : " (it says: " + words + ")") +
          answer.attempts;
@@ -171,7 +172,8 @@ Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
   // Allow a token server without TLS only if the registry itself uses plain HTTP. Otherwise a
   // remote registry could direct this program to any server on this machine.
   const bool plain = base_.starts_with("http://") && realm.starts_with("http://");
-  if (!plain && !realm.starts_with("https://")) return refuse("tokens come from '" + realm + "'");
+  if (!plain && !realm.starts_with("https://"))
+    return refuse("the token server '" + realm + "' does not use HTTPS");
   const std::string scope = part_of(challenge, "scope");
   const std::string query =
       "service=" + form_value(part_of(challenge, "service")) +
@@ -194,7 +196,7 @@ Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
   if (json && token.empty()) token = text_at(*json, {"access_token"});
   const bool good = !token.empty() && std::all_of(token.begin(), token.end(),
                                                   [](char c) { return '!' <= c && c <= '~'; });
-  if (!good) return refuse("token: the answer has none");
+  if (!good) return refuse("token: the answer contains no valid token");
   authorization_ = "Authorization: Bearer " + token;
   return answer;
 }

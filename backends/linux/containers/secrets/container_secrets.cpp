@@ -118,7 +118,7 @@ struct SecretPlanner {
       if (!is_part(part)) continue;
       const std::string path = name + part.target.substr(target.size());
       if (!is_plain_path(path) || std::ranges::count(path, '/') > kDepthMax)
-        return refuse("expected paths without .., in at most 32 folders");
+        return refuse("expected paths without .. that are at most 32 folders deep");
       auto content = reader.bytes(part.secret);
       TRY(content);
       const bool runs = content->starts_with("#!") || content->starts_with("\177ELF");

@@ -26,7 +26,7 @@ Result<void> ExecutorSecrets::admit(const std::string& role) {
   if (role_.empty() || role == role_) return {};
   if (past_ != Past::Secrets) return note(Past::SeveralRoles);
   return refuse("executor.executor_id: the executor has secrets of role '" + role_ +
-                "', and the task has role '" + role + "'; use an executor for each role");
+                "', and the task has role '" + role + "'; use a separate executor for each role");
 }
 
 Result<std::string> ExecutorSecrets::resolve(const SecretRequest& request) const {
@@ -61,10 +61,11 @@ void ExecutorSecrets::recover(const TaskFolder& folder) {
 
 Result<void> ExecutorSecrets::check_one_role() const {
   if (role_.empty()) {
-    return refuse("the executor began before the agent had a store of secrets; use a new executor");
+    return refuse("the executor started before the agent had a secret store; use a new executor");
   }
   if (past_ != Past::SeveralRoles) return {};
-  return refuse("the executor has had tasks of several roles; use an executor for each role");
+  return refuse(
+      "the executor has run tasks of several roles; use a separate executor for each role");
 }
 
 // Writes `past` to all task folders, even if it has not changed, because an earlier agent process

@@ -23,7 +23,8 @@ Result<Descriptor> open_secrets(const std::string& path) {
   const bool found = folder.get() >= 0 && fstat(folder.get(), &about) == 0;
   if (found && (about.st_mode & S_IRWXO) == 0) return folder;
   const std::string why =
-      found ? "it is open to all users, and so to all tasks; run chmod 700 on it" : strerror(errno);
+      found ? "it is accessible to all users, and therefore to all tasks; run chmod 700 on it"
+            : strerror(errno);
   return refuse("--secrets-dir: " + path + ": " + why);
 }
 
@@ -35,7 +36,9 @@ Result<Descriptor> open_among_secrets(const Descriptor& folder, const std::strin
   if (file.get() >= 0) return file;
   if (errno == ENOENT) return refuse("not in --secrets-dir; expected the file ROLE/NAME there");
   if (errno != ELOOP && errno != EXDEV) return refuse(strerror(errno));
-  return refuse("it is behind a link; expected only relative links within the folder of the role");
+  return refuse(
+      "its path goes through a symbolic link that is not allowed; expected only relative links "
+      "within the role's folder");
 }
 
 Result<std::string> read_secret(const Descriptor& file) {
@@ -58,9 +61,11 @@ Result<std::string> secret_at_key(const std::string& text, const std::string& ke
   const auto all = parse_json(text);
   if (!all) {
     const std::string& why = all.error().message;
-    return refuse("a key needs a file in JSON; it is invalid at " + why.substr(0, why.find(':')));
+    return refuse("a key needs a JSON file, but this file has invalid JSON at " +
+                  why.substr(0, why.find(':')));
   }
-  if (all->kind != JsonValue::Kind::Object) return refuse("a key needs a file with a JSON object");
+  if (all->kind != JsonValue::Kind::Object)
+    return refuse("a key needs a file that contains a JSON object");
   const JsonValue* const part = all->find(key);
   if (part == nullptr) return refuse("the file has no such key");
   if (part->kind == JsonValue::Kind::String || part->kind == JsonValue::Kind::Number ||

@@ -36,8 +36,8 @@ Result<std::string> SecretReader::resolve(const api::Secret& reference, bool as_
     return refuse("secret.reference needs --secrets-dir or --secret-resolver on this agent");
   if (role_.empty()) {
     return refuse(
-        "secret.reference: the container has no role, as it is standalone or its executor began "
-        "before the agent had a store of secrets; expected a value");
+        "secret.reference: the container has no role, because it is standalone or its executor "
+        "started before the agent had a secret store; expected a value instead of a reference");
   }
   auto value = resolver_->resolve(
       {.role = role_, .name = reference.name, .key = reference.key, .as_text = as_text});
@@ -51,7 +51,7 @@ Result<std::string> SecretReader::read(const api::Secret& secret, bool as_text) 
   if (++count_ > kSecretsMax)
     return refuse("a container can have at most " + std::to_string(kSecretsMax) + " secrets");
   if (secret.kind != api::Secret::Kind::Value && secret.kind != api::Secret::Kind::Reference) {
-    return refuse("secret: expected either one value or a reference, as its type says");
+    return refuse("secret: expected either one value or a reference, matching the secret's type");
   }
   auto value = secret.kind == api::Secret::Kind::Value ? Result<std::string>(secret.value)
                                                        : resolve(secret, as_text);
@@ -72,7 +72,8 @@ Result<std::string> SecretReader::text(const api::Secret& secret) {
   TRY(value);
   if (value->find('\0') == std::string::npos && find_non_utf8(*value) == std::string::npos)
     return value;
-  return refuse("expected a secret in UTF-8 without zero bytes; only a volume can have any bytes");
+  return refuse(
+      "expected a secret in UTF-8 without NUL bytes; only a secret volume can hold binary data");
 }
 
 Result<void> SecretReader::add_variables(const api::SecretVariables& secrets,

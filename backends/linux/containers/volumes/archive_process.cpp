@@ -85,10 +85,11 @@ struct ArchiveProcess::State : std::enable_shared_from_this<State> {
   void reap() {
     int status = 0;
     if (waitpid(std::exchange(pid, 0), &status, 0) < 0)
-      return tell(refuse(std::string("meseta-archive is lost: ") + strerror(errno)));
+      return tell(refuse(std::string("cannot wait for meseta-archive: ") + strerror(errno)));
     if (status == 0) return tell({});
     if (WIFSIGNALED(status))
-      return tell(refuse("meseta-archive got signal " + std::to_string(WTERMSIG(status))));
+      return tell(
+          refuse("meseta-archive was killed by signal " + std::to_string(WTERMSIG(status))));
     if (reason.empty())
       reason = "meseta-archive exited with status " + std::to_string(WEXITSTATUS(status));
     tell(refuse(reason.substr(0, reason.find('\n'))));

@@ -115,7 +115,7 @@ class ArchiveSending final : public ArchiveStream {
   void watch() {
     reactor_.after(Duration{terms_.silence_max.ns / kLooksAtSilence}, while_going([this] {
                      if (silent_looks_ && ++*silent_looks_ > kLooksAtSilence)
-                       return break_off("the receiver takes no more data: timed out");
+                       return break_off("the receiver stopped accepting data: timed out");
                      watch();
                    }));
   }
@@ -191,7 +191,8 @@ class ArchiveReceiving final : public ArchiveUnpacking {
     exchange_->receive(
         terms_.silence_max, while_going([this](const std::string& text, HttpPart part) {
           if (part == HttpPart::Broken)
-            return break_off("the archive is cut: the sender has disconnected or is silent");
+            return break_off(
+                "the archive is truncated: the sender disconnected or stopped sending");
           unpack(text, part == HttpPart::Last);
         }));
   }

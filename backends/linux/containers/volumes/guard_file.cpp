@@ -40,7 +40,7 @@ Result<services::VolumeGuard> read_guard(const std::string& work, const Persiste
         std::string_view(*text).substr(kGuardFormat.size()));
     if (guard && guard->phase <= services::VolumeGuard::Phase::Complete) return *guard;
   }
-  return refuse(path + " is damaged, or of a later release");
+  return refuse(path + " is damaged, or was written by a later release");
 }
 
 Result<void> write_guard(const std::string& work, const PersistentVolume& volume,

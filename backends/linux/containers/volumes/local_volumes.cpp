@@ -103,7 +103,7 @@ void LocalVolumes::change(NodeId agent, const ApplyOperation& request) {
   const std::set<std::string> taken = claimed(agent);
   for (const PersistentVolume& volume : volumes) {
     if (const std::string folder = volume.folder(member->work); taken.contains(folder)) {
-      return answer(agent, request.uuid, refuse(folder + " is a volume of another agent"));
+      return answer(agent, request.uuid, refuse(folder + " is another agent's volume"));
     }
   }
   reactor_.run_in_background(

@@ -83,16 +83,18 @@ Result<void> MemberPaths::check_beside(MemberPaths other, const std::string& nam
   }
   const auto refusal = [&](const PersistentVolume& volume, const std::string& why) {
     return refuse("persistent volume '" + volume.id + "' at '" + volume.target + "': " + why +
-                  "; expected it in the resources of the executor");
+                  "; expected the volume in the executor's resources");
   };
   if (const auto* const volume = volume_missed_by(*this, other)) {
     return refusal(
         *volume,
-        "a sandbox_path in container.volumes names it, but it belongs to task '" + name + "'");
+        "a sandbox_path in container.volumes refers to it, but it belongs to task '" + name + "'");
   }
   if (const auto* const volume = volume_missed_by(other, *this)) {
-    return refusal(*volume,
-                   "task '" + name + "' names it by a sandbox_path, and has a plain folder");
+    return refusal(
+        *volume,
+        "task '" + name +
+            "' refers to it by a sandbox_path, but has a plain folder instead of the volume");
   }
   return {};
 }
@@ -101,8 +103,8 @@ Result<void> MemberPaths::check_after(const MemberPaths& earlier) const {
   const PersistentVolume* const volume = volume_missed_by(*this, earlier);
   if (volume == nullptr) return {};
   return refuse("persistent volume '" + volume->id + "' at '" + volume->target +
-                "': a sandbox_path in container.volumes names it, but its task has ended; "
-                "expected it in the resources of this task");
+                "': a sandbox_path in container.volumes refers to it, but its task has ended; "
+                "expected the volume in this task's resources");
 }
 
 void MemberPaths::add_volumes_of(const MemberPaths& task) {

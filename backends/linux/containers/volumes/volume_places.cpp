@@ -74,7 +74,8 @@ Result<void> check_place_is_free(const PlannedVolume& place, const ContainerConf
     const bool collide = place.in_sandbox() ? paths_overlap(place.target, other.target)
                                             : place.target == other.target;
     if (collide)
-      return refuse(place.error("container_path: it overlaps that of '" + other.id + "'"));
+      return refuse(
+          place.error("container_path: it overlaps the container_path of '" + other.id + "'"));
   }
   for (const WantedVolume& other : container.wants.volumes) {
     if (tidy_path(other.target) != place.target) continue;
@@ -122,7 +123,8 @@ Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std:
                       .shared = volume.shared || volume.holder == PersistentVolume::Holder::Group};
   if (error) return refuse(place.error("its folder " + folder + ": " + error.message()));
   if (has_data_folders(volume.id))
-    return refuse(place.error("it has folders; expected a service or a job with data.of"));
+    return refuse(
+        place.error("it is divided into data folders; expected a service or a job with data.of"));
   if (place.whole_disk && volume.root.empty())
     return refuse(place.error("its MOUNT disk has no root"));
   TRY(check_volume_is_usable(work, volume));
@@ -136,20 +138,20 @@ Result<void> check_passing_place(const PlannedVolume& place, const api::Containe
            (other.from == WantedVolume::From::Sandbox &&
             paths_overlap(tidy_path(other.path), place.target));
   };
-  const std::string otherwise = ", or the volume in the resources of the executor";
+  const std::string otherwise = ", or the volume in the executor's resources";
   if (place.target.find('/') != std::string::npos) {
     return refuse(place.error("container_path: expected a name without /" + otherwise));
   }
   if (std::none_of(wants.volumes.begin(), wants.volumes.end(), uses_path)) return {};
   return refuse(place.error(
-      "container_path: expected one that executor.container.volumes do not use" + otherwise));
+      "container_path: expected a path that executor.container.volumes does not use" + otherwise));
 }
 
 Result<void> allow_link_to(const PlannedVolume& place, unsigned uid) {
   if (place.read_only) {
-    return refuse(
-        place.error("mode RO needs a mount, but this container gets a link; expected an agent that "
-                    "runs as root, and a container that starts with a volume or an image"));
+    return refuse(place.error(
+        "mode RO needs a mount, but this container gets a symbolic link; expected an agent that "
+        "runs as root, and a container that starts with a volume or an image"));
   }
   if (uid == geteuid() || place.whole_disk) return {};
   static std::mutex lists;

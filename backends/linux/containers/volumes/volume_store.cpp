@@ -49,9 +49,10 @@ class VolumeData {
     const auto identity = identify();
     TRY(identity);
     const auto note = VolumeNote::of(work_, volume_);
-    if (!note) return refuse(folder_ + " was not made for this volume");
+    if (!note) return refuse(folder_ + " was not created for this volume");
     if (note->identity == *identity) return {};
-    return refuse(folder_ + " is not the disk on which the volume was created; mount that one");
+    return refuse(folder_ +
+                  " is not the disk on which the volume was created; mount the original disk");
   }
 
   [[nodiscard]] Result<void> check_vacant() const {
@@ -60,11 +61,13 @@ class VolumeData {
     if (volume_.source == DiskSource::Path && access(all_of_disk().c_str(), F_OK) != 0) {
       for (const VolumeNote& note : VolumeNote::all(work_)) {
         if (note.volume.source != DiskSource::Path || note.volume.root != volume_.root) continue;
-        return refuse(all_of_disk() + " is missing, and had other volumes; mount the disk");
+        return refuse(all_of_disk() +
+                      " is missing, although other volumes were created in it; mount the disk");
       }
     }
     if (!holds_data(folder_) || to_adopt()) return {};
-    return refuse(folder_ + " has data that belong to no known volume; adopt or remove them");
+    return refuse(folder_ +
+                  " contains data that belongs to no known volume; adopt or remove the data");
   }
 
   // Returns true if the folder has a valid `.meseta-adopt` file for this volume. The file is
@@ -143,7 +146,7 @@ class VolumeData {
                        .persistence_id = Text(volume_.id),
                        .container_path = Text("any")}));
     if (volume_.role.size() > NAME_MAX) {
-      return refuse("the role is too long for the name of a folder; expected at most 255 bytes");
+      return refuse("the role is too long for a folder name; expected at most 255 bytes");
     }
     if (is_mount() && volume_.root.empty()) return refuse("its MOUNT disk has no root");
     return {};

@@ -24,7 +24,9 @@ DockerContainerizer::DockerContainerizer(Reactor& reactor, std::string keeper,
 Preparation DockerContainerizer::prepare(const ContainerConfig& container) const {
   using Answer = Preparation::Answer;
   if (container.wants.type != api::Container::Type::Docker) {
-    return {.answer = Answer::PassedOn, .why = "the task asks for no Docker container", .plan = {}};
+    return {.answer = Answer::PassedOn,
+            .why = "the task does not ask for a Docker container",
+            .plan = {}};
   }
   ContainerPlan plan;
   if (auto done = EngineIsolator(options_).prepare(container, plan); !done) {

@@ -72,7 +72,7 @@ std::string DockerEngine::Answer::value(std::string_view path) const {
 
 std::string DockerEngine::Answer::message() const {
   const std::string said = value("message");
-  return said.empty() ? "the Docker engine answers with status " + std::to_string(status) : said;
+  return said.empty() ? "the Docker engine responded with status " + std::to_string(status) : said;
 }
 
 Result<DockerEngine::Answer> DockerEngine::ask(const std::string& method, const std::string& target,
@@ -148,7 +148,7 @@ Result<void> DockerEngine::need_version(int minor) {
   TRY(negotiate());
   if (newest_ < minor) {
     return refuse("needs version 1." + std::to_string(minor) +
-                  " of Docker's API, but the engine has 1." + std::to_string(newest_));
+                  " of the Docker API, but the engine has 1." + std::to_string(newest_));
   }
   version_ = std::max(version_, minor);
   return {};

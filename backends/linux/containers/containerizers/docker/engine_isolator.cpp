@@ -76,7 +76,7 @@ Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
     // another process could have reused the pid.
     const std::string id = read_file(plan.docker.record + keeper_protocol::kIdFile).value_or("");
     if (!inside || docker::open_process(std::atoi(process.c_str()), id).get() < 0)
-      return refuse("the agent does not see the process of the container");
+      return refuse("the agent cannot see the container's process");
     ::unlink(folder.namespace_path().c_str());
     private_network::follow_hosts_file_of(process, folder.path() + "/hosts");
     TRY(inside->keep_at(folder.namespace_path()));

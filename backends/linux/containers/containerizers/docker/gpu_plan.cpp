@@ -15,7 +15,7 @@ namespace meseta::docker {
 namespace {
 
 constexpr const char* kOtherCards =
-    "it reaches GPUs that are not allocated to the task; ask for the resource gpus instead";
+    "it gives access to GPUs that are not allocated to the task; ask for the gpus resource instead";
 
 // Checks the value of the Docker parameter `gpus`. It must be `all` or the number of the task's
 // allocated cards, and in both cases it means exactly those cards.
@@ -23,7 +23,8 @@ Result<void> check_gpus_parameter(const std::string& value, std::size_t cards) {
   if (cards == 0) return refuse(kOtherCards);
   const std::string count = value.starts_with("count=") ? cut_at(value, '=').second : value;
   if (count == "all" || count == std::to_string(cards)) return {};
-  return refuse("the resource gpus decides on the cards; expected all or " + std::to_string(cards));
+  return refuse("the gpus resource determines which cards the task gets; expected all or " +
+                std::to_string(cards));
 }
 
 // Returns true if `path` would give access to one of the `foreign` devices. For a folder, the

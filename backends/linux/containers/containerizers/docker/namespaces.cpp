@@ -10,8 +10,8 @@ Result<void> set_namespaces(const ContainerConfig& container, DockerBody& body) 
   // host's namespace, which would show the task more processes than it has asked for.
   if (container.wants.share_pid_namespace && !container.parent.empty()) {
     return refuse(
-        "container.linux_info.share_pid_namespace: Docker containers of a group cannot share a PID "
-        "namespace");
+        "container.linux_info.share_pid_namespace: Docker containers in a task group cannot share "
+        "a PID namespace");
   }
   TRY(IpcNamespace::check(container));
   const api::Container& wants = container.wants;

@@ -59,7 +59,7 @@ struct NetworkEndpoint {
   Result<void> set(const std::string& key, const std::string& value, DockerBody& body) {
     const bool alias = key == "alias" || key == "net-alias" || key == "network-alias";
     if (!is_own() || (!is_of_user() && (alias || key == "ip" || key == "ip6"))) {
-      return refuse("expected a network of the type USER, not " + network);
+      return refuse("expected a network of type USER, not " + network);
     }
     if (alias) {
       settings.add_text("Aliases", value);
@@ -133,7 +133,9 @@ class ContainerPorts {
   Result<void> bind(const std::string& inside, std::optional<PortSpan> host,
                     const std::string& address = "") {
     if (!endpoint_.is_own()) {
-      return refuse("expected a network of its own, such as BRIDGE, not " + endpoint_.network);
+      return refuse(
+          "expected a network in which the container has its own address, such as BRIDGE, not " +
+          endpoint_.network);
     }
     std::string ports;
     if (host) {
@@ -162,7 +164,7 @@ class ContainerPorts {
     TRY(span);
     count_ += span->last - span->first + 1;
     if (count_ > kPortsMax) {
-      return refuse("expected at most " + std::to_string(kPortsMax) + " ports in all");
+      return refuse("expected at most " + std::to_string(kPortsMax) + " ports in total");
     }
     std::vector<std::string> names;
     for (std::int64_t port = span->first; port <= span->last; ++port) {
@@ -258,7 +260,7 @@ Result<void> set_private_network(const ContainerConfig& container, DockerBody& b
   if (container.wants.docker.network != "none" ||
       std::ranges::any_of(container.wants.docker.parameters,
                           [](const auto& one) { return names_network(one.first); })) {
-    return refuse("network: in the private network, expected NONE");
+    return refuse("network: expected NONE for a container in the private network");
   }
   const bool is_read_only = std::ranges::any_of(
       container.wants.docker.parameters, [](const auto& one) { return one.first == "read-only"; });
@@ -313,7 +315,7 @@ Result<void> set_networks(const ContainerConfig& container, const DefaultDns& dn
   NetworkEndpoint& first = all.front();
   if (first.network.empty()) return refuse("network USER: expected one NetworkInfo with a name");
   if (first.network == "host" && !wants.hostname.empty()) {
-    return refuse("hostname: a container in the host's network cannot have its own");
+    return refuse("hostname: a container in the host's network cannot have its own hostname");
   }
   body.host.set_text("NetworkMode", first.network);
   set_default_dns(container, first, dns, body);

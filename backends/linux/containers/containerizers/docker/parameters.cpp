@@ -114,7 +114,7 @@ struct FixedParameter {
   std::string_view value;
 };
 
-constexpr std::string_view kForWindows = "it is for Windows";
+constexpr std::string_view kForWindows = "it applies only to Windows";
 constexpr std::string_view kAttached = "the agent stays attached to the container";
 constexpr FixedParameter kFixedParameters[]{
     {"attach", kAttached, ""},
@@ -124,7 +124,7 @@ constexpr FixedParameter kFixedParameters[]{
     {"detach", kAttached, "false"},
     {"detach-keys", kAttached, ""},
     {"disable-content-trust", "signatures are not checked; name the image by its digest", "true"},
-    {"help", "it starts no container", ""},
+    {"help", "it does not start a container", ""},
     {"io-maxbandwidth", kForWindows, ""},
     {"io-maxiops", kForWindows, ""},
     {"kernel-memory", "Linux has dropped this limit; use mem", ""},
@@ -133,7 +133,7 @@ constexpr FixedParameter kFixedParameters[]{
     {"restart", "the framework restarts tasks", "no"},
     {"rm", "the agent removes each container", "true"},
     {"sig-proxy", "a kill always reaches the container", "true"},
-    {"use-api-socket", "the agent's logins are not for tasks; use a volume", "false"},
+    {"use-api-socket", "tasks may not use the agent's logins; use a volume", "false"},
 };
 
 Result<void> check_fixed(const FixedParameter& parameter, std::string value) {
@@ -158,7 +158,8 @@ Result<void> set_read(const std::string& field, const Result<std::int64_t>& numb
 
 Result<void> add_throttle(const Parameter& parameter, const std::string& value, JsonObject& to) {
   const auto [path, amount] = cut_at(value, ':');
-  if (!path.starts_with("/dev/")) return refuse("expected a device and a number, as /dev/sda:100");
+  if (!path.starts_with("/dev/"))
+    return refuse("expected a device and a number, as in /dev/sda:100");
   JsonObject device;
   device.set_text("Path", path);
   TRY(set_read(parameter.form == Form::DeviceWeight ? "Weight" : "Rate",
@@ -384,7 +385,7 @@ Result<void> apply_parameter(const std::string& name, const std::string& value, 
     if (parameter.name == name) return of_parameter(name, check_fixed(parameter, value));
   }
   if (name != keeper_protocol::kEnvFile && name != keeper_protocol::kLabelFile) {
-    return of_parameter(name, refuse("unknown; expected the long name of a flag of `docker run`"));
+    return of_parameter(name, refuse("unknown; expected the long name of a `docker run` flag"));
   }
   body.order(name, value);
   return {};

@@ -91,8 +91,8 @@ Result<void> check_has_all_files(const std::string& work, const std::string& fol
     const std::string outer = docker::as_folder(std::filesystem::weakly_canonical(folder, ignored));
     if (!read_file(note.path()).value_or("").starts_with(outer)) continue;
     return refuse(
-        "an instance of an earlier release has kept a part of these files in a Docker volume; "
-        "restart the service first. If it has ended, copy them from the container " +
+        "an instance started by an earlier release keeps some of these files in a Docker volume; "
+        "restart the service first. If the instance has ended, copy them from the container " +
         note.path().filename().string() + ", and delete " + note.path().string());
   }
   return {};

@@ -70,7 +70,8 @@ Result<void> check_rights(const api::Container& wants, const RightsByParameters&
     return refuse("privileged: expected no capabilities and no seccomp profile in linux_info");
   }
   if (options.no_new_privileges && asked.new_privileges.value_or(false)) {
-    return of_parameter("security-opt", refuse("the agent allows no new privileges (linux/nnp)"));
+    return of_parameter("security-opt",
+                        refuse("the agent does not allow new privileges (linux/nnp)"));
   }
   return {};
 }

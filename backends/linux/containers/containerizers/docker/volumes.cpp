@@ -27,9 +27,10 @@ std::string in_sandbox(const std::string& path, DockerBody& body) {
 // Docker's `Binds`.
 Result<void> check_path(const std::string& path) {
   const auto parts = path + "/";
-  if (path.find(':') != std::string::npos) return refuse("volumes: '" + path + "' has a colon");
+  if (path.find(':') != std::string::npos)
+    return refuse("volumes: '" + path + "' contains a colon");
   if (("/" + parts).find("/../") != std::string::npos) {
-    return refuse("volumes: '" + path + "': expected no '..'");
+    return refuse("volumes: '" + path + "': expected a path without '..'");
   }
   return {};
 }
@@ -244,7 +245,7 @@ Result<void> apply_mount(const std::string& value, DockerBody& body) {
     } else if (key.starts_with(type + "-")) {
       set = options.set(key, text, body);
     } else if (key != "type") {
-      set = refuse("expected an option of the type " + type);
+      set = refuse("expected an option for mounts of type " + type);
     }
     if (!set) return refuse("'" + key + "': " + set.error().message);
   }

@@ -22,7 +22,7 @@ namespace {
 
 constexpr std::size_t kVolumeNameMax = 255;
 constexpr const char* kVolumeNameRule =
-    "up to 255 letters, digits and _.- that begin with a letter or a digit";
+    "up to 255 letters, digits and _.- beginning with a letter or a digit";
 
 bool is_plain_volume_name(const std::string& name) {
   const auto letter = [](unsigned char each) { return std::isalnum(each) != 0; };
@@ -60,7 +60,8 @@ Result<void> check_driver_options(const api::Container::Volume& volume, bool roo
         key.find(',') == std::string::npos &&
         ("," + options.user_options + ",").find("," + key + ",") != std::string::npos;
     if (!root && !listed) {
-      return refuse(field + "needs a task of root, or an entry in --docker-volume-user-options");
+      return refuse(field +
+                    "needs a task that runs as root, or an entry in --docker-volume-user-options");
     }
   }
   return {};
@@ -85,8 +86,8 @@ Result<void> take_named_volume(api::Container::Volume& volume, const ContainerCo
   if (local) {
     if (!volume.driver_options.empty()) {
       return refuse("driver_options: '" + volume.driver_options.front().first +
-                    "': the driver local has options only in Docker containers; mount the file "
-                    "system on the agent's machine and use host_path");
+                    "': the local driver supports options only in Docker containers; mount the "
+                    "file system on the agent's machine and use host_path");
     }
     taken.local.push_back(volume.path);
     volume.path = all + "/local/" + volume.path + "/data";
@@ -133,7 +134,8 @@ Result<void> check_disk_of(const std::string& work, const std::string& name) {
   const bool is_noted = std::filesystem::exists(note, error);
   if (mount_of(all + "/local/" + name) == mount_of(all)) {
     if (!is_noted) return {};
-    return refuse("its disk is not mounted; mount it, or remove " + note + " to start empty");
+    return refuse("its disk is not mounted; mount it, or remove " + note +
+                  " to start with an empty volume");
   }
   if (is_noted) return {};
   TRY(make_in_named_volumes(work, "on_disks"));

@@ -161,7 +161,8 @@ void PluginMounts::activated(const UseRef& use, const Answer& answer) {
   const auto& kinds = plugin_field(answer.body, "Implements").items;
   const bool fits = std::any_of(kinds.begin(), kinds.end(),
                                 [](const JsonValue& kind) { return kind.text == "VolumeDriver"; });
-  const Answer failure{answer.failure.empty() ? "the plugin is no VolumeDriver" : answer.failure};
+  const Answer failure{answer.failure.empty() ? "the plugin is not a VolumeDriver"
+                                              : answer.failure};
   if (use->state != State::Wanted) {
     if (!fits) return unmounted(use, failure);
     return call(use, "VolumeDriver.Unmount", mount_id_field(use->record), &PluginMounts::unmounted);

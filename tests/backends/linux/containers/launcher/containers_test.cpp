@@ -179,7 +179,8 @@ TEST(Containers, OfAGroupShareAFolderWhoeverAndWhereverTheyAre) {
   EXPECT_EQ(ran.end.task.view(), "reader");
   EXPECT_EQ(ran.end.state, TaskState::Finished) << ran.end.message.view();
   host.launch_described("true", with_shared_folder(), "");
-  EXPECT_THAT(std::string(host.end().end.message.view()), HasSubstr("for tasks of a group only"));
+  EXPECT_THAT(std::string(host.end().end.message.view()),
+              HasSubstr("only for tasks in a task group"));
 }
 
 TEST(Containers, OfAGroupReachTheirsThroughTheirExecutorsAndChangeNothingThere) {
@@ -371,7 +372,7 @@ TEST(Containers, AreRefusedWhatNoIsolatorGives) {
   EXPECT_THAT(std::string(plain.run("true", kPrivateTmp).end.message.view()),
               HasSubstr("container.volumes: needs --isolation=filesystem/shared"));
   EXPECT_THAT(Containerizers::make("mesos", "namespaces/moon", {}).error().message,
-              HasSubstr("expected some of namespaces/pid"));
+              HasSubstr("expected one or more of namespaces/pid"));
   EXPECT_FALSE(Containerizers::make("podman", "", {}).has_value());
 }
 

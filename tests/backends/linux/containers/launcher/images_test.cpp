@@ -42,7 +42,7 @@ TEST(Images, WithMoreLayersAreRefused) {
   ASSERT_FALSE(prepared.has_value());
   EXPECT_EQ(prepared.error().message,
             images.path("all") +
-                ": an image can have at most 125 layers; expected at most as many lines");
+                ": an image can have at most 125 layers; expected one line for each layer");
 }
 
 }  // namespace

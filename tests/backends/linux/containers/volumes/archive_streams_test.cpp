@@ -174,7 +174,7 @@ TEST_P(ArchiveStreamsTest, AClientNoticesAFailureInTheMiddle) {
     return ErrorOr<void>();
   };
   EXPECT_THAT(download(shrink), ::testing::HasSubstr("lost before the end of the answer"));
-  EXPECT_EQ(await(served_), "here: 'file': it has changed while it was read");
+  EXPECT_EQ(await(served_), "here: 'file': it changed while it was being read");
 }
 
 TEST_P(ArchiveStreamsTest, ACopyThatIsDestroyedIsAFailureOfTheNetworkForItsPeer) {
@@ -209,7 +209,7 @@ TEST_P(ArchiveStreamsTest, ASilentUploadIsAFailureOfTheNetwork) {
       return std::string();
     });
   });
-  EXPECT_THAT(await(served_), ::testing::StartsWith("network: the archive is cut"));
+  EXPECT_THAT(await(served_), ::testing::StartsWith("network: the archive is truncated"));
   go_on.set_value();
   until([&] { return client.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
 }

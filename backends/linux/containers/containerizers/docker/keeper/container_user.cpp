@@ -56,7 +56,7 @@ Result<std::string> file_in(const std::string& container, std::filesystem::path 
       TRY(engine.advance(*call));
       answer.body += call->take();
       if (answer.body.size() > kArchiveMax)
-        return refuse(path.string() + " of the image: too large");
+        return refuse(path.string() + " in the image: too large");
     }
     answer.status = call->status();
     if (answer.status == 404) return "";
@@ -65,7 +65,7 @@ Result<std::string> file_in(const std::string& container, std::filesystem::path 
     if (!entry.link) return entry.text;
     path = path.parent_path() / entry.text;
   }
-  return refuse(path.string() + " of the image: too many links");
+  return refuse(path.string() + " in the image: too many links");
 }
 
 std::optional<unsigned> id_in(const std::string& text) {

@@ -96,7 +96,7 @@ Result<void> fill_data_folders(const ContainerPlan& plan, const std::string& req
                                DockerEngine& engine) {
   for (const PlannedVolume& volume : plan.volumes) {
     if (!init::is_data_folder(plan, volume)) continue;
-    if (geteuid() != 0) return refuse(volume.error("data folders need an agent that is root"));
+    if (geteuid() != 0) return refuse(volume.error("data folders need an agent that runs as root"));
     // A read-only user of the volume must not fill it, because the files of the writer's image
     // would then never be copied.
     if (volume.read_only) continue;

@@ -135,9 +135,9 @@ Result<std::string> with_gpus(const std::string& request, const ContainerPlan& p
                               DockerEngine& engine) {
   if (plan.devices.empty()) return request;
   const auto devices = parse_device_plan(plan.devices);
-  if (!devices) return refuse("gpus: the plan of the container is damaged");
+  if (!devices) return refuse("gpus: the container's device plan is damaged");
   auto all = parse_json(request);
-  if (!all) return refuse("the description of the container: " + all.error().message);
+  if (!all) return refuse("the container's configuration: " + all.error().message);
   // The container runtimes of GPU vendors give a container the cards that these variables name, and
   // many images set them to `all`. So they are overridden.
   force_variable("NVIDIA_VISIBLE_DEVICES=void", *all);

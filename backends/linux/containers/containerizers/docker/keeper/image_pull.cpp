@@ -136,7 +136,7 @@ Result<bool> would_tell_mirror(const ImageReference& image, DockerEngine& engine
   const auto info = engine.ask("GET", "/info");
   TRY(info);
   const auto json = parse_json(info->body);
-  if (!info->good() || !json) return refuse("the Docker engine does not tell its mirrors");
+  if (!info->good() || !json) return refuse("the Docker engine does not report its mirrors");
   const JsonValue* const config = json->find("RegistryConfig");
   const JsonValue* const mirrors = config == nullptr ? nullptr : config->find("Mirrors");
   return mirrors != nullptr && !mirrors->items.empty();
@@ -159,7 +159,7 @@ Result<PullEnd> confirm_access(const std::string& name, const std::string& login
   const auto answer = engine.finish(*call);
   TRY(answer);
   if (answer->good()) return PullEnd();
-  return PullEnd{"the registry does not give it: " + answer->message()};
+  return PullEnd{"the registry does not provide the image: " + answer->message()};
 }
 
 struct PullLogin {
@@ -191,8 +191,8 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
   const auto& [login, is_withheld] = chosen;
   if (is_withheld) {
     notes +=
-        "; the login was not used, because Docker would give it to its registry-mirrors; "
-        "use another registry, or the containerizer mesos";
+        "; the login was not used, because Docker would send it to its registry-mirrors; use "
+        "another registry, or the mesos containerizer";
   }
   if (login.is_private) TRY(records.begin_private_pull(image));
   const std::string header = login_header(login, image.registry);
@@ -214,7 +214,7 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
   }
   records.note_failed();
   if (!wish.unused_registry.empty() && parse_image_reference(name, wish.unused_registry) != image)
-    notes += "; Docker does not use --docker-registry, so name the registry in the image";
+    notes += "; Docker does not use --docker-registry, so include the registry in the image name";
   return refuse_as(end->is_denial() && !is_withheld ? ErrorKind::Denied : ErrorKind::Other,
                    "image " + name + ": " + end->error + notes);
 }

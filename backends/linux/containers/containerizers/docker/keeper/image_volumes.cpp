@@ -76,8 +76,8 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
     }
     if (folder.mount.get() < 0) return folder.refusal(strerror(errno));
     if (const std::string copy = displaced_copy(folder.mount, inner); !copy.empty()) {
-      return refuse("an earlier instance had other files at " + folder.target + ", which are in " +
-                    copy + " beside " + folder.host_path() +
+      return refuse("an earlier instance had different files at " + folder.target +
+                    ", which are in " + copy + " beside " + folder.host_path() +
                     "; put the files that you want there, and rename the copy");
     }
     if (!folder.read_only) Descriptor(init::make_beneath(folder.mount.get(), inner, true, 0755));
@@ -150,7 +150,7 @@ Result<void> ImageVolumes::check(int pid) const {
     struct stat mounted {};
     if (fstat(folder.own.get(), &wanted) == 0 && stat(path.c_str(), &mounted) == 0 &&
         (wanted.st_dev != mounted.st_dev || wanted.st_ino != mounted.st_ino))
-      return folder.refusal("the engine has mounted another folder there");
+      return folder.refusal("the Docker engine mounted a different folder there");
   }
   return {};
 }

@@ -136,7 +136,8 @@ Result<void> prepare_volumes(const ContainerPlan& plan, const Orders& orders,
       const std::string source = std::filesystem::path(path + "/").lexically_normal();
       if (!source.starts_with(volume.target + "/")) continue;
       return refuse(
-          volume.error("a parameter has it as its source; expected that in container.volumes"));
+          volume.error("a Docker parameter uses it as a mount source; expected this mount in "
+                       "container.volumes"));
     }
     const std::string why = init::prepare_volume(plan, volume, user, AT_FDCWD);
     if (!why.empty()) return refuse(why);
@@ -400,7 +401,8 @@ Result<void> Launch::admit_user() {
   TRY(user);
   const std::string field = orders_.last(keeper_protocol::kNeedsRoot);
   if (user->uid != 0 && !field.empty()) {
-    return refuse(field + ": Docker gives them only to root, but the container has user " +
+    return refuse(field +
+                  ": Docker grants capabilities only to root, but the container runs as user " +
                   std::to_string(user->uid) + "; use the Mesos containerizer");
   }
   TRY(prepare_volumes(plan_, orders_, *user));

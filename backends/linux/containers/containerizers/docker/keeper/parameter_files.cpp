@@ -91,7 +91,7 @@ Result<std::string> with_parameter_files(const std::string& request, const Order
   // Reverse the list to keep the files in order, because each file is inserted at the front.
   std::reverse(files.begin(), files.end());
   auto all = parse_json(request);
-  if (!all) return refuse("the description of the container: " + all.error().message);
+  if (!all) return refuse("the container's configuration: " + all.error().message);
   if (inherits) prepend_own_variables(*all);
   std::size_t bytes = 0;
   const auto add = [&](const std::string& parameter, const std::string& path) -> Result<void> {
@@ -99,7 +99,7 @@ Result<std::string> with_parameter_files(const std::string& request, const Order
     TRY(text);
     bytes += text->size();
     if (bytes <= kBytesMax) return add_file(parameter, *text, *all);
-    return refuse("expected at most " + std::to_string(kBytesMax) + " bytes in all files");
+    return refuse("expected at most " + std::to_string(kBytesMax) + " bytes in all files together");
   };
   for (const auto& [parameter, path] : files) {
     const auto added = add(parameter, path);

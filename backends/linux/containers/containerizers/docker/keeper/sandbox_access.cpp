@@ -90,7 +90,7 @@ Result<void> open_sandbox_to(const init::Ids& user, uid_t owner) {
   if (user.uid == owner) return {};
   const auto opened = open_tree(".", user, owner, 0);
   if (opened) return {};
-  return refuse("cannot open the sandbox to user " + std::to_string(user.uid) + ": " +
+  return refuse("cannot make the sandbox accessible to user " + std::to_string(user.uid) + ": " +
                 opened.error().message);
 }
 

@@ -119,7 +119,7 @@ Result<void> await_end(const std::string& container, DockerEngine& engine) {
   const auto state = engine.ask("GET", path + "/json");
   TRY(state);
   if (state->status == 404 || state->value("State.Running") == "false") return {};
-  return refuse("the container still runs");
+  return refuse("the container is still running");
 }
 
 void write_note(const std::string& notes, const HeldFolder& folder) {
@@ -127,7 +127,8 @@ void write_note(const std::string& notes, const HeldFolder& folder) {
   std::filesystem::create_directories(notes, ignored);
   const std::string path = std::filesystem::weakly_canonical(folder.host_path(), ignored);
   if (!init::write_file(notes + "/" + holder_of(folder), path))
-    report_rescue(folder, "will be missing in a copy of that folder until the instance has ended");
+    report_rescue(folder,
+                  "will be missing from a copy of that folder until the instance has ended");
 }
 
 Result<void> save(const std::string& container, const std::string& notes, DockerEngine& engine) {
@@ -136,7 +137,8 @@ Result<void> save(const std::string& container, const std::string& notes, Docker
   for (const HeldFolder& folder : *folders) {
     if (folder.has_data()) {
       const auto path = folder.copy_home();
-      report_rescue(folder, path ? "are in " + *path : "stay there: " + path.error().message);
+      report_rescue(folder, path ? "are in " + *path
+                                 : "remain in the Docker volume: " + path.error().message);
       if (!path) continue;
     }
     unlink((notes + "/" + holder_of(folder)).c_str());
@@ -190,7 +192,7 @@ Result<void> check_nothing_held(const std::string& host_path, DockerEngine& engi
   const auto held = std::ranges::find_if(
       *folders, [](const HeldFolder& one) { return one.has_data() && one.may_replace_folder(); });
   if (held == folders->end()) return {};
-  return refuse("an instance of an earlier release has files for " + host_path +
+  return refuse("an instance started by an earlier release has files for " + host_path +
                 " in a Docker volume; stop that instance first. If it has ended, copy them from " +
                 holder_of(*held) + " with `docker cp`, and remove that container");
 }

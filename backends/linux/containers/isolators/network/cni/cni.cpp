@@ -105,8 +105,8 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
   const bool shared = container.wants.shares_networks;
   if (shared && container.wants.hostname != container.wants.executor_hostname) {
     return refuse(
-        "container.hostname: the task shares the network of its executor; expected the hostname "
-        "there");
+        "container.hostname: the task shares its executor's network; expected the executor's "
+        "hostname");
   }
   const CniConfigs configs = CniConfigs::read(options_.config_folder);
   const Ranges owned(shared ? container.executor_ports : container.ports);
@@ -115,7 +115,7 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
     auto config = network_named(request.name, configs);
     TRY(config);
     if (!names.insert(request.name).second)
-      return refuse("network '" + request.name + "' is named twice");
+      return refuse("network '" + request.name + "' is given twice");
     for (const auto& port : request.ports)
       TRY(check_port_mapping(port, owned, shared ? "executor" : "task"));
     TRY(config->add_request(request));

@@ -169,7 +169,8 @@ CniConfigs CniConfigs::read(const std::string& folder) {
     if (!config) {
       all.errors.push_back(config.error().message);
     } else if (!all.networks.emplace(config->name, *config).second) {
-      all.errors.push_back(path + ": another file has the network '" + config->name + "', too");
+      all.errors.push_back(path + ": another file already defines the network '" + config->name +
+                           "'");
     }
   }
   return all;

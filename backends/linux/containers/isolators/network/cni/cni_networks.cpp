@@ -65,7 +65,7 @@ Result<CniResult> CniNetworks::add(std::size_t index) const {
     TRY(output);
     result = *std::move(output);
     if (const auto valid = CniResult::parse(result); !valid) {
-      return refuse("network '" + config->name + "': invalid result of " + plugin.type + ": " +
+      return refuse("network '" + config->name + "': invalid result from " + plugin.type + ": " +
                     valid.error().message);
     }
   }

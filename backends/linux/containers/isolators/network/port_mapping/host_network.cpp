@@ -20,8 +20,9 @@ Result<netlink::Link> find_public_link(netlink::Socket& socket, const std::strin
   for (const netlink::Link& link : *links) {
     if (name.empty() ? link.index == standard : link.name == name) return link;
   }
-  if (name.empty()) return refuse("there is no default route; name the link with --eth0-name");
-  return refuse("--eth0-name: there is no link '" + name + "'");
+  if (name.empty())
+    return refuse("there is no default route; specify the network interface with --eth0-name");
+  return refuse("--eth0-name: there is no network interface '" + name + "'");
 }
 
 }  // namespace
@@ -32,9 +33,10 @@ Result<HostNetwork> HostNetwork::read(netlink::Socket& socket, const std::string
   const auto found = find_public_link(socket, link, *routes);
   TRY(found);
   const auto unfit = [&](const char* why) {
-    return refuse("the link " + found->name + why + "; name another with --eth0-name");
+    return refuse("the network interface " + found->name + why +
+                  "; choose another with --eth0-name");
   };
-  if (found->loopback || !found->mac) return unfit(" is not an Ethernet link");
+  if (found->loopback || !found->mac) return unfit(" is not an Ethernet interface");
   const auto addresses = netlink::addresses(socket, *found);
   TRY(addresses);
   if (addresses->empty()) return unfit(" has no IPv4 address");

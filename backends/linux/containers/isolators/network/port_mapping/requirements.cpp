@@ -61,7 +61,8 @@ Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
   const std::string min = "--minimum-" + way + "-rate-limit";
   const std::string max = "--maximum-" + way + "-rate-limit";
   if (limit.per_container != 0 && limit.per_cpu != 0) {
-    return refuse(per_container + " and " + per_cpu + " exclude each other; set one of them");
+    return refuse(per_container + " and " + per_cpu +
+                  " are mutually exclusive; set only one of them");
   }
   if (limit.per_cpu == 0 && (limit.min != 0 || limit.max != 0)) {
     return refuse((limit.min != 0 ? min : max) + " needs " + per_cpu);
@@ -75,7 +76,8 @@ Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
     const std::string given = flag + ": " + std::to_string(rate) + " bytes per second: ";
     if (rate != 0 && rate < kRateMin) return refuse(given + "expected 0, or at least 1KB");
     if (rate <= speed) continue;
-    return refuse(given + "the link " + link.name + " carries only " + std::to_string(speed));
+    return refuse(given + "the network interface " + link.name + " carries only " +
+                  std::to_string(speed));
   }
   return {};
 }
@@ -87,7 +89,7 @@ Result<std::int64_t> public_link_speed(const PortMappingOptions& options) {
   const auto host = HostNetwork::read(*socket, options.link);
   TRY(host);
   if (const auto speed = speed_of(host->link)) return *speed;
-  return refuse("the link " + host->link.name +
+  return refuse("the network interface " + host->link.name +
                 " does not report its speed; set --network-link-speed");
 }
 
@@ -162,9 +164,9 @@ Result<void> check_rate_sampling(const PortMappingOptions& options) {
   if (!options.samples_rates || (options.rate_window > options.rate_interval &&
                                  options.rate_window / options.rate_interval <= kRateSamplesMax))
     return {};
-  return refuse("--network-rate-statistics-window: expected more than one interval, and at most " +
+  return refuse("--network-rate-statistics-window: expected more than one interval and at most " +
                 std::to_string(kRateSamplesMax) +
-                "; change it, or --network-rate-statistics-interval");
+                " intervals; change this flag or --network-rate-statistics-interval");
 }
 
 Result<void> check_rates(const PortMappingOptions& options, const netlink::Link& link) {

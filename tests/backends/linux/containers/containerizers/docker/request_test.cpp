@@ -73,7 +73,7 @@ TEST(DockerRequest, PortsAreThoseOfTheTask) {
               HasSubstr("does not own port 31006"));
   for (const char* const network : {"host", "none"}) {
     EXPECT_THAT(request_of({.docker = {.network = network, .ports = {{31'000, 53, "tcp"}}}}),
-                HasSubstr("expected a network of its own"));
+                HasSubstr("expected a network in which the container has its own address"));
   }
 }
 
@@ -113,10 +113,10 @@ TEST(DockerRequest, RelativePathsAreInTheSandbox) {
   EXPECT_THAT(volume(From::Docker, "data", "/b"), HasSubstr(R"("Binds":["data:/b:rw"])"));
   EXPECT_THAT(volume(From::Sandbox, "a", "b"), HasSubstr("cannot both be relative"));
   EXPECT_THAT(volume(From::Other, "", "/b"), HasSubstr("expected a host_path"));
-  EXPECT_THAT(volume(From::Host, "/a:b", "/b"), HasSubstr("has a colon"));
+  EXPECT_THAT(volume(From::Host, "/a:b", "/b"), HasSubstr("contains a colon"));
   EXPECT_THAT(volume(From::Sandbox, "a", "/b", true),
               HasSubstr(R"({"ReadOnly":true,"Source":"/srv/s:1/a","Target":"/b",)"));
-  EXPECT_THAT(volume(From::Sandbox, "../../x", "/b"), HasSubstr("expected no '..'"));
+  EXPECT_THAT(volume(From::Sandbox, "../../x", "/b"), HasSubstr("expected a path without '..'"));
   EXPECT_THAT(volume(From::Host, "/a", ""), HasSubstr("expected a container_path"));
 }
 
