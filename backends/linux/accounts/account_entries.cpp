@@ -61,7 +61,7 @@ std::string account_entry(const Account& account) {
 
 Result<void> read_head_entry(Json head, Accounts& to) {
   if (integer_in(head, "format") != kAccountsFormat)
-    return refuse("it is damaged, or of a later release");
+    return refuse("it is damaged, or was written by a later release");
   to.revision = integer_in(head, "revision").value_or(0);
   to.revoked = texts_in(head, "revoked");
   to.removed = texts_in(head, "removed");
@@ -80,7 +80,7 @@ Result<void> read_account_entry(const std::string& principal, Json entry, Accoun
   TRY(rights);
   Account account{principal, *std::move(rights)};
   if (is_machine(account.rights.role) != principal.starts_with(kMachinePrefix))
-    return refuse("its role does not fit its name");
+    return refuse("its role does not match its name");
   if (is_machine(account.rights.role)) {
     auto machine = machine_in(entry);
     TRY(machine);
@@ -109,7 +109,7 @@ Result<Machine> machine_in(Json object) {
   in_addr address{};
   if (inet_pton(AF_INET, ip.c_str(), &address) != 1 || address.s_addr == 0 ||
       ip.find('\0') != std::string::npos) {
-    return refuse("ip: expected an IPv4 address at which others reach the machine");
+    return refuse("ip: expected an IPv4 address at which other machines can reach this machine");
   }
   const std::int64_t port = integer_in(object, "port").value_or(0);
   if (port < 1 || port > UINT16_MAX + 1 - Machine::kPorts)
@@ -128,7 +128,7 @@ Result<Accounts> accounts_in(const RegistryEntries& entries) {
   for (const auto& [name, text] : entries) {
     if (name != kHeadEntry && !name.starts_with(kAccountEntries)) continue;
     Json entry;
-    Result<void> read = refuse("it is no JSON");
+    Result<void> read = refuse("it is not valid JSON");
     if (parser.parse(text).get(entry) == simdjson::SUCCESS) {
       read = name == kHeadEntry
                  ? read_head_entry(entry, accounts)
@@ -169,7 +169,7 @@ Result<Accounts> read_accounts_copy(const std::string& text) {
   simdjson::dom::parser parser;
   Json copy;
   if (parser.parse(text).get(copy) != simdjson::SUCCESS || !json_at(copy, kHeadEntry))
-    return refuse("it is no copy of accounts");
+    return refuse("it is not a copy of the accounts");
   RegistryEntries entries;
   for (const auto& [name, entry] : members_in(copy, "")) entries[name] = value_text(entry);
   return accounts_in(entries);

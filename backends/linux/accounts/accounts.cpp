@@ -132,8 +132,9 @@ ErrorOr<void> Accounts::set(const std::string& name, const Rights& rights) {
         other->rights.namespaces == rights.namespaces && other->rights.roles == rights.roles;
     for (const std::string& user : rights.users) {
       if (same_team || !has_name(other->rights.users, user)) continue;
-      return invalid("--users: the account " + principal + " has the user " + user +
-                     " and other namespaces or roles, so each could read the files of the other");
+      return invalid(
+          "--users: the account " + principal + " also has the user " + user +
+          ", but different namespaces or roles, so the two accounts could read each other's files");
     }
   }
   if (others >= kAccountsMax)
@@ -143,7 +144,7 @@ ErrorOr<void> Accounts::set(const std::string& name, const Rights& rights) {
   // The role of an existing account cannot change. Otherwise a `metrics` account, whose secrets the
   // agents have seen, could gain more rights.
   if (known != nullptr && known->rights.role != rights.role) {
-    return invalid("the account " + name + " exists as " + described(known->rights) +
+    return invalid("the account " + name + " already exists as " + described(known->rights) +
                    "; remove it first, or choose another name");
   }
   Account account = known == nullptr ? Account{.principal = name} : *known;
@@ -221,7 +222,7 @@ ErrorOr<void> Accounts::invite(Invitation invitation, std::int64_t now) {
   });
   if (invitations.size() >= kInvitationsMax) {
     return invalid(std::to_string(kInvitationsMax) +
-                   " tokens are valid already; revoke some with `meseta account revoke`");
+                   " valid tokens already exist; revoke some with `meseta account revoke`");
   }
   invitations.push_back(std::move(invitation));
   return {};
@@ -235,15 +236,15 @@ ErrorOr<Invitation*> Accounts::usable(const Redemption& asked, bool for_machine)
       invitations, [&](const Invitation& one) { return same_secret(one.hash, hash); });
   const auto denied = [&](const std::string& why) {
     return refuse_as(ErrorKind::Denied,
-                     "the token " + why + "; an admin gets a new one with `meseta " +
+                     "the token " + why + "; an admin can create a new one with `meseta " +
                          (for_machine ? "machine token`" : "account token NAME`"));
   };
   if (found == invitations.end()) return denied("is unknown, or was revoked");
-  if (is_machine(found->role) != for_machine) return denied("is of another kind");
+  if (is_machine(found->role) != for_machine) return denied("is the wrong kind of token");
   if (!for_machine && login_of(found->account, asked.secret) != nullptr) return &*found;
   if (found->ends <= asked.now)
-    return denied("has expired at " + utc_text(found->ends * 1'000'000'000));
-  if (found->uses == 0) return denied("was used already");
+    return denied("expired at " + utc_text(found->ends * 1'000'000'000));
+  if (found->uses == 0) return denied("has already been used");
   return &*found;
 }
 
@@ -259,8 +260,8 @@ ErrorOr<std::string> Accounts::log_in(const Redemption& asked) {
     // automated jobs, which do not log out.
     const auto oldest = std::ranges::find(account.logins, login.token, &Login::token);
     if (oldest == account.logins.end()) {
-      return invalid("the account has " + std::to_string(kLoginsMax) +
-                     " logins already; revoke some with `meseta account revoke`");
+      return invalid("the account already has " + std::to_string(kLoginsMax) +
+                     " logins; revoke some with `meseta account revoke`");
     }
     note_revoked(account, *oldest);
     account.logins.erase(oldest);
@@ -275,7 +276,7 @@ ErrorOr<void> Accounts::check_place(Role role, const std::string& name,
                                     const Machine& machine) const {
   if (const auto valid = check_machine_name(name); !valid) return invalid(valid.error().message);
   if (find(machine_principal(name)) != nullptr) {
-    return invalid("the cluster has a machine named " + name +
+    return invalid("the cluster already has a machine named " + name +
                    "; choose another --hostname, or, if that machine is gone for good, run `meseta "
                    "machine remove " +
                    name + "`");

@@ -110,7 +110,7 @@ std::string new_private_key() {
 
 Result<std::string> public_key_of(const std::string& private_key) {
   const KeyHandle key = read_private_key(private_key);
-  if (!key) return refuse("expected a private key in PEM");
+  if (!key) return refuse("expected a private key in PEM format");
   return to_pem([&](BIO* out) { return PEM_write_bio_PUBKEY(out, key.get()); });
 }
 
@@ -121,7 +121,7 @@ Authority Authority::make(const std::string& purpose) {
 Result<Authority> Authority::with_key(const std::string& purpose, const std::string& private_key) {
   Authority made{.key = private_key};
   const KeyHandle key = read_private_key(made.key);
-  if (!key) return refuse("the key of the authority is damaged");
+  if (!key) return refuse("the key of the certificate authority is damaged");
   // Put a hash of the key into the name to make the name unique. A client that trusts several
   // clusters looks up each CA by name.
   const std::string unit = purpose + " " + id_of(hash_of(*public_key_of(made.key)));
@@ -137,9 +137,10 @@ Result<std::string> Authority::issue(const std::string& public_key, const Certif
                                      std::int64_t now) const {
   const CertificateHandle issuer = read_certificate(certificate);
   const KeyHandle own = read_private_key(key);
-  if (!issuer || !own) return refuse("the certificate or the key of the authority is damaged");
+  if (!issuer || !own)
+    return refuse("the certificate or the key of the certificate authority is damaged");
   const auto its = from_pem<KeyHandle>(public_key, PEM_read_bio_PUBKEY);
-  if (!its) return refuse("public_key: expected a public key in PEM");
+  if (!its) return refuse("public_key: expected a public key in PEM format");
   Names all;
   for (const std::string& ip : names.ips) all.push_back("IP:" + ip);
   for (const std::string& host : names.hosts) all.push_back("DNS:" + host);
@@ -155,7 +156,7 @@ Result<std::string> Authority::issue(const std::string& public_key, const Certif
 
 Result<std::string> Authority::sign(std::string_view text) const {
   const KeyHandle own = read_private_key(key);
-  if (!own) return refuse("the key of the authority is damaged");
+  if (!own) return refuse("the key of the certificate authority is damaged");
   const DigestHandle digest(EVP_MD_CTX_new());
   auto size = static_cast<std::size_t>(EVP_PKEY_get_size(own.get()));
   std::string signature(size, '\0');
@@ -168,13 +169,13 @@ Result<std::string> Authority::sign(std::string_view text) const {
 
 Result<std::string> first_certificate(const std::string& text) {
   const CertificateHandle read = read_certificate(text);
-  if (!read) return refuse("expected a certificate in PEM");
+  if (!read) return refuse("expected a certificate in PEM format");
   return to_pem([&](BIO* out) { return PEM_write_bio_X509(out, read.get()); });
 }
 
 Result<std::string> fingerprint_of(const std::string& certificate) {
   const CertificateHandle read = read_certificate(certificate);
-  if (!read) return refuse("expected a certificate in PEM");
+  if (!read) return refuse("expected a certificate in PEM format");
   return hash_of(to_pem([&](BIO* out) { return i2d_X509_bio(out, read.get()); }));
 }
 

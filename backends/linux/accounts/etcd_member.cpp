@@ -35,8 +35,8 @@ Result<void> check_etcd_versions(const std::string& own, const std::string& clus
   if (own_major == 0 || major == 0) return {};
   if (own_major == major && (own_minor == minor || own_minor == minor + 1)) return {};
   const std::string wanted = std::to_string(major) + "." + std::to_string(minor);
-  return refuse("this machine has etcd " + own + ", which cannot join the etcd " + wanted +
-                " of the other masters; install etcd " + wanted + " here");
+  return refuse("this machine has etcd " + own + ", which cannot join the other masters' etcd " +
+                wanted + "; install etcd " + wanted + " here");
 }
 
 Result<EtcdMember> EtcdMember::of(const MachineFolder& folder, const MachineRecord& record) {
@@ -56,7 +56,7 @@ ErrorOr<Json> EtcdMember::call(const std::string& name, const std::string& body,
   Json page;
   if (parser.parse(answer->body).get(page) != simdjson::SUCCESS) {
     return refuse_as(ErrorKind::Unavailable,
-                     "etcd answers with the status " + std::to_string(answer->status));
+                     "etcd responded with status " + std::to_string(answer->status));
   }
   if (answer->status == 200) return page;
   return refuse_as(ErrorKind::Unavailable, text_in(page, "message"));
@@ -88,7 +88,7 @@ ErrorOr<std::string> EtcdMember::cluster_version() const {
   simdjson::dom::parser parser;
   Json page;
   if (parser.parse(answer->body).get(page) != simdjson::SUCCESS)
-    return refuse("etcd does not tell its version");
+    return refuse("etcd does not report its version");
   const std::string agreed = text_in(page, "etcdcluster");
   return etcd_release_of(agreed).first == 0 ? text_in(page, "etcdserver") : agreed;
 }

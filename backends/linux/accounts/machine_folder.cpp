@@ -97,7 +97,7 @@ Result<MachineRecord> MachineFolder::record() const {
   const bool parsed = parser.parse(*text).get(page) == simdjson::SUCCESS;
   const auto store = parsed ? store_named(text_in(page, "store")) : std::nullopt;
   if (!store || integer_in(page, "format") != kMachineFormat || !machine_in(page))
-    return refuse(file("machine.json") + ": it is damaged, or of a later release");
+    return refuse(file("machine.json") + ": it is damaged, or was written by a later release");
   return MachineRecord{.name = text_in(page, "name"),
                        .place = *machine_in(page),
                        .is_master = is_set(page, "is_master"),

@@ -32,7 +32,8 @@ std::string to_text(const Notice& notice) {
 Result<Notice> read_notice(const std::string& text) {
   simdjson::dom::parser parser;
   Json page;
-  if (parser.parse(text).get(page) != simdjson::SUCCESS) return refuse("the notice is no JSON");
+  if (parser.parse(text).get(page) != simdjson::SUCCESS)
+    return refuse("the notice is not valid JSON");
   Notice notice{.masters = texts_in(page, "masters"),
                 .revoked = texts_in(page, "revoked"),
                 .refuses_copies = is_set(page, "refuses_copies")};

@@ -20,7 +20,9 @@ constexpr std::size_t kGrantedBytesMax = 1'024;
 
 Result<void> check_host_user(const std::string& name) {
   if (name != "root") return {};
-  return refuse("root on the machines needs --privileged; tasks in an image need no user");
+  return refuse(
+      "running as root on the machines needs --privileged; tasks that run in an image do not need "
+      "a user");
 }
 
 Result<void> check_host_path(const std::string& path) {
@@ -62,7 +64,7 @@ Result<void> check_granted(const GrantedList& list, const Names& names) {
   for (const std::string& name : names) {
     const bool is_plain = std::ranges::none_of(name, [](unsigned char c) { return c <= ' '; });
     if (name.empty() || name.size() > kGrantedBytesMax || !is_plain)
-      return refuse(quote_input(name) + ": expected a name without blanks");
+      return refuse(quote_input(name) + ": expected a name without spaces");
     TRY(list.check(name));
   }
   return {};
@@ -93,7 +95,8 @@ bool Rights::has_role(std::string_view name) const {
 Result<void> validate(const Rights& rights) {
   if (rights.role != Role::Team) {
     if (rights == Rights{.role = rights.role}) return {};
-    return refuse("--" + std::string(name_of(rights.role)) + " goes with no other right");
+    return refuse("--" + std::string(name_of(rights.role)) +
+                  " cannot be combined with other rights");
   }
   if (rights.namespaces.empty() && rights.roles.empty())
     return refuse("expected one of --deploy, --roles, --admin, --viewer and --metrics");
@@ -163,7 +166,7 @@ Result<Rights> rights_in(Json object) {
                 .private_network = is_set(object, "private_network")};
   for (const GrantedList& list : kGrantedLists) {
     if (json_at(object, list.key) && !has_list(object, list.key))
-      return refuse(std::string(list.key) + ": expected a list of texts");
+      return refuse(std::string(list.key) + ": expected a list of strings");
     rights.*list.names = texts_in(object, list.key);
   }
   return rights;
@@ -187,7 +190,7 @@ Result<Rights> team_rights_in(Json object) {
     }
     const auto is_text = [](Json one) { return one.is_string(); };
     if (!value.is_array() || (key != "ports" && !std::ranges::all_of(list_in(value, ""), is_text)))
-      return refuse(key + ": expected a list of texts");
+      return refuse(key + ": expected a list of strings");
     for (const Json item : list_in(value, "")) (rights.*list->names).push_back(value_text(item));
     const auto valid = check_granted(*list, rights.*list->names);
     if (!valid) return refuse(key + ": " + valid.error().message);

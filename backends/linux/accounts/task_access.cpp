@@ -11,7 +11,7 @@ namespace meseta::accounts {
 namespace {
 
 struct MissingGrant {
-  // What needs the grant. The error message continues with "needs a grant of an admin".
+  // What needs the grant. The error message continues with "needs a grant from an admin".
   std::string what;
   const char* key;  // The key in the --teams flag that gives this grant.
 };
@@ -24,9 +24,9 @@ bool is_remote(const std::string& uri) {
 }
 
 std::string describe_user(const Rights& rights, const std::string& user) {
-  if (rights.users.empty()) return "a command without an image runs on the machine, which";
-  return "without an image the account runs tasks only as " + separated(rights.users, " or ") +
-         "; name that user or an image, as the user " + quote_input(user);
+  if (rights.users.empty()) return "a command without an image runs directly on the machine, which";
+  return "without an image, the account can run tasks only as " + separated(rights.users, " or ") +
+         "; specify such a user or an image, because running as " + quote_input(user);
 }
 
 // Returns the grants that `task` needs and `rights` lacks, and adds these grants to `wanted`.
@@ -46,7 +46,7 @@ std::vector<MissingGrant> find_missing(const Rights& rights, const TaskAccess& t
     if (user == "root") {
       need_privileges(
           rights.users.empty()
-              ? "a command without an image and without another user runs as root, which"
+              ? "a command that specifies neither an image nor another user runs as root, which"
               : describe_user(rights, user));
     } else {
       need(&Rights::users, user, {describe_user(rights, user), "users"});
@@ -54,11 +54,11 @@ std::vector<MissingGrant> find_missing(const Rights& rights, const TaskAccess& t
   }
   for (const std::string& path : task.host_paths) {
     need(&Rights::host_paths, path.substr(0, path.find_last_not_of('/') + 1),
-         {"volumes: the path " + quote_input(path) + " of the machine", "host_paths"});
+         {"volumes: the host path " + quote_input(path), "host_paths"});
   }
   for (const std::string& what : task.privileges) need_privileges(what);
   if (!std::ranges::all_of(task.uris, is_remote))
-    need_privileges("uris: another place than a server of HTTP or FTP");
+    need_privileges("uris: a source other than an HTTP or FTP server");
   for (const std::string& name : task.networks)
     need(&Rights::networks, name, {"the network " + quote_input(name), "networks"});
   for (const std::string& port : task.ports)
@@ -84,14 +84,14 @@ Result<void> check_access(const std::string& name, const Rights& rights, const T
     return refuse(task.is_declared
                       ? "an admin requires the private network; expected private_network: true in "
                         "the file, and no network: host"
-                      : "an admin requires the private network, and this task is outside of it; "
-                        "only services and jobs with private_network: true are in it");
+                      : "an admin requires the private network, and this task does not use it; "
+                        "only services and jobs with private_network: true use it");
   }
   if (is_unlimited(rights)) return {};
   Rights wanted = rights;
   const std::vector<MissingGrant> missing = find_missing(rights, task, wanted);
   if (missing.empty()) return {};
-  const std::string needs = missing.front().what + " needs a grant of an admin";
+  const std::string needs = missing.front().what + " needs a grant from an admin";
   if (rights.by_flag) return refuse(needs + ": " + missing.front().key + " in --teams");
   if (!can_be_granted(wanted)) return refuse(needs + ", but only --privileged covers such a name");
   return refuse(needs + ": `" + command_for(name, wanted) + "`");

@@ -34,7 +34,7 @@ void add_volume(const api::Container::Volume& volume, const Names& linkless, boo
     // The Docker engine follows symbolic links as root, and a fetched archive or another task may
     // have created such a link in the sandbox.
     to.privileges.emplace_back(
-        "volumes: with Docker, a part of the sandbox that is no persistent volume");
+        "volumes: with Docker, a part of the sandbox that is not a persistent volume");
   }
 }
 
@@ -44,8 +44,8 @@ void add_container(const api::Container& wants, const Names& persistent, TaskAcc
       {!wants.docker.parameters.empty(), "docker.parameters"},
       {wants.capabilities || wants.bounding || wants.kept_capabilities,
        "linux_info: a set of capabilities"},
-      {!wants.added_capabilities.empty(), "capabilities by a label"},
-      {!wants.sysctls.empty(), "sysctls by a label"},
+      {!wants.added_capabilities.empty(), "capabilities set by a label"},
+      {!wants.sysctls.empty(), "sysctls set by a label"},
       {wants.share_pid_namespace, "linux_info.share_pid_namespace"},
       {wants.share_ipc_namespace, "linux_info.ipc_mode"},
       {wants.seccomp_unconfined || !wants.seccomp.empty(), "linux_info.seccomp"},
@@ -127,7 +127,7 @@ class LaunchLimiter {
  private:
   [[nodiscard]] Result<void> check(const TaskInfo& process) const {
     if (is_namespace_) return {};
-    if (account_ == nullptr) return refuse("the principal of the framework has no account");
+    if (account_ == nullptr) return refuse("the framework's principal has no account");
     return check_process(*account_, framework_, process);
   }
 

@@ -38,7 +38,7 @@ Result<Accounts> parse_teams(const std::string& json) {
     if (principal.empty() || principal == kAuthorityPrincipal ||
         principal.starts_with(kNamespacePrefix))
       rights = refuse("a team cannot have this name");
-    if (teams.find(principal) != nullptr) rights = refuse("it is named twice");
+    if (teams.find(principal) != nullptr) rights = refuse("it is listed twice");
     if (!rights) return refuse(quote_input(principal) + ": " + rights.error().message);
     if (teams.all.size() == Accounts::kAccountsMax)
       return refuse("expected at most " + std::to_string(Accounts::kAccountsMax) + " teams");

@@ -45,7 +45,7 @@ Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) con
   if (!bearer.starts_with(kTicketPrefix) || dot == std::string_view::npos ||
       !is_signed(authority, bearer.substr(0, dot),
                  from_word(bearer.substr(dot + 1)).value_or(""))) {
-    return refuse("The ticket is not of this cluster");
+    return refuse("The ticket was not issued by this cluster");
   }
   const std::string text =
       from_word(bearer.substr(kTicketPrefix.size(), dot - kTicketPrefix.size())).value_or("");
@@ -53,14 +53,14 @@ Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) con
   Json page;
   const bool parsed = parser.parse(text).get(page) == simdjson::SUCCESS;
   const auto role = parsed ? role_named(text_in(page, "role")) : std::nullopt;
-  if (!role) return refuse("The ticket is of a later release");
+  if (!role) return refuse("The ticket was issued by a later release");
   Ticket ticket{
       text_in(page, "principal"),     text_in(page, "login"),  *role,
       texts_in(page, "owners"),       text_in(page, "server"), integer_in(page, "ends").value_or(0),
       is_set(page, "private_network")};
   if (ticket.server != server) return refuse("The ticket is for " + ticket.server);
   if (ticket.ends <= now) {
-    return refuse("The ticket has ended " + std::to_string(now - ticket.ends) +
+    return refuse("The ticket expired " + std::to_string(now - ticket.ends) +
                   " s ago; if it is new, the clocks of this machine and the leader differ");
   }
   return ticket;

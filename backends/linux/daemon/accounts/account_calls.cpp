@@ -84,7 +84,7 @@ Result<Invitation> asked_invitation(const CallParts& parts, const Call& call) {
   if (role == Role::Master && uses > 1) return refuse("a token for a master works only once");
   if (role == Role::Master && parts.record.store == StoreKind::Folder &&
       !parts.keeper.accounts().masters().empty()) {
-    return refuse("this cluster keeps its registry in SQLite, and so has only one master");
+    return refuse("this cluster keeps its registry in SQLite, so it can have only one master");
   }
   return Invitation{.role = role,
                     .account = call->text("account"),

@@ -49,7 +49,7 @@ Result<void> AccountKeeper::lead(const RegistryEntries& entries, Put put) {
 
 void AccountKeeper::change(Edit edit, Done done) {
   if (waiting_.size() == kWaitingMax)
-    return done(refuse_as(ErrorKind::Unavailable, "Too many changes wait; try again later"));
+    return done(refuse_as(ErrorKind::Unavailable, "Too many changes are pending; try again later"));
   waiting_.emplace_back(std::move(edit), std::move(done));
   change_next();
 }

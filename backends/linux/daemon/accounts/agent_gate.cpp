@@ -79,7 +79,7 @@ struct AgentUpkeep {
     const Result<std::string> moved =
         lacks_address && may_move ? follow_address(agent, masters) : std::string();
     new_ip = moved.value_or("");
-    if (!moved) failure = "the new address: " + moved.error().message;
+    if (!moved) failure = "cannot switch to the new address: " + moved.error().message;
     if (!moved || !needs_renewal(agent.folder.read("agent/agent.pem").value_or(""), unix_now()))
       return;
     const auto fetched = fetch_certificate(agent, masters, nullptr);
@@ -101,7 +101,8 @@ AgentGate::AgentGate(Options options)
 
 std::optional<HttpResponse> AgentGate::admit(const Route& route, HttpRequest& head) {
   std::optional<Role> role;
-  std::string why = "An agent takes only tickets of the leader, and the role metrics";
+  std::string why =
+      "An agent accepts only tickets issued by the leader, and accounts with the role metrics";
   if (const auto given = basic_credential(head.credentials("Basic"))) {
     const std::string hash = hash_of(given->secret);
     for (const auto& [principal, known] : notice_.scrapers) {

@@ -6,7 +6,7 @@ std::optional<HttpResponse> Gate::refusal(const Route& route, std::optional<Role
                                           const std::string& why_unknown) {
   if (route.admits(role)) return std::nullopt;
   if (role) {
-    return refused(403, "Not authorized: an account of the role " + std::string(name_of(*role)) +
+    return refused(403, "Not authorized: an account with the role " + std::string(name_of(*role)) +
                             " may not use this route; an admin can");
   }
   HttpResponse response = refused(401, why_unknown);

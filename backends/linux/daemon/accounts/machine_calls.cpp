@@ -122,7 +122,7 @@ MemberWork removal_of(const std::string& name, const std::string& peer_url) {
       removed = etcd.remove(*found);
     }
     if (removed) return {};
-    return refuse("etcd keeps the member " + name + ": " + removed.error().message +
+    return refuse("cannot remove the member " + name + " from etcd: " + removed.error().message +
                   "; if another master is down, start or remove that one first");
   };
 }

@@ -166,7 +166,8 @@ void MasterGate::follow_announced_address(const Account& account, const AgentInf
   keeper_.change(
       [ip, principal = account.principal](Accounts& accounts) -> ErrorOr<void> {
         const auto has_it = [&](const auto& one) { return one.second->machine.ip == ip; };
-        if (std::ranges::any_of(accounts.all, has_it)) return refuse("a machine has the address");
+        if (std::ranges::any_of(accounts.all, has_it))
+          return refuse("a machine already has this address");
         return accounts.move(principal, ip);
       },
       [](const ErrorOr<void>&) {});

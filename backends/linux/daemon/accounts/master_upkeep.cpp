@@ -72,7 +72,7 @@ struct MasterUpkeep::Round {
     // fails.
     if (std::cmp_less(DiskRoom::of(options.folder.file("master")).bytes_free,
                       status->used_bytes + 2 * kEtcdReserveBytes))
-      return refuse("the disk is too full to defragment it");
+      return refuse("the disk is too full to defragment etcd's database");
     TRY(etcd->shrink(*status));
     reserve_space_for_etcd(options.folder);
     shrunk = true;

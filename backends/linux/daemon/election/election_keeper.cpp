@@ -20,8 +20,7 @@ constexpr Duration kPauseAfterError = milliseconds(100);
 constexpr Duration kPauseWithoutEntry = seconds(1);
 
 constexpr const char* kMastersOfMesos =
-    "masters of Mesos use this path, and have a registry of their own; stop them, or use another "
-    "path";
+    "Mesos masters use this path and have their own registry; stop them, or use another path";
 
 bool has_entry(const std::vector<Coordinator::ElectionEntry>& election_entries,
                const std::string& token) {

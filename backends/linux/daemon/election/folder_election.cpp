@@ -111,7 +111,9 @@ std::string FolderElection::obstacle() const {
   if (!latest_error_.empty()) return latest_error_;
   if (preparation_ != Preparation::None) return "this master is loading the registry";
   const bool waits = lock_ && lease_clock() < leads_from_;
-  return waits ? "the leader hangs, and this master waits for the end of its lease" : "";
+  return waits ? "the leader is unresponsive, and this master is waiting for the leader's lease to "
+                 "expire"
+               : "";
 }
 
 void FolderElection::resign() {

@@ -124,7 +124,7 @@ std::string MasterCandidate::why_no_leader() const {
     if (report.current && !report.obstacle.empty()) return report.address + ": " + report.obstacle;
   }
   const std::string trouble = writes_->trouble();
-  return trouble.empty() ? "the masters are electing one" : trouble;
+  return trouble.empty() ? "an election is in progress" : trouble;
 }
 
 std::string MasterCandidate::key_obstacle() const {
@@ -133,7 +133,7 @@ std::string MasterCandidate::key_obstacle() const {
   for (const CandidateReport& report : election_.others()) {
     if (report.key == key_) continue;
     return "the master " + report.address +
-           (report.key == 0 ? " reports no key for secrets" : " has another key for secrets");
+           (report.key == 0 ? " reports no key for secrets" : " has a different key for secrets");
   }
   return "";
 }

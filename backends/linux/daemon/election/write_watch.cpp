@@ -86,7 +86,7 @@ bool WriteWatch::has_failed() const {
 std::string WriteWatch::trouble() const {
   const std::lock_guard guard(mutex_);
   const Time now = lease_clock();
-  if (!begun_.empty() && now - *begun_.begin() > timeout_) return "a write hangs";
+  if (!begun_.empty() && now - *begun_.begin() > timeout_) return "a write is stuck";
   return now < doubted_until_ ? failure_ : "";
 }
 

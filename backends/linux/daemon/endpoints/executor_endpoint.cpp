@@ -110,8 +110,8 @@ HttpResponse ExecutorEndpoint::respond(const HttpRequest& request,
   if (!executor && needs_token) {
     HttpResponse response =
         refused(401, authorization.empty()
-                         ? "Authentication is required: expected the token of the executor"
-                         : "The token is invalid: expected that of an executor of this agent");
+                         ? "Authentication is required: expected the executor's token"
+                         : "The token is invalid: expected the token of an executor on this agent");
     response.headers.emplace_back("WWW-Authenticate", "Bearer realm=\"mesos-agent-executor\"");
     return response;
   }
@@ -121,7 +121,8 @@ HttpResponse ExecutorEndpoint::respond(const HttpRequest& request,
   if (!call) return refused(400, call.error().message);
   if (!executor) {
     executor = caller(*call);
-    if (!executor) return refused(400, "Unknown executor: this agent runs none with these ids");
+    if (!executor)
+      return refused(400, "Unknown executor: this agent runs no executor with these ids");
   } else if (call->framework != api::framework_id(executor->claims.framework) ||
              call->executor.view() != executor->claims.executor) {
     return refused(403, "The token belongs to another executor");

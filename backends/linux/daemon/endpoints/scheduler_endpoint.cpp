@@ -263,7 +263,8 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
   // the framework may have subscribed since it was sent.
   if (exchange->disconnected()) return refused(400, "The client has disconnected");
   if (const SchedulerTap* const tap = gate_.options().tap; tap != nullptr && !tap->reachable()) {
-    return refused(503, "A simulated fault keeps frameworks from the master; try again");
+    return refused(503,
+                   "A simulated fault prevents frameworks from reaching the master; try again");
   }
   if (const auto unlisted = gate_.check_roles(*subscription)) {
     refuse_subscription(unlisted->message, *answer, *exchange);

@@ -71,14 +71,15 @@ bool SchedulerGate::set_principal(Subscribe& call, const std::optional<std::stri
 std::optional<SchedulerGate::Objection> SchedulerGate::check_origin(const Subscribe& call) const {
   const FrameworkRecord* const known = find(call.framework);
   if (known != nullptr && is_namespace(known->next)) {
-    return Objection{
-        .message =
-            "The framework is a namespace, which only the master runs; see `meseta ps --master`",
-        .forbidden = true};
+    return Objection{.message =
+                         "This framework belongs to a namespace, and only the master can run it; "
+                         "see `meseta ps --master`",
+                     .forbidden = true};
   }
   if (!is_namespace(call.info)) return std::nullopt;
   return Objection{
-      "framework_info.failover_timeout: this value marks namespaces; expected any other"};
+      "framework_info.failover_timeout: this value is reserved for namespaces; expected a "
+      "different value"};
 }
 
 std::optional<SchedulerGate::Objection> SchedulerGate::check_roles(const Subscribe& call) const {
@@ -95,7 +96,7 @@ std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscr
   if (!known) return Objection{api::kUnknownFrameworkText};
   if (info.principal != known->principal || info.user != known->user ||
       info.checkpoint != known->checkpoint) {
-    return Objection{"The principal, user and checkpoint of a framework cannot be changed"};
+    return Objection{"A framework's principal, user and checkpoint setting cannot be changed"};
   }
   if (auto valid = master::validate_subscription(update, options_.master.options()); !valid) {
     return Objection{valid.error().message};
@@ -199,7 +200,7 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
     if (!valid) return refuse("request.demand." + valid.error().message);
   }
   if (std::holds_alternative<DeclareServices>(call.content) && info_->drain_delay == Duration{})
-    return refuse("request.services: only a namespace of the cluster declares services");
+    return refuse("request.services: only a namespace that the master runs can declare services");
   if (auto* const accept = std::get_if<Accept>(&call.content)) {
     if (with.hook != nullptr) decorate_tasks(*with.hook, call.framework, info_, *accept);
     limit_for_teams(with, info_, *accept);

@@ -46,9 +46,10 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
     return {.refusal = refused(status, "The v0 message is refused: " + why)};
   };
   // Refuse messages from web pages. A browser sends an Origin header with every POST.
-  if (!request.header("Origin").empty()) return refusal(403, "web pages may not send one");
-  if (has_passed_proxy(request)) return refusal(403, "it has passed a proxy; connect directly");
-  if (request.peer_ip == 0) return refusal(400, "expected a connection over IPv4, to the port");
+  if (!request.header("Origin").empty()) return refusal(403, "web pages may not send v0 messages");
+  if (has_passed_proxy(request)) return refusal(403, "it came through a proxy; connect directly");
+  if (request.peer_ip == 0)
+    return refusal(400, "expected an IPv4 connection to the daemon's TCP port");
   const auto from = Pid::parse(head.sender, request.peer_ip);
   if (!from) return refusal(400, from.error().message);
   const auto allowed = claims_.check({.peer_ip = request.peer_ip, .local = request.local}, *from);
@@ -61,7 +62,7 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   if (!may_be_executor && !links_.knows(*from)) admission.body = kStrangerBodyMax;
   admission.unread = [this](const HttpRequest& part, const HttpResponse& failure) {
     note_drop(MessageHead::of(part).value_or(MessageHead()), part.peer_ip,
-              failure.status == 0 ? "its connection has ended within it"
+              failure.status == 0 ? "the connection closed in the middle of the message"
                                   : failure.body.substr(0, failure.body.find('\n')));
   };
   return admission;

@@ -103,7 +103,7 @@ void LinkPool::write(Channel& channel, const api::v0::Message& message) {
       return a->unsent_bytes < b->unsent_bytes;
     };
     end(**std::max_element(channels_.begin(), channels_.end(), shorter),
-        "its queue is the longest, and all have more than " +
+        "its queue is the longest, and all queues together hold more than " +
             std::to_string(options_.queues_bytes_max) + " bytes; see --v0-queue-total-max");
     if (channel.pool == nullptr) return;
   }
@@ -199,7 +199,7 @@ void LinkPool::write_metrics(MetricWriter& out) const {
       {}, messages_);
   out.add({"v0/connections", "v0_connections", "Outgoing connections to v0 drivers."}, {},
           connections_);
-  out.add({"v0/unsent_bytes", "v0_unsent_bytes", "Bytes that wait for v0 drivers."}, {},
+  out.add({"v0/unsent_bytes", "v0_unsent_bytes", "Bytes waiting to be sent to v0 drivers."}, {},
           unsent_bytes_);
   out.add({"v0/links_broken", "v0_links_broken_total",
            "Connections to v0 drivers that failed, reached a limit, or were closed by the driver."},

@@ -30,7 +30,8 @@ Result<Pid> Pid::parse(std::string_view text, std::uint32_t ip_of_names) {
   const std::size_t colon = text.find(':', at);
   if (colon == std::string_view::npos) return refuse("expected a pid of the form ID@IP:PORT");
   if (!is_pid_part(text.substr(0, at))) {
-    return refuse("the id of a pid: expected 1 to 255 letters, digits and ()-_.~, and no . first");
+    return refuse(
+        "the id of a pid: expected 1 to 255 letters, digits and ()-_.~, not starting with a dot");
   }
   Pid pid{.id = std::string(text.substr(0, at)), .ip = ip_of_names};
   const std::string_view host = text.substr(at + 1, colon - at - 1);

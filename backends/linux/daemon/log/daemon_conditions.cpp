@@ -36,26 +36,27 @@ constexpr auto kLastingEvents = std::to_array<LastingEvent>({
     {"policy_failed", services::kErrorSeverity, "{policy}",
      "the allocation policy {policy} has failed, and drf has replaced it: {why}",
      "repair the policy, and restart the master"},
-    {"module_failed", services::kErrorSeverity, "{module}", "the module {module} fails: {why}", "",
-     "", minutes(10)},
+    {"module_failed", services::kErrorSeverity, "{module}", "the module {module} is failing: {why}",
+     "", "", minutes(10)},
     {"degraded", services::kErrorSeverity, "", "it is degraded: {why}", "", "no_longer_degraded"},
     // A refused copy of a machine retries at least once a minute, so 90 s covers the gap.
     {"copy_refused", services::kErrorSeverity, "{identity}",
-     "a second machine at {address} has lately claimed to be {identity}; it was refused, but if it "
-     "keeps trying, it takes over when the first one is given up",
-     "decide which of the two has the data that you want; the log of the refused one says how to "
-     "go on",
+     "a second machine at {address} recently claimed to be {identity}; it was refused, but if it "
+     "keeps trying, it will take over once the first machine has been unresponsive for long enough",
+     "decide which of the two machines has the data that you want; the refused machine's log says "
+     "how to continue",
      "", seconds(90)},
     {"copy_took_over", services::kWarningSeverity, "{identity}",
      "the refused machine at {address} has taken over as {identity}, with its own data; the other "
-     "machine was silent, and may still run its tasks",
-     "switch the other machine off, or start its agent, which then ends them", "", minutes(60)},
+     "machine did not respond, and may still be running its tasks",
+     "switch the other machine off, or start its agent, which then ends those tasks", "",
+     minutes(60)},
     {"flag_without_effect", services::kWarningSeverity, "{flag}", "{flag} has no effect: {why}"},
     {"firewall_not_checked", services::kWarningSeverity, "",
      "it cannot check whether its firewall blocks the private network: {why}", "",
      "firewall_checked"},
     {"cgroups_not_delegated", services::kWarningSeverity, "",
-     "the cgroups of its tasks are outside those of systemd: {why}"},
+     "its tasks' cgroups are outside the cgroups that systemd manages: {why}"},
     {"tasks_end_with_service", services::kWarningSeverity, "{service}",
      "a restart of {service} kills all tasks, as its KillMode is {kill_mode}",
      "set KillMode=process in that unit"},

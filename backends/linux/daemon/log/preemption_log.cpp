@@ -28,7 +28,7 @@ void PreemptionLog::log_election() {
     log_.write(
         LogLevel::Warning, "lending_off",
         {{"role", role.str()},
-         {"why", "this master has no --preemption, so nothing is lent and no loan returns"}});
+         {"why", "this master has no --preemption, so nothing is lent and no loan is taken back"}});
   });
 }
 

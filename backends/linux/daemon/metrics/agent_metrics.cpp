@@ -116,7 +116,7 @@ void AgentMetrics::write(const Agent& agent, NodeId node, Duration uptime,
            "Checkpointed containers that were not found after a restart."},
           {}, counts.recovery_errors);
   out.add({"slave/valid_status_updates", "agent_status_updates_total",
-           "Status updates sent to the master, also repeated ones."},
+           "Status updates sent to the master, including retries."},
           {}, counts.updates);
   constexpr Metric kFrameworkMessages{
       "slave/{outcome}_framework_messages", "agent_framework_messages_total",

@@ -32,8 +32,8 @@ void write_amount_metrics(const std::string& key, const std::string& name,
     const ResourceName resource(known);
     const Quantity total = amounts.total.get(known);
     const Quantity used = amounts.used.get(known);
-    out.add({key + "_total", name, "Amount that there is. Memory and disk are in MB."},
-            {resource.view()}, total);
+    out.add({key + "_total", name, "Total amount. Memory and disk are in MB."}, {resource.view()},
+            total);
     out.add({key + "_used", name + "_used", "Amount that tasks and executors use."},
             {resource.view()}, used);
     out.add_ratio({.key = key + "_percent"}, {resource.view()}, used, total);

@@ -84,7 +84,7 @@ void FrameworkMetrics::write_calls() const {
   for (const auto& [kind, type] : kCountedCalls) {
     all += counts_.messages[kind];
     out_.add({"master/frameworks/{framework}/{framework_id}/calls/{type}", "framework_calls_total",
-              "Calls of the framework."},
+              "Calls from the framework."},
              {name_, id_, type}, counts_.messages[kind]);
   }
   out_.add({.key = "master/frameworks/{framework}/{framework_id}/calls"}, {name_, id_}, all);
@@ -93,7 +93,7 @@ void FrameworkMetrics::write_calls() const {
 void FrameworkMetrics::write_events() const {
   constexpr Metric kEvents{"master/frameworks/{framework}/{framework_id}/events/{type}",
                            "framework_events_total",
-                           "Events sent to the framework, without heartbeats."};
+                           "Events sent to the framework, excluding heartbeats."};
   std::uint64_t all =
       counts_.messages[kind_of<AgentFailure>] + counts_.messages[kind_of<ExecutorFailure>];
   out_.add(kEvents, {name_, id_, "failure"}, all);
@@ -176,7 +176,7 @@ void RoleMetrics::write(const Allocator& allocator, const View& view, MetricWrit
                    "Largest share of a resource that the role uses or is offered."},
                   {role.view()}, share.part, share.whole);
     out.add({"allocator/mesos/offer_filters/roles/{role}/active", "role_offer_filters",
-             "Filters of the role's frameworks against declined resources."},
+             "Filters that the role's frameworks have set on declined resources."},
             {role.view()}, sums.filters);
   }
 }

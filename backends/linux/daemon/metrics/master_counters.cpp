@@ -157,9 +157,9 @@ void MasterCounters::write(MetricWriter& out) const {
   out.add({"allocator/mesos/allocation_runs", "allocator_runs_total",
            "Times the master looked for offers to make."},
           {}, master_.stats().runs);
-  out.add(
-      {"allocator/mesos/allocation_run_ms", "allocator_run_seconds", "Time of an allocation run."},
-      runs_);
+  out.add({"allocator/mesos/allocation_run_ms", "allocator_run_seconds",
+           "Duration of an allocation run."},
+          runs_);
   out.add({"allocator/mesos/allocation_run_latency_ms", "allocator_run_delay_seconds",
            "Time that an allocation run waited after it was due."},
           run_delays_);

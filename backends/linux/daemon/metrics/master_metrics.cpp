@@ -35,7 +35,7 @@ void write_peer_metrics(const Metric& by_state, const PeerCounts& peers, MetricW
   out.add(by_state, {"inactive"}, peers.inactive());
   out.add({.key = by_state.key}, {"connected"}, peers.connected);
   out.add({filled_key(by_state.key, {"disconnected"}), std::string(by_state.name) + "_disconnected",
-           "The inactive ones that have no connection."},
+           "Inactive agents or frameworks that are disconnected."},
           {}, peers.disconnected);
 }
 
@@ -128,7 +128,7 @@ void write_allocator_metrics(const Master& master, const Quantities& total, Metr
   total.for_each([&](const ResourceName& name, Quantity) { names.insert(name); });
   for (const ResourceName& name : names) {
     out.add({"allocator/mesos/resources/{resource}/total", "allocator_resources",
-             "Amount of all agents, also of custom resources."},
+             "Total amount on all agents, including custom resources."},
             {name.view()}, total.get(name));
     out.add({"allocator/mesos/resources/{resource}/offered_or_allocated",
              "allocator_resources_held", "Amount that is offered or used."},
@@ -155,7 +155,7 @@ void write_quota_metrics(const Quotas& quotas, MetricWriter& out) {
     });
     for (const ResourceName& name : names) {
       out.add({"allocator/mesos/quota/roles/{role}/resources/{resource}/offered_or_allocated",
-               "quota_consumed", "Amount that counts for the role's quota."},
+               "quota_consumed", "Amount that counts toward the role's quota."},
               {role.view(), name.view()}, consumed.get(name));
     }
   });
@@ -165,7 +165,7 @@ void write_principal_metrics(const CallLimiter& limiter, MetricWriter& out) {
   limiter.for_each([&](const Text& principal, const CallCounters& counters) {
     if (principal.empty()) return;
     out.add({"frameworks/{principal}/messages_received", "principal_calls_received_total",
-             "Calls of the principal's frameworks."},
+             "Calls from the principal's frameworks."},
             {principal.view()}, counters.received);
     out.add({"frameworks/{principal}/messages_processed", "principal_calls_processed_total",
              "Calls that have passed the principal's rate limit."},
@@ -206,19 +206,19 @@ void MasterMetrics::write(MetricWriter& out) const {
   const CommonMetrics common = common_metrics_of_master(*this);
   common.write(out);
   write_peer_metrics(master, out);
-  out.add(
-      {"master/outstanding_offers", "master_outstanding_offers", "Offers that are not answered."},
-      {}, elected * master.offers());
+  out.add({"master/outstanding_offers", "master_outstanding_offers",
+           "Offers that have not been answered yet."},
+          {}, elected * master.offers());
   out.add({"master/operator_event_stream_subscribers", "master_event_subscribers",
            "Clients that have subscribed to the operator API."},
           {}, subscribers);
   out.add({"master/http_cache_hits", "master_shared_answers_total",
-           "Requests for a page that got the answer to an earlier one."},
+           "Page requests that shared the answer to an earlier request."},
           {}, pages_shared);
   write_allocator_metrics(master, common.lasting.total, out);
   counters.write(out);
   out.add({"master/messages_authenticate", "master_v0_authentications_total",
-           "Attempts of v0 schedulers to authenticate."},
+           "Authentication attempts by v0 schedulers."},
           {}, v0_authentications);
   out.add({"registrar/registry_size_bytes", "registry_size_bytes",
            "Size of all records of the registry."},

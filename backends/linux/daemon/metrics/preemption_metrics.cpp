@@ -9,7 +9,7 @@ void write_preemption_metrics(const Master& master, MetricWriter& out) {
   if (!master.options().preemption.enabled) return;
   const MasterStats& stats = master.stats();
   constexpr Metric kVictims{"master/preemptions/{cause}", "master_preemptions_total",
-                            "Tasks that were ended to make room."};
+                            "Tasks that were preempted to free capacity."};
   out.add(kVictims, {"priority"}, stats.tasks_preempted - stats.tasks_preempted_for_loans);
   out.add(kVictims, {"loan"}, stats.tasks_preempted_for_loans);
   constexpr Metric kLost{"master/lost_work_secs/{resource}", "master_lost_work_seconds_total",
@@ -18,7 +18,7 @@ void write_preemption_metrics(const Master& master, MetricWriter& out) {
   out.add(kLost, {"gpus"}, Quantity{static_cast<std::int64_t>(stats.lost_gpu_ms)});
   if (!master.leading()) return;
   const Allocator& allocator = *master.allocator();
-  out.add({"allocator/holds", "allocator_holds", "Tasks for which room is being made."}, {},
+  out.add({"allocator/holds", "allocator_holds", "Tasks for which capacity is being freed."}, {},
           Allocator::Rooms::holds_of(allocator).count);
   constexpr Metric kEnded{"allocator/holds/{outcome}", "allocator_holds_ended_total",
                           "Holds that have ended since the election."};
@@ -34,7 +34,7 @@ void write_loan_metrics(const Master& leader, const View& view, MetricWriter& ou
     if (!view.sees_role(role)) continue;
     loans.borrowed.for_each([&](const ResourceName& name, Quantity amount) {
       out.add({"allocator/loans/roles/{role}/resources/{resource}/borrowed", "quota_borrowed",
-               "Amount that the role uses of the guarantees of others."},
+               "Amount that the role borrows from other roles' guarantees."},
               {role.view(), name.view()}, amount);
     });
     const Quota* const quota = view.quota(role);

@@ -96,8 +96,9 @@ void hide_containers(const Approver& viewer, bool by_task, std::vector<RunTask>&
 }  // namespace
 
 void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
-  out.add({"slave/recovery_time_secs", "agent_recovery_seconds", "Time to recover at the start."},
-          {}, status.recovery, seconds(1));
+  out.add(
+      {"slave/recovery_time_secs", "agent_recovery_seconds", "Time that recovery took at startup."},
+      {}, status.recovery, seconds(1));
   out.add({"slave/degraded", "agent_degraded",
            "1 if the disk is full or the checkpoint cannot be written."},
           {}, std::uint64_t{status.degraded.empty() ? 0U : 1U});
@@ -108,7 +109,7 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add(kVolumes, {"unknown"}, status.volumes_unknown);
   constexpr Metric kRates{
       "port_mapping/per_cpu_{direction}_rate_limit", "agent_rate_per_cpu_bytes",
-      "Traffic in a second that a container gets for each CPU. 0: no such limit."};
+      "Bytes per second that a container gets for each CPU, or 0 if there is no such limit."};
   out.add(kRates, {"egress"}, status.egress_per_cpu);
   out.add(kRates, {"ingress"}, status.ingress_per_cpu);
   constexpr Metric kFetches{"containerizer/fetcher/task_fetches_{outcome}", "agent_fetches_total",
@@ -116,7 +117,7 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add(kFetches, {"succeeded"}, status.fetches_succeeded);
   out.add(kFetches, {"failed"}, status.fetches_failed);
   out.add({"containerizer/fetcher/cache_size_total_bytes", "agent_fetcher_cache_limit_bytes",
-           "Largest size of the fetcher cache of one user."},
+           "Maximum size of one user's fetcher cache."},
           {}, status.cache_bytes_max);
   out.add({"containerizer/fetcher/cache_size_used_bytes", "agent_fetcher_cache_bytes",
            "Size of the fetcher caches of all users."},
@@ -125,7 +126,7 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
            "Failures to end the processes of a container."},
           {}, status.destroy_errors);
   out.add({"containerizer/mesos/provisioner/remove_container_errors", "agent_cleanup_errors_total",
-           "Failures to remove what was made for a container."},
+           "Failures to clean up after a container."},
           {}, status.cleanup_errors);
   constexpr Metric kRemovals{"gc/path_removals_{outcome}", "agent_sandbox_removals_total",
                              "Attempts to remove a sandbox."};
@@ -171,10 +172,10 @@ std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
   if (path == "/monitor/statistics") return containers(agent, nullptr, {.by_task = query.by_task});
   if (path != "/containers") return std::nullopt;
   if (!query.container.empty() && !(query.framework.empty() && query.executor.empty())) {
-    return refused(400, "container_id: expected it without framework_id and executor_id");
+    return refused(400, "container_id: cannot be combined with framework_id or executor_id");
   }
   if (!query.executor.empty() && query.framework.empty()) {
-    return refused(400, "executor_id: expected framework_id, too");
+    return refused(400, "executor_id: requires framework_id");
   }
   return containers(agent, &reader, query);
 }

@@ -197,7 +197,7 @@ std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpReque
   }
   return [page, approver, files = files_, request] {
     if (request.owners && !files.belongs_to(request.parameter("path"), *request.owners))
-      return refused(404, "Unknown file, or one of another team: " + request.parameter("path"));
+      return refused(404, "Unknown file, or another team's file: " + request.parameter("path"));
     return (files.*page)(request, *approver);
   };
 }

@@ -39,7 +39,7 @@ Result<void> check_parameters(std::string_view path, const HttpRequest& request)
   const auto parts = SummaryParts::of(request);
   TRY(parts);
   if (parts->totals && !(request.parameter("slave_id") + request.parameter("agent")).empty())
-    return refuse("The totals are those of all agents; with slave_id or agent use show=slaves");
+    return refuse("The totals cover all agents; with slave_id or agent, use show=slaves");
   return {};
 }
 

@@ -21,7 +21,7 @@ void put_direction(const char* direction, const netlink::Link::Counters& counter
   put({"{direction}_dropped", "dropped_total", "Packets that the link dropped."}, direction,
       counters.dropped);
   if (!limit) return;
-  put({"{direction}_rate_limit", "rate_limit_bytes", "Largest traffic in a second."}, direction,
+  put({"{direction}_rate_limit", "rate_limit_bytes", "Rate limit in bytes per second."}, direction,
       limit->rate.rate);
   put({"{direction}_burst_size", "burst_bytes", "Largest burst above the rate limit."}, direction,
       limit->rate.burst);
@@ -61,13 +61,14 @@ std::vector<std::pair<const char*, netlink::QdiscState>> qdiscs_of(const Network
 
 template <class Put>
 void put_qdisc(const netlink::QdiscState& state, const Put& put) {
-  put({"backlog", "queue_waiting_bytes", "Bytes that wait in the queue."}, state.waiting_bytes);
-  put({"bytes", "queue_bytes_total", "Bytes that have passed the queue."}, state.bytes);
+  put({"backlog", "queue_waiting_bytes", "Bytes waiting in the queue."}, state.waiting_bytes);
+  put({"bytes", "queue_bytes_total", "Bytes that have passed through the queue."}, state.bytes);
   put({"drops", "queue_drops_total", "Packets that the queue dropped."}, state.drops);
   put({"overlimits", "queue_overlimits_total", "Times a packet was over the limit."},
       state.overlimits);
-  put({"packets", "queue_packets_total", "Packets that have passed the queue."}, state.packets);
-  put({"qlen", "queue_waiting_packets", "Packets that wait in the queue."}, state.waiting_packets);
+  put({"packets", "queue_packets_total", "Packets that have passed through the queue."},
+      state.packets);
+  put({"qlen", "queue_waiting_packets", "Packets waiting in the queue."}, state.waiting_packets);
   put({"requeues", "queue_requeues_total", "Packets that were queued again."}, state.requeues);
 }
 
@@ -101,7 +102,7 @@ void write_container_network_metrics(const std::string& id, const NetworkUsage& 
     for (const auto& [event, value] : protocol.counters) {
       if (!shows_trouble(event)) continue;
       out.add({key + "{protocol}_{event}", name + "protocol_errors_total",
-               "SNMP counters that show trouble."},
+               "SNMP counters that indicate problems."},
               {id, protocol.name, event}, static_cast<std::uint64_t>(value));
     }
   }

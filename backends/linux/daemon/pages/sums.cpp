@@ -131,7 +131,8 @@ Result<SummaryParts> SummaryParts::of(const HttpRequest& request) {
                        : name == "frameworks" ? &parts.frameworks
                        : name == "services"   ? &parts.services
                                               : nullptr;
-    if (part == nullptr) return refuse("show: expected some of totals,slaves,frameworks,services");
+    if (part == nullptr)
+      return refuse("show: expected one or more of totals,slaves,frameworks,services");
     *part = true;
   }
   return parts;

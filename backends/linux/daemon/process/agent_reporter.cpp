@@ -26,11 +26,11 @@ services::Abilities lasting_abilities(const DaemonOptions& options, const HostLa
   all.user = own_user();
   const bool is_root = geteuid() == 0;
   const std::string as_root = "run an agent as root";
-  all.note(
-      Ability::OtherUsers, is_root,
-      {"its agent is not root, but " + all.user, as_root + ", or set `user: " + all.user + "`"});
+  all.note(Ability::OtherUsers, is_root,
+           {"its agent runs as " + all.user + ", not as root",
+            as_root + ", or set `user: " + all.user + "`"});
   all.note(Ability::Secrets, options.sandboxes.secret_resolver != nullptr,
-           {"its agent has neither --secrets-dir nor a module for secrets",
+           {"its agent has neither --secrets-dir nor a secrets module",
             "start an agent with --secrets-dir"});
   all.has.insert(Ability::RegistryLogins);
   const std::string obstacle = options.containers.private_network->report().obstacle;
@@ -54,7 +54,7 @@ void AgentReporter::report() {
   services_.reactor.after(kAgentReportPause, [this] { report(); });
   services::Abilities abilities = lasting_;
   abilities.note(Ability::Conntrack, !system_program("conntrack").empty(),
-                 {"it lacks the program conntrack", "install the package conntrack there"});
+                 {"conntrack is not installed", "install the conntrack package on that machine"});
   abilities.note(Ability::WorkingDisk, agents_.status().degraded.empty(),
                  {"its disk is full, or it cannot write its checkpoint"});
   // Check the Docker socket without connecting to it. If systemd holds the socket, a connection
@@ -63,7 +63,7 @@ void AgentReporter::report() {
     const bool has_socket = access(docker_socket_.c_str(), R_OK | W_OK) == 0;
     abilities.note(Ability::DockerEngine, has_socket,
                    {docker_socket_ + ": " + (has_socket ? "" : std::strerror(errno)),
-                    "start Docker there, and let the agent use its socket"});
+                    "start Docker on that machine, and let the agent use its socket"});
   }
   AgentReport next;
   JsonWriter json(next.abilities);

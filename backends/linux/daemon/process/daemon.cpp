@@ -108,8 +108,8 @@ void warn_of_task_acls(const DaemonOptions& options, EventLog& log) {
     return;
   log.write(LogLevel::Warning, "acls_not_for_tasks",
             {{"why",
-              "run_tasks in the --acls of an agent restricts only its operator API; for the tasks "
-              "of frameworks, put it in the --acls of the masters"}});
+              "run_tasks in an agent's --acls restricts only its operator API; to restrict the "
+              "tasks of frameworks, put it in the masters' --acls"}});
 }
 
 void warn_of_teams(const DaemonOptions& options, EventLog& log) {
@@ -120,8 +120,8 @@ void warn_of_teams(const DaemonOptions& options, EventLog& log) {
   }
   log.write(LogLevel::Warning, "teams_not_apart",
             {{"why",
-              "each principal that may start a task can reach the machines and the secrets of "
-              "others; limit them with --teams, or trust all of them with --teams {}"}});
+              "any principal that may start a task can access the machines and other principals' "
+              "secrets; limit the principals with --teams, or trust all of them with --teams {}"}});
 }
 
 }  // namespace
@@ -462,7 +462,7 @@ std::optional<HttpResponse> Daemon::refusal_for_team(const accounts::Route& rout
     head.needs_private_network = team->rights.private_network;
   }
   if (route.admits(accounts::Role::Team)) return std::nullopt;
-  return refused(403, "Not authorized: a principal of --teams may not use this route");
+  return refused(403, "Not authorized: a principal listed in --teams may not use this route");
 }
 
 HttpServer::Admission Daemon::admission(const accounts::Route& route, const HttpRequest& head) {
@@ -493,10 +493,11 @@ void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchang
   if (auto no = access_.refusal(route, request)) return exchange->answer(*std::move(no));
   if (opens_session(route, request) && !admits_session(route, request)) {
     return exchange->answer(refused(
-        503, std::string(api::kTooManyText) +
-                 " agents, frameworks and streams of events are connected: the master takes " +
-                 std::to_string(http_.connections_max()) +
-                 "; raise its --max-connections, or its limit of open files"));
+        503,
+        std::string(api::kTooManyText) +
+            " agents, frameworks and event streams are connected: the master accepts at most " +
+            std::to_string(http_.connections_max()) +
+            "; raise its --max-connections, or its open file limit"));
   }
   if (route.handler == Handler::Pages) return pages_.show(request, subject_of(request), exchange);
   if (route.handler == Handler::Executors) return agents_.executors().handle(request, exchange);

@@ -42,7 +42,7 @@ Result<void> open_socket_to_all_users(const std::string& path) {
 std::optional<HttpResponse> restrict_to_executors(const accounts::Route& route, HttpRequest& head) {
   head.local = false;
   if (route.handler == accounts::Handler::Executors) return std::nullopt;
-  return refused(403, "This socket serves only /api/v1/executor; use the port of the agent");
+  return refused(403, "This socket serves only /api/v1/executor; use the agent's port");
 }
 
 }  // namespace meseta

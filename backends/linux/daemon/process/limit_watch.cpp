@@ -16,13 +16,14 @@ struct LimitWords {
 
 // The name and the effect of each limit, in the order of the enum ServerLimit.
 constexpr std::array<LimitWords, kServerLimits> kLimitWords{{
-    {"connections", "an idle connection was closed; raise --max-connections or the open files"},
+    {"connections",
+     "an idle connection was closed; raise --max-connections or the open file limit"},
     {"sessions",
-     "an agent, a framework or a stream of events was refused; raise --max-connections or the open "
-     "files"},
-    {"files", "new connections wait, as the process can open no more files"},
-    {"requests", "a request was refused, as too many bytes of requests are being received"},
-    {"unread_events", "a stream was ended, as its client does not read"},
+     "an agent, a framework or an event stream was refused; raise --max-connections or the open "
+     "file limit"},
+    {"files", "new connections are waiting because the process cannot open any more files"},
+    {"requests", "a request was refused because too much request data is being received at once"},
+    {"unread_events", "a stream was closed because its client is not reading it"},
 }};
 
 }  // namespace
@@ -49,11 +50,11 @@ void LimitWatch::write(MetricWriter& out) const {
   out.add({"http/connections", "http_connections", "Open connections of clients and agents."}, {},
           std::uint64_t{server_.connections()});
   out.add({"http/connections_max", "http_connections_max",
-           "The limit of connections, by --max-connections and the limit of open files."},
+           "Maximum number of connections, set by --max-connections and the open file limit."},
           {}, std::uint64_t{server_.connections_max()});
   for (std::size_t i = 0; i < kServerLimits; ++i) {
     out.add({"http/limits_reached/{limit}", "http_limits_reached_total",
-             "Times that a limit of the server was reached."},
+             "Number of times that a server limit was reached."},
             {kLimitWords.at(i).name}, counts_.at(i).times);
   }
 }

@@ -61,7 +61,7 @@ MasterNamespaces::Put watched_put(std::weak_ptr<RegistryStore> claimed,
   return [claimed = std::move(claimed),
           writes = std::move(writes)](std::span<const EntryChange> changes) -> Result<void> {
     const auto registry = claimed.lock();
-    if (!registry) return refuse("this master no longer leads");
+    if (!registry) return refuse("this master is no longer the leader");
     return writes->watch([&] { return registry->put(changes); });
   };
 }
@@ -255,7 +255,7 @@ void LocalMaster::write_upkeep(MetricWriter& out) const {
     for (const auto& service : view->services) sealed += service->needs_key ? 1 : 0;
   }
   out.add({"master/services_with_secrets", "master_services_with_secrets",
-           "Services and jobs that a backup restores only with the key for secrets."},
+           "Services and jobs that can be restored from a backup only with the secrets key."},
           {}, sealed);
 }
 

@@ -15,11 +15,12 @@ std::string obstacle_of_flags(const DaemonOptions& options) {
   const auto names = [](const std::string& list, const char* name) {
     return list.find(name) != std::string::npos;
   };
-  if (options.launcher) return "its agent runs no containers";
-  if (names(options.isolation, "network/port_mapping")) return "its agent has network/port_mapping";
+  if (options.launcher) return "its agent does not run containers";
+  if (names(options.isolation, "network/port_mapping"))
+    return "its agent uses network/port_mapping";
   const std::string& on_request = options.containers.on_request;
   if (on_request == "all" || names(on_request + options.isolation, "network/private")) return "";
-  return "--isolation-on-request lacks network/private";
+  return "--isolation-on-request does not include network/private";
 }
 
 }  // namespace

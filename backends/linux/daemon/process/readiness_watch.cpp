@@ -68,21 +68,21 @@ void ReadinessWatch::look() {
 
 void ReadinessWatch::write(MetricWriter& out) const {
   out.add({"master/secrets_key_id", "master_secrets_key_id",
-           "A number that differs between keys for secrets, or 0 if this master has none."},
+           "A number that identifies the secrets key, or 0 if this master has no key."},
           {}, std::uint64_t{latest_.key});
   if (latest_.log_bytes) {
     out.add({"master/store_log_bytes", "master_store_log_bytes",
-             "Size of the logs and snapshots of the ZooKeeper server that has most."},
+             "Size of the logs and snapshots on the ZooKeeper server where they are largest."},
             {}, *latest_.log_bytes);
   }
   if (!latest_.room) return;
-  out.add({"master/store_bytes", "master_store_bytes", "Size of the fullest database of etcd."}, {},
+  out.add({"master/store_bytes", "master_store_bytes", "Size of the fullest etcd database."}, {},
           latest_.room->bytes);
   out.add({"master/store_quota_bytes", "master_store_quota_bytes",
-           "Size at which that database takes no more writes."},
+           "Size at which the fullest etcd database stops accepting writes."},
           {}, latest_.room->quota_bytes);
   out.add({"master/store_uncompacted_revisions", "master_store_uncompacted_revisions",
-           "Revisions of an etcd that was never compacted, else 0."},
+           "Number of etcd revisions if etcd has never been compacted, otherwise 0."},
           {}, latest_.room->uncompacted_revisions);
 }
 

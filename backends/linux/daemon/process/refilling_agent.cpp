@@ -35,7 +35,7 @@ Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& 
   std::vector<int> receivers;
   if (latest == ticket + " done") return receivers;
   if (std::strtoull(latest.c_str(), nullptr, 10) > refill.ticket)
-    return refuse("the task has had a later refill");
+    return refuse("the task has already received a newer refill");
   std::map<int, std::string> signals;
   for (const api::Refill::File& file : refill.files) {
     const auto signal = signal_named(file.signal);

@@ -100,11 +100,11 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
 Result<void> check_replaced(const services::DataOrder& order, const std::string& work,
                             const std::optional<PersistentVolume>& replaced) {
   if (order.kind != Ordered::Receive || order.part.folder.empty()) return {};
-  if (!replaced) return refuse("the agent does not have the volume with the other folders");
+  if (!replaced) return refuse("the agent does not have the volume that this import replaces");
   const auto guard = read_guard(work, *replaced);
   TRY(guard);
   if (guard->phase != GuardState::Open && guard->successor == order.mark) return {};
-  return refuse("the volume with the other folders is not sealed for this import");
+  return refuse("the volume to be replaced is not sealed for this import");
 }
 
 }  // namespace
@@ -323,7 +323,7 @@ VolumeTransfers::Work* VolumeTransfers::awaiting(const HttpRequest& request) {
 
 HttpServer::Admission VolumeTransfers::admission(const HttpRequest& head) {
   if (awaiting(head) == nullptr)
-    return {.refusal = refused(404, "No copy of a volume waits for this request")};
+    return {.refusal = refused(404, "No volume transfer is waiting for this request")};
   const bool uploads = head.method == "POST" && head.parameter("probe") != "true";
   return {.refusal = {}, .body = uploads ? SIZE_MAX : 0, .streamed = uploads};
 }
@@ -332,7 +332,7 @@ void VolumeTransfers::handle(const HttpRequest& request,
                              const std::shared_ptr<HttpExchange>& exchange) {
   Work* const work = awaiting(request);
   if (work == nullptr)
-    return exchange->answer(refused(404, "No copy of a volume waits for this request"));
+    return exchange->answer(refused(404, "No volume transfer is waiting for this request"));
   if (request.parameter("probe") == "true") return exchange->answer({.status = 204});
   work->state = WorkState::Running;
   work->copy = nullptr;

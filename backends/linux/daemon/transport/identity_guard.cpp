@@ -98,7 +98,7 @@ void IdentityGuard::decide(const Claim& claim, const std::shared_ptr<HttpExchang
   }
   if (reactor_.clock().now() - claim.since >= kClaimWaitMax || exchange->disconnected()) {
     return exchange->answer(
-        refused(503, "The leader waits for the machine that has run as " + claim.identity));
+        refused(503, "The leader is waiting for the machine that last ran as " + claim.identity));
   }
   reactor_.after(kClaimPoll, [=, this] { decide(claim, exchange, admitted); });
 }

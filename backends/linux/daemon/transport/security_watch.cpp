@@ -173,22 +173,24 @@ void SecurityWatch::update(std::vector<Source> sources, bool asked) {
 }
 
 void SecurityWatch::write(MetricWriter& out) const {
-  out.add({"system/time_secs", "clock_timestamp_seconds", "Unix time by the clock of the machine."},
+  out.add({"system/time_secs", "clock_timestamp_seconds",
+           "Unix time according to the machine's clock."},
           {}, static_cast<std::uint64_t>(std::time(nullptr)));
   for (const Source& source : sources_) {
-    out.add({"security/{files}/reloads", "reloads_total", "Times that the files were read again."},
+    out.add({"security/{files}/reloads", "reloads_total",
+             "Number of times that the files were reloaded."},
             {source.name}, source.reloads);
     out.add({"security/{files}/reload_failed", "reload_failed",
-             "1 while the files cannot be used, and their former content is in force."},
+             "1 while the files cannot be used, and their previous content remains in use."},
             {source.name}, std::uint64_t{source.error.empty() ? 0U : 1U});
   }
   for (const Certificate& certificate : certificates_) {
     const Tls::Validity validity = *certificate.tls->validity();
     out.add({"security/{files}/certificate_start_secs", "certificate_start_timestamp_seconds",
-             "Unix time from which the certificate in force is valid."},
+             "Unix time from which the current certificate is valid."},
             {certificate.name}, static_cast<std::uint64_t>(validity.begins_at));
     out.add({"security/{files}/certificate_end_secs", "certificate_end_timestamp_seconds",
-             "Unix time at which the certificate in force expires."},
+             "Unix time at which the current certificate expires."},
             {certificate.name}, static_cast<std::uint64_t>(validity.ends_at));
   }
 }

@@ -46,7 +46,7 @@ HttpResponse agent_refusal(const HttpRequest& request, const HttpResponse& answe
                             "'; add it to the agent's --http-credentials");
   }
   if (answer.status < 400 || answer.status > 599) {
-    return refused(502, "The agent has answered with the status " + std::to_string(answer.status));
+    return refused(502, "The agent answered with status " + std::to_string(answer.status));
   }
   HttpResponse response = refused(
       answer.status, answer.body.substr(0, std::min(answer.body.find('\n'), kReasonBytesMax)));
@@ -116,7 +116,7 @@ void AgentFiles::handle(const HttpRequest& request, const Subject& reader,
     return pages_.show(asked, reader, exchange);
   }
   if (!is_address(address)) {
-    return exchange->answer(refused(502, "The agent has registered without an address"));
+    return exchange->answer(refused(502, "The agent registered without an address"));
   }
   if (address.starts_with("127.") && !request.local) {
     return exchange->answer(refused(403, "The agent listens on " + address +
@@ -130,7 +130,7 @@ void AgentFiles::relay(const std::string& address, const HttpRequest& request,
   const bool download = request.path == kDownloadPage;
   const std::shared_ptr<int>& places = download ? downloads_ : reads_;
   if (static_cast<std::size_t>(places.use_count()) > (download ? kDownloadsMax : kReadsMax)) {
-    return exchange->answer(refused(503, "Too many requests for files of agents; try again later"));
+    return exchange->answer(refused(503, "Too many requests for agent files; try again later"));
   }
   async_get(reactor_,
             {.address = address,

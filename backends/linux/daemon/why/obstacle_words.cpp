@@ -26,7 +26,7 @@ constexpr std::array<ObstacleWords, static_cast<std::size_t>(OfferObstacle::Wait
     {"gpu_agent", "it lacks the capability GPU_RESOURCES, which it needs for"},
     {"remote_region", "it lacks the capability REGION_AWARE, which it needs for"},
     {"constraints", "its offer constraints exclude"},
-    {"allocation_policy", "the allocation policy does not admit it to"},
+    {"allocation_policy", "the allocation policy does not allow it to use"},
     {"too_small", "the minimum offer size exceeds the total resources of",
      "each task that it asks for exceeds the total resources of"},
     {"nothing_free", "tasks and unanswered offers hold all resources of"},
@@ -62,16 +62,16 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
   const std::string because = "receives no offers because ";
   const OfferObstacle obstacle = main_obstacle(client);
   if (client.paused) {
-    return {
-        "paused",
-        because +
-            "the new leader waits for agents to reregister, so that it can keep quota guarantees"};
+    return {"paused", because +
+                          "the new leader is waiting for agents to reregister, so that it can "
+                          "honor quota guarantees"};
   }
   if (client.own.empty() && client.reasons.empty())
     return {"no_agents", because + "no agent is registered"};
   if (obstacle == OfferObstacle::OthersFirst || obstacle == OfferObstacle::RandomOrder) {
-    return {"others_first", "waits for its turn, as other frameworks can come first on " +
-                                agents_concerned(client)};
+    return {"others_first",
+            "is waiting for its turn, as other frameworks may get offers first on " +
+                agents_concerned(client)};
   }
   if (obstacle == OfferObstacle::DemandMet) {
     return {"demand_met", because + "it has been offered all that its latest REQUEST asked for"};

@@ -16,9 +16,9 @@ std::string seconds_until(Time end, Time now) {
 
 std::string capped_text(Priority asked, Priority priority, const Text& role) {
   if (asked <= priority) return {};
-  return ". Its priority " + std::to_string(asked) + " counts as " + std::to_string(priority) +
-         ", the highest of role '" + role.str() +
-         "'; `meseta quota set --priority-max` raises that";
+  return ". Its priority " + std::to_string(asked) + " is capped at " + std::to_string(priority) +
+         ", the maximum for role '" + role.str() +
+         "'; `meseta quota set --priority-max` raises the maximum";
 }
 
 }  // namespace
@@ -57,7 +57,8 @@ PreemptionAnswer::Shape PreemptionAnswer::explained(const ShapeOutlook& outlook)
       "'" + outlook.shape->name.str() + "' (priority " + std::to_string(outlook.priority) + ")";
   if (outlook.held > 0) {
     add_victims(shape);
-    shape.text = ". Room for " + counted(outlook.held, "task") + " of " + name + hold_text(shape);
+    shape.text =
+        ". Capacity for " + counted(outlook.held, "task") + " of " + name + hold_text(shape);
   }
   if (outlook.waiting > 0) {
     const Explanation why = obstacle_of(outlook);
@@ -119,20 +120,20 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
     case PreemptionObstacle::Off:
       return {"off", "preemption is off; start the masters with --preemption"};
     case PreemptionObstacle::Recovering:
-      return {"recovering", "the new leader waits for its agents, at most another " +
+      return {"recovering", "the new leader is waiting for its agents, for at most another " +
                                 seconds_until(outlook.until, now_)};
     case PreemptionObstacle::RoomUnused:
       return {"room_unused",
-              "the framework has not used the room that was made for it; it must accept such "
+              "the framework has not used the capacity that was freed for it; it must accept such "
               "offers, and gets another chance in " +
                   seconds_until(outlook.until, now_)};
     case PreemptionObstacle::TooManyHolds:
-      return {"too_many_holds", "the master already holds room for " +
+      return {"too_many_holds", "the master already holds capacity for " +
                                     counted(master_.options().preemption.holds_max, "task") +
                                     "; wait until their victims have ended"};
     case PreemptionObstacle::NeverOffered:
       return {"never_offered", outlook.shape->resources.revocable().empty()
-                                   ? "it exceeds --max-offer; ask for less, or raise that"
+                                   ? "it exceeds --max-offer; ask for less, or raise that limit"
                                    : "it needs revocable resources; ask for ordinary ones"};
     case PreemptionObstacle::HasRoom:
       return {"has_room",
@@ -143,32 +144,33 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
               std::string("no task has a lower priority") +
                   (!lends() ? ""
                    : outlook.lender.empty()
-                       ? ", and loans return only for what lies within the guarantee"
+                       ? ", and loans are taken back only for demand within the guarantee"
                        : " or uses a loan") +
                   "; wait, or raise its priority"};
     case PreemptionObstacle::NoAgent:
       return {"no_agent",
-              "the tasks that it may end run only on agents that it cannot get; check its "
+              "the tasks that it may preempt run only on agents that it cannot use; check its "
               "constraints, or raise its priority"};
     case PreemptionObstacle::TooLittle:
       return {"too_little",
-              "the tasks that it may end would not leave enough room on any agent; ask for less, "
-              "or raise its priority"};
+              "the tasks that it may preempt would not free enough capacity on any agent; ask for "
+              "less, or raise its priority"};
     case PreemptionObstacle::Headroom:
       return {"held_for_quota",
-              "the room would be kept free for the guarantees of other roles; lend or lower these"};
+              "the freed capacity would be kept for the guarantees of other roles; lend or lower "
+              "those guarantees"};
     case PreemptionObstacle::Limit:
       return {"quota_limit",
-              role + " would exceed its limit; raise that, or end tasks of the role"};
+              role + " would exceed its limit; raise the limit, or stop some of the role's tasks"};
     case PreemptionObstacle::TeamLimit:
       return {"team_limit",
-              "its team would exceed its limit; raise that, or end tasks of the team"};
+              "its team would exceed its limit; raise the limit, or stop some of the team's tasks"};
     case PreemptionObstacle::Guarantee:
-      return {"guarantee", role + " would fall below its guarantee; wait, or lower that"};
+      return {"guarantee", role + " would fall below its guarantee; wait, or lower the guarantee"};
     case PreemptionObstacle::AwayLimit:
       return {"away_limit", "too many tasks of " + group_text(outlook.name) +
-                                " would be away; wait until they run again, raise their away_max, "
-                                "or lower their at_least"};
+                                " would be down at once; wait until they run again, raise their "
+                                "away_max, or lower their at_least"};
     case PreemptionObstacle::None:
       break;
   }
@@ -238,9 +240,10 @@ Explanation with_rank(Explanation state, const TaskRank& rank, Time now) {
   if (rank.preemption) {
     const PreemptionCause& cause = *rank.preemption;
     const bool ended = state.reason == "ended";
-    state.text += ended ? ". It was preempted " : ". It is preempted ";
-    state.text += (cause.loan ? "to return a loan to role '" : "for a higher priority of role '") +
-                  cause.role.str() + "'";
+    state.text += ended ? ". It was preempted " : ". It is being preempted ";
+    state.text +=
+        (cause.loan ? "to return a loan to role '" : "for a higher-priority demand in role '") +
+        cause.role.str() + "'";
     const Time end = cause.at + cause.grace;
     if (!ended && end > now) state.text += ", and must end within " + seconds_until(end, now);
   }

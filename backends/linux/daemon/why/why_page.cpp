@@ -136,7 +136,7 @@ class WhyPage {
     if (task.kill_wanted || task.state == TaskState::Killing)
       return {{"killing", place + " and is being killed"}};
     if (task.state == TaskState::Running) return {{"running", place + " and is running"}};
-    return {{"starting", place + " and waits for its files, its container or its executor"}};
+    return {{"starting", place + " and is waiting for its files, its container or its executor"}};
   }
 
   [[nodiscard]] std::optional<Explanation> of_unreachable_task(const FrameworkRecord& owner,
@@ -262,7 +262,8 @@ class WhyPage {
                                        (offers_ == 1 ? " offer" : " offers") +
                                        " that it has neither accepted nor declined"};
     }
-    if (makes_room) return {"preempting", name + "waits for room that is being made"};
+    if (makes_room)
+      return {"preempting", name + "is waiting for capacity that preemption is freeing"};
     if (!client.reasons.empty()) {
       std::erase_if(client.reasons.back().classes.front().obstacle.bounds,
                     [&](const RoleAmount& bound) {

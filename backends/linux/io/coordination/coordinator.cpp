@@ -16,7 +16,7 @@ Result<std::shared_ptr<Coordinator>> Coordinator::of(
     return refuse("this program was built without etcd; configure it with -DMESETA_ETCD=ON");
 #endif
   }
-  if (access.tls) return refuse("the client of ZooKeeper has no TLS");
+  if (access.tls) return refuse("the ZooKeeper client does not support TLS");
 #ifdef MESETA_WITH_ZOOKEEPER
   return zookeeper_coordinator(access, std::move(changed));
 #else

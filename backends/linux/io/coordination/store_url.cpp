@@ -27,7 +27,7 @@ Result<void> check_store_path(const std::string& path) {
   }
   return refuse("expected a path such as /meseta, of at most " +
                 std::to_string(kStorePathBytesMax) +
-                " ASCII characters, without blank, ?, # or ..");
+                " ASCII characters, without spaces, ?, # or ..");
 }
 
 }  // namespace

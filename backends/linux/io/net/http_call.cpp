@@ -63,7 +63,8 @@ Result<void> HttpCall::read_archive() {
   constexpr std::uint64_t kPartBytes = 128U << 10U;
   unsent_.resize(std::min(archive_left_, kPartBytes));
   const ssize_t size = read(archive_.get(), unsent_.data(), unsent_.size());
-  if (size <= 0) return refuse(size == 0 ? "the archive has become shorter" : strerror(errno));
+  if (size <= 0)
+    return refuse(size == 0 ? "the archive shrank while it was being sent" : strerror(errno));
   unsent_.resize(static_cast<std::size_t>(size));
   archive_left_ -= unsent_.size();
   return {};

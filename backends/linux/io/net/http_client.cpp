@@ -149,7 +149,8 @@ class Records final : public RecordStream {
       if (doubt == deadline) break;
       if (!is_replaced_(address_)) continue;
       io_.poll();
-      if (!result) return refuse("the master is silent, and another one leads");
+      if (!result)
+        return refuse("the master is not answering, and another master is now the leader");
     }
     return {};
   }
@@ -188,9 +189,9 @@ ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest reques
     request.path = slash == next->size() ? "/" : next->substr(slash);
     request.query.clear();
   }
-  return refuse_as(
-      ErrorKind::Misdirected,
-      address + ": more than " + std::to_string(kRedirectionsMax) + " redirects: no master leads");
+  return refuse_as(ErrorKind::Misdirected, address + ": more than " +
+                                               std::to_string(kRedirectionsMax) +
+                                               " redirects: no master is the leader");
 }
 
 // Tries `addresses` in order, and returns the response of the first server that can be reached.
@@ -228,9 +229,9 @@ ErrorOr<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
   if ((*answer)->whole()) return response;
   if (response.body.size() < bytes_max_)
     return refuse_as(ErrorKind::Interrupted, addresses_.front() + ": " + kConnectionLost);
-  return refuse_as(ErrorKind::TooLarge,
-                   addresses_.front() + ": the answer has more bytes than this client can take: " +
-                       std::to_string(bytes_max_));
+  return refuse_as(ErrorKind::TooLarge, addresses_.front() +
+                                            ": the answer exceeds this client's limit of " +
+                                            std::to_string(bytes_max_) + " bytes");
 }
 
 Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPart& next) const {

@@ -58,7 +58,7 @@ std::optional<HttpResponse> KnownSites::refusal(const HttpRequest& request) cons
   }
   if (request.parameter("jsonp").empty() || knows_page(request)) return std::nullopt;
   if (request.header("Referer").empty() && !is_from_other_site(request)) return std::nullopt;
-  return refused(403, "jsonp: the web page is of another site; add it to --allowed-origins");
+  return refused(403, "jsonp: the web page belongs to another site; add it to --allowed-origins");
 }
 
 bool is_host_name(const std::string& text) {

@@ -21,7 +21,7 @@ namespace meseta {
 }
 
 [[nodiscard]] inline HttpResponse other_site_refusal() {
-  return refused(403, "Web pages of other sites may not change the cluster");
+  return refused(403, "Web pages from other sites may not change the cluster");
 }
 
 }  // namespace meseta

@@ -106,7 +106,7 @@ void RequestReader::parse(Done done) {
   }
   if (error == http::error::body_limit) return done(too_long(*body_max_));
   if (error == http::error::bad_version) {
-    return done(refused(505, "The version of HTTP is not supported: expected HTTP/1.1"));
+    return done(refused(505, "The HTTP version is not supported: expected HTTP/1.1"));
   }
   if (error && error != http::error::need_more) {
     return done(refused(400, "The request is malformed: " + error.message()));

@@ -99,7 +99,7 @@ struct Tls::Loaded {
 
 std::string Tls::Validity::fault() const {
   const std::int64_t now = std::time(nullptr);
-  if (now >= ends_at) return "the certificate has expired at " + certificate_time(ends_at);
+  if (now >= ends_at) return "the certificate expired at " + certificate_time(ends_at);
   return now < begins_at ? "the certificate is not valid before " + certificate_time(begins_at)
                          : "";
 }

@@ -49,7 +49,8 @@ Result<RegistryContent> parse_backup(std::string_view bytes) {
   }
   const std::string_view checked = bytes.substr(0, bytes.rfind("\ncrc "));
   if (bytes.substr(checked.size()) != backup_end(checked)) {
-    return refuse("the checksum is wrong: the backup is cut off, damaged, or was copied as text");
+    return refuse(
+        "the checksum is wrong: the backup is truncated or damaged, or was copied as text");
   }
   if (!checked.starts_with(backup_head(content)) || content.encoding < kOldestEncoding ||
       content.identity.epoch >= kEpochMax) {
@@ -64,13 +65,13 @@ Result<void> check_replaceable(const std::string& path) {
   const auto status = std::filesystem::symlink_status(path, error);
   if (!std::filesystem::exists(status)) return {};
   if (!std::filesystem::is_regular_file(status)) {
-    return refuse(path + ": it is a folder, a link or a device; expected the name of a file");
+    return refuse(path + ": it is a folder, a link or a device; expected a regular file");
   }
   std::ifstream file(path);
   if (!file) return refuse(path + ": " + strerror(errno));
   std::string first(kBackupMark.size(), '\0');
   if (file.read(first.data(), std::ssize(first)).gcount() == 0 || first == kBackupMark) return {};
-  return refuse(path + ": the file exists and is no backup of a registry; choose another name");
+  return refuse(path + ": the file exists and is not a registry backup; choose another name");
 }
 
 }  // namespace
@@ -100,7 +101,8 @@ Result<RegistryContent> read_backup(const std::string& path) {
     bytes.append(part.data(), static_cast<std::size_t>(file.gcount()));
     if (bytes.empty()) return refuse(path + ": the file is empty");
     if (!bytes.starts_with(kBackupMark)) {
-      return refuse(path + ": expected a file of `meseta registry backup`, unpacked and unchanged");
+      return refuse(
+          path + ": expected a file written by `meseta registry backup`, unpacked and unchanged");
     }
     if (bytes.size() > kBackupBytesMax) return refuse(path + ": the file is larger than 1GB");
   } while (file);

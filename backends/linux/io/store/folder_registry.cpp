@@ -81,8 +81,9 @@ Result<void> check_no_lock_is_lost(const FolderRegistry::Options& options) {
     return {};
   }
   return refuse(latest_registry_file(options.folder, last).value_or(options.folder) +
-                ": masters do not use it, as they cannot open " + options.next_lock +
-                "; create that file, or remove the database and its -wal if it is out of date");
+                ": masters do not use this database because they cannot open " + options.next_lock +
+                "; create that file, or remove the database and its -wal file if the database is "
+                "out of date");
 }
 
 template <class Value>

@@ -129,9 +129,9 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
   const fs::path folder = fs::canonical(fs::path(path).parent_path(), error);
   const std::string real = error ? path : (folder / fs::path(path).filename()).string();
   if (real.size() > kPathMax) {
-    return refuse(path + ": the path of a database has " + std::to_string(real.size()) +
+    return refuse(path + ": the database path has " + std::to_string(real.size()) +
                   " bytes; expected at most " + std::to_string(kPathMax) +
-                  ", with a shorter --work-dir");
+                  "; use a shorter --work-dir");
   }
   // Create the file with mode 0600, because records of tasks contain secrets. SQLite creates its
   // auxiliary files with the same mode.

@@ -48,7 +48,7 @@ auto RemoteRegistry::patiently(const Call& call) const -> decltype(call()) {
     if (result || std::chrono::steady_clock::now() >= end) return result;
     std::this_thread::sleep_for(kStoreCallPause);
   }
-  return refuse("this master no longer leads");
+  return refuse("this master is no longer the leader");
 }
 
 Result<void> RemoteRegistry::read_head() {

@@ -28,11 +28,11 @@ Result<void> StoreGuard::admit_empty() {
                   "for a new cluster");
   }
   if (!known_.id.valid() || wanted_.valid()) return {};
-  return refuse(
-      "it has no registry, but this master belongs to the cluster " + to_string(known_.id) +
-      " in another store; correct the URL, move the registry with `meseta registry copy`, "
-      "or begin with an empty one by --cluster-id " +
-      to_string(known_.id));
+  return refuse("it has no registry, but this master belongs to the cluster " +
+                to_string(known_.id) +
+                " in another store; correct the URL, move the registry with `meseta registry "
+                "copy`, or start an empty registry with --cluster-id " +
+                to_string(known_.id));
 }
 
 Result<void> StoreGuard::admit(const Coordinator::Head& head) {
@@ -48,7 +48,7 @@ Result<void> StoreGuard::admit(const Coordinator::Head& head) {
     if (wanted_.valid() && stored->first == stored->end) return {};
     return refuse("the registry belongs to the cluster " + to_string(found.id) +
                   ", and this master to " + to_string(expected) +
-                  "; correct the URL, or set --cluster-id to the one that is meant");
+                  "; correct the URL, or set --cluster-id to the intended cluster");
   }
   had_head_ = true;
   // Write errors are ignored, so that a full disk does not keep a master from leading. The next

@@ -98,8 +98,9 @@ Result<void> collect_sections(const TemplatePart& section, int depth, bool in_se
         part.tag.is_section_begin() && !name.empty() &&
         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
     if (type == Tag::partial || (!is_value && !is_service)) {
-      return refuse("the tag " + quote_input(name) +
-                    " has no value there; expected one as in {{#db}}{{address}}:{{port}}{{/db}}");
+      return refuse(
+          "the tag " + quote_input(name) +
+          " has no value in this position; expected tags as in {{#db}}{{address}}:{{port}}{{/db}}");
     }
     if (!is_value) names.insert(name);
     if (!part.tag.is_section_begin()) continue;
@@ -131,7 +132,7 @@ Result<std::string> filled_text(const std::string& pattern, const services::Addr
   TRY(root);
   mustache::data all;
   if (prepare_filling(*root, addresses, all) >= kFilledBytesMax) {
-    return refuse("the filled text would be too large; expected fewer sections within sections");
+    return refuse("the filled text would be too large; expected fewer nested sections");
   }
   mustache::mustache parsed(pattern);
   std::string text = parsed.render(all);

@@ -51,7 +51,7 @@ class SourceReader {
       return refuse(path + ": too large; expected at most " + std::to_string(size_max) + " bytes");
     }
     if (text.find('\0') != std::string::npos) {
-      return refuse(path + ": has a zero byte; expected a text in UTF-8");
+      return refuse(path + ": contains a zero byte; expected UTF-8 text");
     }
     TRY(count(text.size() + path.size()));
     named.text = text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text;
@@ -78,7 +78,7 @@ class SourceReader {
       TRY(count(volume.host.size()));
       if (volume.host.starts_with('/')) continue;
       return refuse("the volume '" + volume.host +
-                    "' has no folder to begin at; expected an absolute path");
+                    "' is a relative path without a base folder; expected an absolute path");
     }
     return {};
   }
@@ -116,8 +116,8 @@ class SourceReader {
         bytes += text->size() + name.size();
         if (++files > kMountedFilesMax || bytes > kMountedBytesMax) {
           return refuse(source +
-                        ": too much is mounted; expected at most 250 files and 1MB for a "
-                        "service; put more into its image");
+                        ": too much is mounted; expected at most 250 files and 1MB per service; "
+                        "put the rest into its image");
         }
         mount.files.push_back({.name = name, .text = *std::move(text)});
       }
@@ -141,11 +141,11 @@ class SourceReader {
 
   Result<void> read_file(services::NamedText& file) {
     if (const auto done = read(file, kEmbeddedSizeMax); !done) {
-      return refuse(done.error().message + "; other files can be fetched by uris");
+      return refuse(done.error().message + "; other files can be fetched with `uris`");
     }
     const std::string_view first = std::string_view(file.text).substr(0, file.text.find('\n'));
     if (!first.starts_with("#!") || !first.ends_with('\r')) return {};
-    return refuse(file.name + ": the script has the line ends of Windows; expected line feeds");
+    return refuse(file.name + ": the script has Windows line endings; expected line feeds");
   }
 
   Result<void> read_template(services::Template& one) {

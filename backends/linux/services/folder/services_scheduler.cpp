@@ -259,7 +259,7 @@ Result<void> ServicesScheduler::report() {
     report.problems.push_back("not subscribed to a master: " + framework_.problem());
   }
   if (const std::string& why = tenure_->listings->problem(); !why.empty()) {
-    report.problems.push_back("old instances stay until the listing is written: " + why);
+    report.problems.push_back("old instances keep running until the listing is written: " + why);
   }
   for (const std::string& problem : report.problems) {
     if (std::count(logged_problems_.begin(), logged_problems_.end(), problem) > 0) continue;

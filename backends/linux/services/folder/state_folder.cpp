@@ -268,7 +268,8 @@ Result<void> StateFolder::store(const FrameworkRegistration& framework,
   if (auto written = write_named(path_ + "/state", bytes); !written) {
     std::error_code ignored;
     if (!std::filesystem::is_directory(path_ + "/state.new", ignored)) return written;
-    return refuse(written.error().message + "; `meseta handover` stops a scheduler in this way");
+    return refuse(written.error().message +
+                  "; `meseta handover` blocks this file to stop the scheduler");
   }
   stored_ = std::move(bytes);
   return {};
@@ -313,7 +314,7 @@ Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
   const std::string feature = later_feature(request.change, format.encoding);
   if (!feature.empty()) {
     return refuse("the scheduler in " + path_ + " is too old for " + feature +
-                  "; restart it with this version of meseta, which restarts no instance");
+                  "; restart it with this version of meseta, which does not restart any instance");
   }
   TRY(write_named(path_ + "/requests/" + id, sealed(format, request)));
   return id;

@@ -44,7 +44,7 @@ services::Abilities abilities_in_report(const std::string& report) {
   simdjson::dom::parser parser;
   Json object;
   if (parser.parse(report).get(object) == simdjson::SUCCESS) return abilities_from(object);
-  const services::Abilities::Lack lack{"its agent is of an earlier release", "upgrade the agent"};
+  const services::Abilities::Lack lack{"its agent runs an earlier release", "upgrade the agent"};
   return {.lacks = {{services::Ability::RegistryLogins, lack},
                     {services::Ability::NetworkParts, lack}}};
 }

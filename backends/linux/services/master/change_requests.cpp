@@ -70,11 +70,14 @@ std::string notes_on_file(const ServicesRequest& request, const Master& master) 
     if (!spec.task.priority || master.allocator() == nullptr) continue;
     const Priority highest = master.allocator()->quotas().priorities(Text(spec.task.role)).highest;
     if (*spec.task.priority <= highest) continue;
-    lines += spec.name + ": the priority " + std::to_string(*spec.task.priority) + " counts as " +
-             std::to_string(highest) + ", the highest of the role '" + spec.task.role + "'\n";
+    lines += spec.name + ": the priority " + std::to_string(*spec.task.priority) +
+             " is capped at " + std::to_string(highest) + ", the maximum for the role '" +
+             spec.task.role + "'\n";
   }
   if (!request.has_listings) return lines;
-  return lines + "listings: a master writes none; run `meseta listings FILE` where the proxy is\n";
+  return lines +
+         "listings: the master does not write them; run `meseta listings FILE` on the proxy's "
+         "machine\n";
 }
 
 std::string note_on_unknown_instances(const services::Change& change,
@@ -82,7 +85,8 @@ std::string note_on_unknown_instances(const services::Change& change,
   if (change.kind != services::Change::Kind::Down || !change.subjects.empty()) return "";
   for (const auto& [task, stray] : state.strays) {
     if (stray.unwanted) continue;
-    return "unknown instances: they run on; see `meseta ps`, and name them as in `meseta down " +
+    return "unknown instances: they keep running; see `meseta ps`, and stop them by name, as in "
+           "`meseta down " +
            services::instance_of(task).str() + "`\n";
   }
   return "";
@@ -149,7 +153,8 @@ std::optional<HttpResponse> refusal_of_plan(const services::Change& change, serv
 
 void ChangeRequests::add(Asked asked, const std::shared_ptr<HttpExchange>& exchange) {
   if (count_ == kWaitingChangesMax || bytes_ + asked.body.size() > kWaitingChangeBytesMax) {
-    return exchange->answer(namespaces_unavailable("too many changes wait; try again later"));
+    return exchange->answer(
+        namespaces_unavailable("too many changes are waiting; try again later"));
   }
   ++count_;
   bytes_ += asked.body.size();
@@ -192,7 +197,7 @@ void ChangeRequests::change(const Job& job) {
   if (!is_up && !access.may_see()) return finish(job, unknown_namespace(job->space));
   if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
   if (is_up && !copy.exists && user.empty()) {
-    return finish(job, refused(400, "user: expected the user as which the new namespace runs"));
+    return finish(job, refused(400, "user: expected the user that the new namespace runs as"));
   }
   access.leave_out_ungranted(request.change.stack);
   if (const auto allowed = access.check(request.change, copy.state); !allowed) {
@@ -258,24 +263,27 @@ void ChangeRequests::hand_over(const Job& job) {
     // Do not report success, because the client would then delete what may be the only copy of the
     // state.
     if (!view->whole)
-      return finish(job, namespaces_unavailable(
-                             "the namespace of this framework lacks its state; see `meseta ps`"));
+      return finish(job,
+                    namespaces_unavailable(
+                        "the state of this framework's namespace is incomplete; see `meseta ps`"));
     return finish(job, caller.refusal(name, view->principal).value_or(handover_answer(name)));
   }
   const Slot slot = master_.frameworks().find(api::framework_id(handed.framework_id));
   const std::string framework = "framework " + quote_input(handed.framework_id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) {
-    return finish(job, refused(400, "the master knows no " + framework + "; check --master"));
+    return finish(job,
+                  refused(400, "the master does not know the " + framework + "; check --master"));
   }
   const FrameworkInfo& info = *master_.frameworks()[slot].info;
   const std::string owner = info.principal.str();
   if (owner != caller.principal && !caller.unverified && (!owner.empty() || caller.must_log_in)) {
-    return finish(job, refused(403, "the " + framework +
-                                        " has another principal; use its scheduler's credential"));
+    return finish(job,
+                  refused(403, "the " + framework +
+                                   " has a different principal; use its scheduler's credential"));
   }
   if (job->copy.exists) {
     return finish(job, refused(409, "the namespace '" + job->space +
-                                        "' exists; choose another with --namespace"));
+                                        "' already exists; choose another with --namespace"));
   }
   if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
   const NamespaceAccess access = caller.access(job->space, owner, info.user.str());

@@ -50,7 +50,7 @@ std::string advice_on_room(const FreeDisks& disks, const std::string& service,
       disks, {}, [&](const auto& one) { return one.first == volume.hostname ? -1 : one.second; });
   if (roomiest == disks.end() || roomiest->first == volume.hostname || roomiest->second < megabytes)
     return "no other agent has " + std::to_string(megabytes) + " MB";
-  return roomiest->first + " has room: `meseta data move " + service +
+  return roomiest->first + " has enough space: `meseta data move " + service +
          (has_others ? " --index " + std::to_string(volume.index) : "") + " --to " +
          roomiest->first + "`";
 }
@@ -108,7 +108,7 @@ Result<void> check_role_disk(const Master& master, const std::string& own_role, 
         if (left >= wanted) return;
         fits = refuse(needs + "the quota of the role '" + role.str() + "' leaves " +
                       std::to_string(std::max<std::int64_t>(left, 0)) +
-                      " MB; an operator can raise its limit for disk");
+                      " MB; an operator can raise its disk limit");
       });
   return fits;
 }

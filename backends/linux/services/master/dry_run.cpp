@@ -73,8 +73,9 @@ void add_unknown_volumes(const std::vector<UnknownVolume>& unknown, const servic
     if (std::ranges::any_of(state.services, [&](auto& one) { return takes(one, volume); }))
       continue;
     left_behind.push_back("'" + empty->name +
-                          "' gets an empty volume, while no service has the volume " + volume.id +
-                          " on " + volume.hostname + "; the service of that name would take it");
+                          "' gets an empty volume, while no service uses the volume " + volume.id +
+                          " on " + volume.hostname +
+                          "; a service with the name in that volume's id would use it");
   }
 }
 

@@ -33,7 +33,7 @@ Result<EntryBody> entry_body(std::string_view value) {
   body.sealed = kind == "sealed";
   if (word == kServiceEntryWord &&
       (format > kServiceEntryFormat || body.encoding > services::kStateEncoding)) {
-    return refuse("is of a later version; upgrade this master");
+    return refuse("was written by a later version; upgrade this master");
   }
   if (line != entry_line(body)) return refuse("is damaged; see `meseta registry restore`");
   return body;

@@ -156,7 +156,7 @@ class WaryDecoder {
     if (encoding_ >= since) (*this)(name, value);
   }
   [[nodiscard]] Result<void> finish() const {
-    if (flaw_ != nullptr) return refuse(std::string("no scheduler writes ") + flaw_ + " like this");
+    if (flaw_ != nullptr) return refuse(std::string("it has an impossible value for ") + flaw_);
     return decoder_.done() ? Result<void>() : refuse("its bytes are damaged");
   }
 

@@ -397,7 +397,7 @@ void HostedNamespace::add_network_problems(std::vector<std::string>& all) const 
 }
 
 std::vector<std::string> HostedNamespace::problems() const {
-  if (!lock_.empty()) return {"it is locked, and its instances run unwatched: " + lock_};
+  if (!lock_.empty()) return {"it is locked, and its instances run unsupervised: " + lock_};
   std::vector<std::string> all;
   if (state().held) all.emplace_back(services::kHeldText);
   if (head_.lost)
@@ -409,7 +409,7 @@ std::vector<std::string> HostedNamespace::problems() const {
     all.push_back("the master refuses its framework: " + refusal);
   }
   if (!listings_.problem.empty()) {
-    all.push_back("old instances stay until the listing is written: " + listings_.problem);
+    all.push_back("old instances keep running until the listing is written: " + listings_.problem);
   }
   add_network_problems(all);
   for (const SeenFramework* const other : shared_.cluster.frameworks(name_)) {

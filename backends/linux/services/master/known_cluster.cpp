@@ -62,7 +62,7 @@ std::string KnownCluster::id_text(AgentId agent) const {
 std::string KnownCluster::network_obstacle(AgentId agent) const {
   const auto found = obstacles_.find(agent);
   return found != obstacles_.end() ? found->second
-                                   : "has no private network (its agent is of an earlier release)";
+                                   : "has no private network (its agent runs an earlier release)";
 }
 
 std::string KnownCluster::user_of(const services::PublishedPort& port) const {

@@ -20,12 +20,12 @@ void ListingClients::renew(const ServicesCaller& caller, const std::string& spac
   if (auto no = caller.refusal(space, view.principal)) return exchange->answer(*std::move(no));
   if (!view.whole) {
     return exchange->answer(
-        namespaces_unavailable("the state of '" + space + "' is not whole; see `meseta ps`"));
+        namespaces_unavailable("the state of '" + space + "' is incomplete; see `meseta ps`"));
   }
   Group& group = groups_[space];
   group.owner = view.principal;
   if (group.clients.size() == kListingClientsMax && !group.clients.contains(claim->client)) {
-    return exchange->answer(namespaces_unavailable("too many clients of listings; at most " +
+    return exchange->answer(namespaces_unavailable("too many listing clients; at most " +
                                                    std::to_string(kListingClientsMax)));
   }
   const Client before =

@@ -20,7 +20,7 @@ class LocalSubscriptions::Client final : public HttpExchange,
   }
 
   void answer(HttpResponse response) override {
-    if (response.status != 202) end("a call is refused: " + response.body);
+    if (response.status != 202) end("a call was refused: " + response.body);
   }
   std::shared_ptr<HttpStream> stream(HttpResponse head) override {
     for (auto& header : head.headers) {

@@ -25,7 +25,7 @@ constexpr Duration kIdleSurveyPause = seconds(1);
 // limits the cost of surveys in a large cluster.
 constexpr std::int64_t kPausePerSurvey = 200;
 constexpr Duration kEntriesRetryPause = seconds(1);
-constexpr const char* kLeadsNoNamespaces = "this master does not lead, or is starting";
+constexpr const char* kLeadsNoNamespaces = "this master is not the leader, or is still starting";
 
 }  // namespace
 
@@ -59,7 +59,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   // Returns the reason why no change can be accepted now, or an empty string if changes are
   // accepted.
   [[nodiscard]] std::string obstacle() const {
-    return changes_.size() >= kWaitingMax ? "too many changes of services wait" : trouble_;
+    return changes_.size() >= kWaitingMax ? "too many service changes are waiting" : trouble_;
   }
 
   void change(NamespaceChange change, std::function<void(ChangeOutcome)> done) {
@@ -172,7 +172,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
 
   void note_trouble(const std::string& why) {
     if (!trouble_.empty()) return;
-    trouble_ = "services stand still, as the registry cannot be written: " + why;
+    trouble_ = "service management is paused because the registry cannot be written: " + why;
     options_.log.write(LogLevel::Error, "namespaces_not_stored", {{"why", why}});
     give_up_changes(trouble_);
     NamespaceViews troubled = untroubled_ = owner_.views_;

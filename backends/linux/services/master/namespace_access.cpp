@@ -94,7 +94,8 @@ Result<void> NamespaceAccess::check_task(const std::string& service, const servi
   const auto run_as = [&](const std::string& named, const std::string& image) {
     if (named.empty() && !image.empty()) {
       return need(Action::RunTasks, "root", service,
-                  "run tasks as 'root', which the user of an image needs; set `user` in the file");
+                  "run tasks as 'root', which is required to run as the image's user; set `user` "
+                  "in the file");
     }
     const std::string& user = named.empty() ? parties_.user : named;
     return need(Action::RunTasks, user, service, "run tasks as '" + user + "'");

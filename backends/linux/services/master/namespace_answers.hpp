@@ -31,6 +31,6 @@ struct ShownNamespace {
 
 [[nodiscard]] HttpResponse unknown_namespace(const std::string& name);
 [[nodiscard]] HttpResponse namespaces_unavailable(
-    const std::string& why = "this master does not serve the namespaces now");
+    const std::string& why = "this master is not serving namespaces at the moment");
 
 }  // namespace meseta

@@ -47,7 +47,7 @@ std::string journal_entry(const std::string& service) {
 
 auto flawed_entry(const std::string& name,
                   const std::string& flaw = "is damaged; see `meseta registry restore`") {
-  return refuse("the entry " + name + " of the registry " + flaw);
+  return refuse("the registry entry " + name + " " + flaw);
 }
 
 Result<EntryBody> body_in(const RegistryEntries& entries, const std::string& name) {
@@ -279,7 +279,7 @@ class NamespaceEntries::Reader {
     auto opened = key_.open(name, body.bytes);
     if (!opened) {
       return refuse("its secrets cannot be decrypted: " + opened.error().message +
-                    "; restart the masters with the --secrets-key that has encrypted them");
+                    "; restart the masters with the --secrets-key that encrypted them");
     }
     body.bytes = std::move(opened->text);
     return !opened->outdated;
@@ -333,8 +333,7 @@ Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
     TRY(reader.read(state.services.emplace_back()));
   }
   if (state.services.size() != stored.service_count) {
-    return flawed_entry(root_,
-                        "counts other services than there are; see `meseta registry restore`");
+    return flawed_entry(root_, "has the wrong number of services; see `meseta registry restore`");
   }
   std::erase_if(others_, [&](const std::string& name) {
     if (name.starts_with(kJournalEntries))

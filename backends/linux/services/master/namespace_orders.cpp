@@ -54,7 +54,7 @@ std::string unknown_users(const services::Change& change, const std::string& usu
     if (!unknown.contains(user)) unknown[user] = is_unknown_user(user);
     if (!unknown[user]) continue;
     lines += spec.name + ": warning: the master's machine has no user '" + user +
-             "'; if the agents have none either, each run fails\n";
+             "'; if the agents lack that user too, every run will fail\n";
   }
   return lines;
 }
@@ -87,12 +87,12 @@ ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
   }
   HostedNamespace& space = *found->second.space;
   if (space.head().principal != asked.owner)
-    return {Outcome::Stale, "the " + named + " has another owner"};
+    return {Outcome::Stale, "the " + named + " has a different owner"};
   if (asked.adoption) {
     const std::string& id = asked.adoption->framework_id;
     if (!id.empty() && id == space.head().framework_id)
       return {.text = adoption_lines(space.state())};
-    return {Outcome::Taken, "the " + named + " exists already; choose another with --namespace"};
+    return {Outcome::Taken, "the " + named + " already exists; choose another with --namespace"};
   }
   if (!order.removed.empty() && order.removed == space.head().framework_id) space.note_teardown();
   if (space.lock().empty()) {
@@ -108,7 +108,7 @@ ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
     members_.erase(found);
     rearranged_ = true;
   }
-  return {.text = "all instances of the locked " + named + " stop; their data stay\n"};
+  return {.text = "all instances of the locked " + named + " are stopping; their data is kept\n"};
 }
 
 Result<NamespaceHead> NamespaceScheduler::adopted_head(const NamespaceOrder& order) const {
@@ -118,13 +118,14 @@ Result<NamespaceHead> NamespaceScheduler::adopted_head(const NamespaceOrder& ord
   for (const auto& [name, member] : members_) {
     const NamespaceHead& other = member.space->head();
     if (other.framework_id != adoption.framework_id || other.principal != asked.owner) continue;
-    return refuse(framework + " is the namespace '" + name + "' already");
+    return refuse(framework + " is already the namespace '" + name + "'");
   }
   if (!order.adoptee || order.adoptee->name != adoption.framework_name) {
     return refuse(framework + " is unknown; expected the masters of the folder's scheduler");
   }
   if (order.adoptee->principal != asked.owner) {
-    return refuse(framework + " has another principal; expected the --credential of its scheduler");
+    return refuse(framework +
+                  " has a different principal; expected the --credential of its scheduler");
   }
   NamespaceHead head{.principal = asked.owner,
                      .user = order.adoptee->user,
@@ -151,7 +152,7 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   }
   if (members_.size() >= kNamespacesMax) {
     return {Outcome::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
-                                  " namespaces, which is the most; use one of them"};
+                                  " namespaces, which is the maximum; use one of them"};
   }
   auto head =
       asked.adoption ? adopted_head(order) : NamespaceHead{asked.owner, asked.user, asked.name};
@@ -220,10 +221,11 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
         return refuse(spec.name + ": cannot publish the port " + services::port_text(port.key()) +
                       ": " + why + "; choose another one");
       };
-      if (!owner.empty()) return taken("the namespace '" + owner + "' has it");
+      if (!owner.empty()) return taken("the namespace '" + owner + "' already publishes it");
       if (!locked.empty()) {
         return refuse(spec.name + ": cannot publish a new port while the namespace '" + locked +
-                      "' is locked, which may have it; see `meseta ps -n " + locked + "`");
+                      "' is locked, as it may already publish that port; see `meseta ps -n " +
+                      locked + "`");
       }
       if (const std::string host = shared_.cluster.user_of(port); !host.empty())
         return taken("a program on " + host + " uses it");
@@ -248,8 +250,7 @@ Result<std::size_t> NamespaceScheduler::admit(const NamespaceHead& head,
                                               const services::State& state, std::size_t bytes) {
   for (const services::Service& service : state.services) {
     if (const auto key = service.logins.empty() ? Result<void>() : shared_.key.provide(); !key) {
-      return refuse("'" + service.name +
-                    "' has a login for a registry, which cannot be encrypted: " +
+      return refuse("'" + service.name + "' has a registry login, which cannot be encrypted: " +
                     key.error().message + "; give all masters the same --secrets-key");
     }
     for (const services::TaskSpec* const task : tasks_in(service)) {

@@ -179,8 +179,8 @@ void NamespaceScheduler::show_lone_volumes() {
       continue;
     NamespaceView view{.name = name,
                        .whole = false,
-                       .problems = {"only volumes are left of it; `meseta up` with the files of "
-                                    "their services uses them again"}};
+                       .problems = {"only its volumes are left; to use them again, run `meseta up` "
+                                    "with their services files"}};
     for (const SeenVolume* const one : shared_.cluster.volumes(name)) {
       if (has_volumes_of(name, one->principal)) continue;
       if (view.unknown_volumes.empty()) view.principal = one->principal;

@@ -143,7 +143,7 @@ Result<SecretsKey::Opened> SecretsKey::open(std::string_view name, std::string_v
         {false, keys_[i], sealed.substr(0, kSealNonceBytes), name, sealed.substr(kHead)}, tag);
     if (text) return Opened{*std::move(text), i > 0};
   }
-  return refuse(options_.file + " has another key");
+  return refuse(options_.file + " contains a different key");
 }
 
 }  // namespace meseta

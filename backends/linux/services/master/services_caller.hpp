@@ -60,7 +60,7 @@ struct ServicesCaller {
                               " may not deploy in '" + space + "'");
     return refused(403, "the namespace '" + space + "' " +
                             (owner.empty() ? "has no owner" : "belongs to another principal") +
-                            ", and no ACL of change_namespaces admits the caller");
+                            ", and no change_namespaces ACL allows the caller");
   }
 };
 

@@ -45,10 +45,10 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
   if (head.method == "GET") return std::nullopt;
   const bool has_verb = route.last == "listings" || is_services_verb(route.last);
   if (head.method != "POST" || !has_verb) {
-    HttpResponse response = refused(405,
-                                    "expected GET, or POST to /services/NAMESPACE/ and up, scale, "
-                                    "restart, rollback, promote, down, delete-data, forget-data, "
-                                    "move-data, import-data, export-data or resume");
+    HttpResponse response = refused(
+        405,
+        "expected GET, or POST to /services/NAMESPACE/ followed by up, scale, restart, rollback, "
+        "promote, down, delete-data, forget-data, move-data, import-data, export-data or resume");
     response.headers.emplace_back("Allow", has_verb ? "GET, POST" : "GET");
     return response;
   }
@@ -58,7 +58,7 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
     return refused(415, "expected Content-Type: application/json");
   }
   if (head.query.empty()) return std::nullopt;
-  return refused(400, "a POST has no parameters; expected them in its body");
+  return refused(400, "a POST takes no query parameters; expected them in its body");
 }
 
 std::optional<accounts::Rights> rights_of_caller(const Security& security,

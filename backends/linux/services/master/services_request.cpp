@@ -202,7 +202,7 @@ SourceTexts read_sent_files(RequestKeys& keys) {
     std::optional<std::string> text;
     if (sent.is_string()) text = value_text(sent);
     if (sent["base64"].is_string()) text = from_base64(text_in(sent, "base64"));
-    keys.expect(text.has_value(), "files", "a text, or an object with base64, for each path");
+    keys.expect(text.has_value(), "files", "a string, or an object with base64, for each path");
     texts[path] = text.value_or("");
   }
   return texts;
@@ -220,7 +220,7 @@ Result<void> read_sent_login(Json item, services::Stack& stack) {
       .token = keys.text("identitytoken", services::kLoginBytesPerServiceMax)};
   const auto is_visible = [](char c) { return '!' <= c && c <= '~'; };
   keys.expect(!login.empty() && std::ranges::all_of(login.basic + login.token, is_visible),
-              "auth or identitytoken", "a word of ASCII");
+              "auth or identitytoken", "printable ASCII without spaces");
   const std::vector<Json> names = keys.list("services");
   keys.expect(!names.empty(), "services", "at least one");
   TRY(keys.finish());
@@ -229,7 +229,7 @@ Result<void> read_sent_login(Json item, services::Stack& stack) {
     const auto spec =
         std::ranges::find(stack.services, value_text(name), &services::ServiceSpec::name);
     if (spec == stack.services.end())
-      return refuse("logins: services: expected names of services or jobs of the file");
+      return refuse("logins: services: expected names of services or jobs in the file");
     std::size_t bytes = secret.size();
     for (const services::RegistryLogin& other : spec->logins) bytes += other.secret.size();
     if (spec->logins.size() == services::kLoginsPerServiceMax ||
@@ -248,7 +248,7 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
                     .space = space};
   keys.expect(!file.text.empty(), "file", "the text of a services file");
   for (const Json item : keys.list("set")) {
-    keys.expect(item.is_string(), "set", "texts such as services.web.instances=5");
+    keys.expect(item.is_string(), "set", "strings such as services.web.instances=5");
     file.overrides.push_back(value_text(item));
   }
   const SourceTexts texts = read_sent_files(keys);

@@ -46,8 +46,8 @@ std::vector<DataPlace> places_of(const services::Service& service) {
 
 std::string way_back_to_data(bool has_accounts) {
   return std::string("The files stay on that machine. To get them back, ") +
-         (has_accounts ? "run `meseta leave --force` there unless it has left, and then `meseta "
-                         "join` with a new token of `meseta machine token`."
+         (has_accounts ? "run `meseta leave --force` there unless it has already left, and then "
+                         "`meseta join` with a new token from `meseta machine token`."
                        : "stop its agent, run `meseta agent --recover cleanup` with the agent's "
                          "--work-dir, and start the agent again.");
 }
@@ -82,7 +82,7 @@ std::vector<std::string> StrandedData::problems_of(const NamespaceView& view) {
           (place.volume.empty() ? "the host folder" : "volume " + index) + " of " + status.name +
           " is on " + place.hostname + ", whose agent was removed from the cluster. " +
           way_back_to_data(has_accounts_) + " If the machine is lost, `meseta data forget " +
-          status.name + " --index " + index + "` gives the data up.");
+          status.name + " --index " + index + "` abandons the data.");
     }
   }
   return problems;

@@ -99,7 +99,7 @@ void answer_use_request(const UseSources& sources, const ServicesCaller& caller,
     exchange->answer(json_response(std::move(text)));
   };
   if (!sources.use.ask(*std::move(question), answer))
-    exchange->answer(namespaces_unavailable("too many questions about use wait"));
+    exchange->answer(namespaces_unavailable("too many usage queries are waiting"));
 }
 
 }  // namespace meseta

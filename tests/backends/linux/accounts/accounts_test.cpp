@@ -49,7 +49,7 @@ TEST_F(AccountsTest, ATokenWorksOnceButItsHolderCanRepeatTheRequest) {
   invite("t", "ci");
   EXPECT_EQ(log_in("t", 1).value_or(""), "ci");
   EXPECT_EQ(log_in("t", 1, kTokenEnd).value_or(""), "ci");
-  EXPECT_THAT(why_not(log_in("t", 2)), HasSubstr("was used already"));
+  EXPECT_THAT(why_not(log_in("t", 2)), HasSubstr("has already been used"));
   EXPECT_NE(all_.login_of("ci", secret_numbered(1)), nullptr);
   EXPECT_EQ(all_.login_of("ci", secret_numbered(2)), nullptr);
   EXPECT_EQ(all_.find("ci")->logins.size(), 1U);
@@ -57,15 +57,15 @@ TEST_F(AccountsTest, ATokenWorksOnceButItsHolderCanRepeatTheRequest) {
 
 TEST_F(AccountsTest, ATokenExpires) {
   invite("t", "ci");
-  EXPECT_THAT(why_not(log_in("t", 1, kTokenEnd)), HasSubstr("has expired at 1970-01-01T00:16:40Z"));
+  EXPECT_THAT(why_not(log_in("t", 1, kTokenEnd)), HasSubstr("expired at 1970-01-01T00:16:40Z"));
   EXPECT_TRUE(log_in("t", 1, kTokenEnd - 1));
 }
 
 TEST_F(AccountsTest, ATokenIsOnlyForItsKind) {
   invite("agents", "ci");
-  EXPECT_THAT(why_not(join("a", 1, 5050)), HasSubstr("another kind"));
+  EXPECT_THAT(why_not(join("a", 1, 5050)), HasSubstr("wrong kind of token"));
   invite("machine", "");
-  EXPECT_THAT(why_not(log_in("machine", 1)), HasSubstr("another kind"));
+  EXPECT_THAT(why_not(log_in("machine", 1)), HasSubstr("wrong kind of token"));
 }
 
 TEST_F(AccountsTest, RevokingATokenEndsItsLoginsAndNoOthers) {

@@ -22,13 +22,13 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
     if (clients.executors || is_open_to_all())
       return Subject{.claims = {Label{Text("cid"), Text(*container)}}};
     return forbidden(
-        "Calls of executors on containers are turned off; start the agent with "
+        "Container calls from executors are turned off; start the agent with "
         "--executor-containers");
   }
   if (is_open_to_all()) return subject_of(request);
   if (!clients.all && clients.admins.empty()) {
     return forbidden(
-        "Calls on containers are turned off; start the agent with --container-admins, and name the "
+        "Container calls are turned off; start the agent with --container-admins, and name the "
         "principals that may run programs on it");
   }
   const accounts::RouteAccess access(security_, accounts::Server::Agent);
@@ -36,7 +36,7 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
   if (clients.all || clients.admins.contains(request.principal.value_or("")))
     return subject_of(request);
   return forbidden(
-      "Not authorized for calls on containers: expected a principal of the agent's "
+      "Not authorized for container calls: expected a principal listed in the agent's "
       "--container-admins");
 }
 

@@ -39,7 +39,7 @@ void answer_at_end(NamedContainer& container, bool older_form, api::Encoding enc
   std::erase_if(container.waiters, [](const auto& waiter) { return waiter.has_left(); });
   if (container.waiters.size() == kWaitersMax) {
     return exchange->answer(
-        about_container(503, container.path, "has too many clients that wait for it"));
+        about_container(503, container.path, "has too many clients waiting for it"));
   }
   container.waiters.push_back(
       {.has_left = [exchange] { return exchange->disconnected(); }, .tell = tell});
@@ -81,7 +81,7 @@ void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const Http
     exchange->answer(kill(container, call.signal));
   } else if (!container->end) {
     exchange->answer(
-        about_container(409, call.container, "still runs; kill it and wait for it first"));
+        about_container(409, call.container, "is still running; kill it and wait for it first"));
   } else {
     containers_.remove(container, [exchange] { exchange->answer({}); });
   }
@@ -116,9 +116,8 @@ std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners
   const api::Container wants = api::container_of(*container->run.task);
   if (!wants.confined) {
     return refused(403,
-                   "Not authorized: only an admin can enter this task, as it runs without the "
-                   "limits of a team; "
-                   "if it is older than those, restart it");
+                   "Not authorized: only an admin can enter this task, as it runs without a team's "
+                   "restrictions; if it started before they applied, restart it");
   }
   if (call.launch) {
     // A nested container gets no more access to the machine than its parent has. But it joins the
@@ -169,7 +168,7 @@ ContainerCalls::Found ContainerCalls::launch(const Subject& caller, api::AgentCa
   }
   if (const Container same = containers_.find(call.container); same && !same->end) {
     return tl::unexpected(about_container(call.type == ContainerCallType::Launch ? 202 : 409,
-                                          call.container, "runs already"));
+                                          call.container, "is already running"));
   }
   if (containers_.running().size() >= NamedContainers::kRunningMax) {
     return tl::unexpected(refused(503, "Too many nested and standalone containers; at most " +

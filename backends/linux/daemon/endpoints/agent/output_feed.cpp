@@ -34,8 +34,8 @@ void OutputFeed::add(HttpExchange& exchange, const StreamFormat& format,
                      std::function<void()> left) {
   if (clients_.size() == kClientsMax) {
     return exchange.answer(
-        refused(503, "Too many clients read the output of this container; at most " +
-                         std::to_string(kClientsMax) + " can"));
+        refused(503, "Too many clients are reading the output of this container; the limit is " +
+                         std::to_string(kClientsMax)));
   }
   HttpResponse head{.headers = format.headers};
   // Without this header, the client would send its next call on this connection.

@@ -79,8 +79,8 @@ void EventStreams::subscribe(StateAnswers::Request request, bool with_state) {
   }
   if (!sources_.info.admits_subscriber(all_.size() - open_.size())) {
     return request.exchange->answer(
-        try_again("Too many subscribers for the connections that are left: raise the master's "
-                  "--max-connections, or its limit of open files"));
+        try_again("Too many subscribers for the remaining connections: raise the master's "
+                  "--max-connections or its open file limit"));
   }
   const auto subscriber = std::make_shared<Subscriber>(
       Subscriber{.client = request.client, .encoding = request.encoding});

@@ -16,7 +16,7 @@ tl::unexpected<Refusal> damaged_setting(const std::string& folder, const SavedSe
                                         const Refusal& why) {
   if (folder.empty()) {
     return refuse("the saved " + setting.name + ": " + why.message +
-                  "; change the flag to use it instead");
+                  "; change the flag to use the flag's value instead");
   }
   return refuse(folder + "/" + setting.name + ".saved: " + why.message +
                 "; remove the file to use the flag instead");
@@ -143,9 +143,9 @@ void MasterSettings::put(std::string_view path, const std::string& json, const S
   }
   if (path == "/acls") {
     if (!is_admin(client)) {
-      return answer(refused(
-          403,
-          "Not authorized to replace the ACLs: expected a principal of the master's --acl-admins"));
+      return answer(refused(403,
+                            "Not authorized to replace the ACLs: expected a principal listed in "
+                            "the master's --acl-admins"));
     }
     if (auto done = set_acls(json); !done) return answer(refused(400, done.error().message));
     session_.log_change("update_acls", client, {});

@@ -122,8 +122,8 @@ std::optional<HttpResponse> refusal_by_namespace(const OperatorEndpoint::Parts& 
     }
     if (auto no = parts.daemon_calls.access().refusal(accounts::Need::Principal, request))
       return no;
-    return refused(403, what + " of another principal, and no ACL of " +
-                            std::string(name_of(action)) + " admits the caller");
+    return refused(403, what + " of another principal, and no " + std::string(name_of(action)) +
+                            " ACL permits the caller");
   };
   if (const auto* const call = std::get_if<OperateOnAgent>(&change.message)) {
     const auto* const destroy = std::get_if<Operation::Destroy>(&call->operation.content);
@@ -229,9 +229,9 @@ void OperatorEndpoint::call(const HttpRequest& request,
       return exchange->answer(refused(400, "state: expected true or false"));
     return streams_.subscribe(waiting, state != "false");
   }
-  exchange->answer(refused(
-      501, "type: '" + std::get<api::UnknownCall>(*read).type +
-               "' is not a call of a master; calls about containers go to the agent's /api/v1"));
+  exchange->answer(
+      refused(501, "type: '" + std::get<api::UnknownCall>(*read).type +
+                       "' is not a master call; container calls go to the agent's /api/v1"));
 }
 
 void OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest& request,

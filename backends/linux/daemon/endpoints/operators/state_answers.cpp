@@ -31,8 +31,8 @@ HttpResponse try_again(const std::string& why) {
 
 void StateAnswers::add(Request request) {
   if (waiting_.size() == kWaitingMax) {
-    return request.exchange->answer(
-        try_again("Too many clients wait for the state: at most " + std::to_string(kWaitingMax)));
+    return request.exchange->answer(try_again(
+        "Too many clients are waiting for the state: at most " + std::to_string(kWaitingMax)));
   }
   waiting_.push_back(std::move(request));
   if (waiting_.size() == 1) reactor_.between_turns([this] { step(); });

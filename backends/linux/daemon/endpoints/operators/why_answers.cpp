@@ -16,7 +16,7 @@ void WhyAnswers::add(const HttpRequest& request, Subject client,
   if (advance(question)) return;
   if (waiting_.size() == kWaitingMax) {
     return question.exchange->answer(
-        try_again("Too many clients wait for /why: at most " + std::to_string(kWaitingMax)));
+        try_again("Too many clients are waiting for /why: at most " + std::to_string(kWaitingMax)));
   }
   waiting_.push_back(std::move(question));
   if (waiting_.size() == 1) reactor_.between_turns([this] { step(); });

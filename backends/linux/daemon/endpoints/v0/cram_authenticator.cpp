@@ -48,11 +48,11 @@ std::optional<std::string> cram_digest(const std::string& secret, std::string_vi
 // it does not reveal which principals exist.
 std::string cram_hint(const Credentials& credentials, const Security& security) {
   if (!cram_digest("any", "any")) return "the master's OpenSSL has no MD5, which CRAM-MD5 needs";
-  const std::string needed = "CRAM-MD5 needs the plain secret in --credentials of the master";
+  const std::string needed = "CRAM-MD5 needs the plain secret in the master's --credentials";
   if (credentials.empty()) {
-    return security.authenticator
-               ? "the master has only an authenticator module; " + needed
-               : "the master has no --credentials; add them, or start the framework without one";
+    return security.authenticator ? "the master has only an authenticator module; " + needed
+                                  : "the master has no --credentials; add them, or start the "
+                                    "framework without a credential";
   }
   if (credentials.has_hashes()) {
     return "the credential is wrong, or the master has only a hash of its secret; " + needed;
@@ -103,7 +103,7 @@ bool CramAuthenticator::handle(const Messenger::Incoming& message) {
   if (message.body.size() > kCramMessageBytesMax) {
     messenger_.drop(message, "it has more than " + std::to_string(kCramMessageBytesMax) + " bytes");
   } else if (attempt != nullptr && attempt->peer_ip != message.peer_ip) {
-    messenger_.drop(message, "another computer authenticates with this pid");
+    messenger_.drop(message, "another machine is authenticating with this pid");
   } else if (*step == CramStep::Request) {
     if (attempt != nullptr) end(*attempt);
     begin(message);

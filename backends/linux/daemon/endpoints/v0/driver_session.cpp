@@ -73,9 +73,10 @@ void DriverSession::handle(const Messenger::Incoming& message, DriverCall call) 
   options_.all_held_bytes += held_.back().bytes();
   const bool crowded = options_.all_held_bytes > kAllHeldBytesMax;
   if (held_bytes_ <= (crowded ? kHeldBytesFree : kHeldBytesMax)) return;
-  const std::string why = "Too many calls wait for a change of the framework; expected at most " +
-                          std::to_string(crowded ? kAllHeldBytesMax : kHeldBytesMax) +
-                          (crowded ? " bytes of all frameworks" : " bytes");
+  const std::string why =
+      "Too many calls are waiting for a change to the framework; expected at most " +
+      std::to_string(crowded ? kAllHeldBytesMax : kHeldBytesMax) +
+      (crowded ? " bytes across all frameworks" : " bytes");
   options_.messenger.drop(message, why);
   send_error(why);
   finish(End::Refused);

@@ -59,7 +59,7 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
   if (options_.tokens_required) {
     return turn_away(incoming,
                      "--authenticate-http-executors requires a token, and the v0 protocol has "
-                     "none; use the libmesos of Meseta, or the v1 API");
+                     "none; use Meseta's libmesos, or the v1 API");
   }
   if (message->kind == api::v0::FromExecutor::Kind::Register)
     return enroll(incoming, *std::move(message));
@@ -123,7 +123,8 @@ Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorI
   const CustomExecutor* const executor = find(ids);
   if (container.empty() || executor == nullptr)
     return refuse("this agent runs no executor with these ids");
-  if (executor->phase == CustomExecutor::Phase::Ending) return refuse("the executor has to end");
+  if (executor->phase == CustomExecutor::Phase::Ending)
+    return refuse("the executor is being shut down");
   // Also look for an existing link, because the agent may not have handled the first registration
   // yet.
   const bool linked = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
@@ -219,7 +220,7 @@ void ExecutorReceiver::tend() {
       if (needed) link.remind();
       ++next;
     } else {
-      give_up(link, "it has not reregistered within --executor-reregistration-timeout");
+      give_up(link, "it did not reregister within --executor-reregistration-timeout");
       next = links_.erase(next);
     }
   }

@@ -45,7 +45,7 @@ void V0Schedulers::end() {
 
 void V0Schedulers::handle(const Incoming& message) {
   Messenger& messenger = options_.messenger;
-  // Handle authentication even if this master does not lead yet. A driver can find a new leader
+  // Handle authentication even if this master is not the leader yet. A driver can find a new leader
   // before the leader has read its registry, and a driver is slow to retry.
   if (authenticator_.handle(message)) {
     if (api::v0::authentication_named(message.name) == api::v0::Authentication::Request)
@@ -55,7 +55,7 @@ void V0Schedulers::handle(const Incoming& message) {
   SchedulerTap* const tap = options_.gate.options().tap;
   if (!options_.leads()) {
     if (tap != nullptr) tap->note_dropped(message.name, message.body);
-    return messenger.drop(message, "this master does not lead");
+    return messenger.drop(message, "this master is not the leader");
   }
   auto call = api::v0::translate_call(message.name, message.body);
   if (!call) return messenger.drop(message, call.error().message);
@@ -105,7 +105,8 @@ void V0Schedulers::handle_registration(const Incoming& message) {
 void V0Schedulers::open_session(const Incoming& message, const api::v0::DriverCall& call) {
   if (const SchedulerTap* const tap = options_.gate.options().tap;
       tap != nullptr && !tap->reachable()) {
-    return options_.messenger.drop(message, "a simulated fault keeps frameworks from the master");
+    return options_.messenger.drop(
+        message, "a simulated fault prevents frameworks from reaching the master");
   }
   const auto principal = authenticator_.principal(message);
   auto read = DriverSession::admit(options_.gate, call, principal);

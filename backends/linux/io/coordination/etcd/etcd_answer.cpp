@@ -61,8 +61,9 @@ std::string message_of_etcd(const std::string& body) {
 
 std::string meaning_of_status(unsigned status) {
   const std::string text = "status " + std::to_string(status) + ": ";
-  if (status / 100 == 3) return text + "redirects are not followed; name the servers themselves";
-  if (status != 404) return text + "the answer is not one of etcd";
+  if (status / 100 == 3)
+    return text + "redirects are not followed; specify the etcd servers directly";
+  if (status != 404) return text + "the answer is not an etcd response";
   return text +
          "no JSON gateway at /v3; expected the client port of etcd 3.4 or later, with "
          "enable-grpc-gateway";
@@ -81,7 +82,7 @@ EtcdAnswer etcd_answer(unsigned status, std::string body) {
   // to do so.
   if (status == 503 && failure.message.find("connection") != std::string::npos) {
     failure.message +=
-        "; with --client-cert-auth, the --cert-file of etcd needs the usage clientAuth as well";
+        "; with --client-cert-auth, etcd's --cert-file also needs the clientAuth key usage";
   }
   for (const KnownEtcdError& known : kKnownEtcdErrors) {
     // With status 503, the text may describe the gateway's own connection instead of this call, so

@@ -116,7 +116,7 @@ class EtcdCoordinator final : public Coordinator {
     simdjson::dom::parser parser;
     const EtcdJson json = parser.parse(*answer);
     const std::int64_t revision = etcd_number(json["header"]["revision"]);
-    if (revision == 0) return {.why = "the answer is not one of etcd"};
+    if (revision == 0) return {.why = "the answer is not an etcd response"};
     const bool succeeded = etcd_flag(json["succeeded"]);
     return {.kind = succeeded ? Outcome::Kind::Done : Outcome::Kind::Conflict, .version = revision};
   }
@@ -128,7 +128,7 @@ class EtcdCoordinator final : public Coordinator {
     simdjson::dom::parser parser;
     const EtcdJson json = parser.parse(*granted);
     lease_ = etcd_number(json["ID"]);
-    if (lease_ == 0) return refuse("the answer is not one of etcd");
+    if (lease_ == 0) return refuse("the answer is not an etcd response");
     token_ = token;
     report_ = "";
     TRY(put_leased(masters_ + token, info, 0));
@@ -244,7 +244,7 @@ class EtcdCoordinator final : public Coordinator {
     simdjson::dom::parser parser;
     const EtcdJson json = parser.parse(*answer);
     const std::int64_t revision = etcd_number(json["header"]["revision"]);
-    if (revision == 0) return refuse("the answer is not one of etcd");
+    if (revision == 0) return refuse("the answer is not an etcd response");
     if (reading == Reading::Watched && watch_) {
       const std::string watched = json_object({{"key", etcd_bytes(first)},
                                                {"range_end", etcd_bytes(end)},

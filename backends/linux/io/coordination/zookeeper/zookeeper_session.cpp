@@ -121,7 +121,7 @@ Result<void> ZooKeeperSession::begin(const StoreUrl& url, std::size_t first_serv
   handle_ = zookeeper_init2(servers_from(url, first_server).c_str(), on_event,
                             static_cast<int>(timeout_ / std::chrono::milliseconds(1)), nullptr,
                             this, 0, [](const char*) {});
-  if (handle_ == nullptr) return refuse("no name of a server can be resolved");
+  if (handle_ == nullptr) return refuse("none of the server names can be resolved");
   zoo_set_servers_resolution_delay(handle_, kLookUpOnlyToConnect);
   return {};
 }

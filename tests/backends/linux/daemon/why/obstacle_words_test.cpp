@@ -26,9 +26,9 @@ std::string said(std::initializer_list<std::pair<OfferObstacle, std::uint32_t>> 
 
 TEST(ObstacleWords, OtherFrameworksComeFirstByShareOrByChance) {
   for (const OfferObstacle kind : {OfferObstacle::OthersFirst, OfferObstacle::RandomOrder}) {
-    EXPECT_EQ(
-        said({{kind, 2}}),
-        "others_first: waits for its turn, as other frameworks can come first on all 2 agents");
+    EXPECT_EQ(said({{kind, 2}}),
+              "others_first: is waiting for its turn, as other frameworks may get offers first on "
+              "all 2 agents");
   }
 }
 

@@ -61,7 +61,7 @@ TEST_F(RecordLogTest, NamesTheLongestPath) {
   const auto longer = RecordLog::open(folder + "/b" + name);
   ASSERT_FALSE(longer.has_value());
   EXPECT_THAT(longer.error().message,
-              testing::EndsWith("has 505 bytes; expected at most 504, with a shorter --work-dir"));
+              testing::EndsWith("has 505 bytes; expected at most 504; use a shorter --work-dir"));
 }
 
 TEST_F(RecordLogTest, IsReplacedIfItIsDamagedUnlessThatIsAnError) {

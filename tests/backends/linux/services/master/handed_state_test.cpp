@@ -63,7 +63,7 @@ TEST_F(HandedStates, AHugeListIsRefusedBeforeItsMemoryIsTaken) {
 
 TEST_F(HandedStates, WhatThePolicyReliesOnIsChecked) {
   const auto refused = [&](const std::string& part, const auto& edit) {
-    EXPECT_EQ(error_after(edit), "no scheduler writes " + part + " like this");
+    EXPECT_EQ(error_after(edit), "it has an impossible value for " + part);
   };
   EXPECT_EQ(error_after([](auto&) {}), "");
   refused("the name of a service", [](auto& db) { db.name = "D B"; });

@@ -131,7 +131,7 @@ TEST_F(EntriesOfANamespace, SecretsNeedTheirKeyWhichCanBeReplaced) {
   lead_with_keys("");
   EXPECT_THAT(load(), HasSubstr("key: No such file"));
   lead_with_keys(new_key);
-  EXPECT_THAT(load(), HasSubstr("has another key"));
+  EXPECT_THAT(load(), HasSubstr("contains a different key"));
   lead_with_keys(new_key + old_key);
   ASSERT_EQ(load(), "");
   EXPECT_THAT(store(), UnorderedElementsAre("services/shop/web/t1"));
@@ -169,9 +169,10 @@ TEST_F(EntriesOfANamespace, EachEntryThatIsDamagedLaterOrMissingIsRefused) {
       registry = whole;
       continue;
     }
-    EXPECT_THAT(load(), HasSubstr(name + " of the registry is damaged"));
+    EXPECT_THAT(load(), HasSubstr("the registry entry " + name + " is damaged"));
     registry[name] = std::string(value).replace(value.find(" 1 "), 3, " 2 ");
-    EXPECT_THAT(load(), HasSubstr(name + " of the registry is of a later version"));
+    EXPECT_THAT(load(),
+                HasSubstr("the registry entry " + name + " was written by a later version"));
     registry.erase(name);
     EXPECT_THAT(load(), HasSubstr("meseta registry restore")) << name;
     registry = whole;
