@@ -53,7 +53,7 @@ std::string answer_text(const Answer& answer) {
     text +=
         "\n" + one.title + "\n" + table({one.rows.begin(), one.rows.begin() + shown}, one.left, 2);
     const std::size_t more = one.rows.size() - static_cast<std::size_t>(shown) + one.left_out;
-    if (more > 0) text += "  and " + counted(more, "more row") + "; --json has all\n";
+    if (more > 0) text += "  and " + counted(more, "more row") + "; --json lists them all\n";
   }
   if (!answer.notes.empty()) text += "\n";
   for (const std::string& note : answer.notes) text += wrapped(note, {.width = 100});
@@ -92,7 +92,7 @@ std::string question_in_words(const Answer& answer) {
   if (!answer.title.empty()) return answer.title;
   const std::map<std::string, std::string> titles{
       {"fit", "What fits into the cluster?"},       {"drain", "What happens without these agents?"},
-      {"shrink", "Which agents can go?"},           {"buy", "What should we buy?"},
+      {"shrink", "Which agents can be removed?"},   {"buy", "What should we buy?"},
       {"compact", "How small can the cluster be?"}, {"size", "Which value meets the goals?"}};
   const auto found = titles.find(answer.question);
   return found == titles.end() ? answer.question : found->second;

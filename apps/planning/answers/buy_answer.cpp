@@ -82,7 +82,7 @@ std::string new_agents_text(const BoughtMix& bought) {
   if (!new_sites.empty())
     text += "No agent is in " + listed_in_words(new_sites, kNamedSitesMax) + " today. ";
   if (named > 0 && bought.scenario.free_places.empty())
-    text += "The scenario has no free_places, so each domain is assumed to have room. ";
+    text += "The scenario has no free_places, so each domain is assumed to have space. ";
   if (by_site.contains("")) {
     text +=
         "New agents without a domain are assumed to fail one by one. If they share a rack, "
@@ -96,7 +96,7 @@ void add_mix_table(const BoughtMix& bought, Answer& answer) {
   const Offers& offers = bought.offers;
   const Mix totals = offers.totals_of(*bought.mix);
   Answer::Table table{.title = "The agents",
-                      .rows = {{"class", "today", "planned", "price of one", "price a month"}}};
+                      .rows = {{"class", "today", "planned", "unit price", "price per month"}}};
   if (offers.has_purchase_prices)
     table.rows[0] = {"class", "today", "planned", "purchase price", "monthly price"};
   PageChart chart{.kind = PageChart::Kind::Bars,
@@ -122,7 +122,7 @@ void add_mix_table(const BoughtMix& bought, Answer& answer) {
     });
     if (totals[i] > agents.count_max.value_or(UINT32_MAX))
       answer.notes.push_back("The class " + agents.name +
-                             " is above its count_max, as so many of its agents must stay.");
+                             " is above its count_max, because that many of its agents must stay.");
     if (chart.steps.size() == kChartedMixClassesMax) continue;
     chart.steps.push_back(agents.name);
     chart.series[0].points.push_back({.value = agents.count});

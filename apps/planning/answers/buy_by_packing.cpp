@@ -111,7 +111,8 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
     if (task.agent != kNowhere && !rules.every_agent) keep(task.agent, rules.keeps_agent);
   }
   for (const auto& [mark, agents] : marks)
-    remarks.notes.push_back("The mark " + mark + " keeps " + counted(agents, "agent") + ".");
+    remarks.notes.push_back("The mark " + mark + " prevents the removal of " +
+                            counted(agents, "agent") + ".");
   std::vector<std::uint32_t> leaving;
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
     if (!kept[agent]) leaving.push_back(agent);
@@ -182,7 +183,7 @@ PackedPurchase pack_within_limits(const Offers& offers, const PackedPlan& input,
 
 std::string packed_loss_text(const BoughtMix& bought) {
   const DomainRule& domains = bought.offers.domains;
-  if (domains.of_class.empty()) return "No room is kept for a failure.";
+  if (domains.of_class.empty()) return "No spare capacity is kept for a failure.";
   std::map<std::string, std::uint64_t> sizes;
   for (std::size_t i = 0; i < domains.of_class.size(); ++i) {
     if (!domains.of_class[i].empty()) sizes[domains.of_class[i]] += (*bought.mix)[i];
@@ -238,11 +239,11 @@ RenderedAnswer buy_by_packing(const Question& question, const Offers& offers, Pa
   if (!found.too_small.empty()) answer.notes.push_back(found.too_small_text(scenario));
   answer.notes.insert(answer.notes.end(), remarks.notes.begin(), remarks.notes.end());
   if (std::ranges::count(kept, false) > 0) {
-    answer.notes.emplace_back(likely ? "Agents that go are drained, whatever the budgets say. With "
-                                       "--keep '*', agents are only added."
-                                     : "Tasks can be placed again, whatever their budgets say. "
-                                       "With --keep '*' they stay, and "
-                                       "agents are only added.");
+    answer.notes.emplace_back(likely
+                                  ? "Agents to be removed are drained, regardless of disruption "
+                                    "budgets. With --keep '*', agents are only added."
+                                  : "Tasks may be moved, regardless of their disruption budgets. "
+                                    "With --keep '*' they stay, and agents are only added.");
   }
   input.describe(answer, found.exposed, found.held_back, future.waiting);
   // describe() may have reported tasks with a missing agent as an import loss. That loss does not

@@ -118,8 +118,8 @@ struct SimulatedPurchase {
     const DomainRule& domains = offers().domains;
     if (domains.of_class.empty()) {
       return bought.scenario.faults.empty()
-                 ? "No loss was simulated, so no room is kept for a failure. Use --failure-domain "
-                   "for that."
+                 ? "No loss was simulated, so no spare capacity is kept for a failure. Use "
+                   "--failure-domain for that."
                  : "Only the faults of the scenario were simulated. A purchase can avoid a class "
                    "or a domain that they name. Use --failure-domain to lose each in turn.";
     }
@@ -201,7 +201,7 @@ struct SimulatedPurchase {
         std::string("if more agents never hurt") +
         (offers().sites.size() > 1 ? " and an even spread over the domains is best" : "");
     if (found.bound >= price && rejected().empty()) return "No " + which + " is possible.";
-    if (found.bound >= price) return "Every " + which + " was simulated, and misses.";
+    if (found.bound >= price) return "Every " + which + " was simulated, and misses the goals.";
     if (found.assumed_bound >= price) return "No " + which + " is enough, " + assumption + ".";
     std::string text = "A " + which + " may be enough. The search ended after " +
                        counted(trials.tried().size(), "purchase") + "; see --mixes-max.";

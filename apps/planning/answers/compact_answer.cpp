@@ -65,11 +65,12 @@ std::string certainty_of_compact(const CompactFigures& figures) {
   std::string text =
       "One seed gives one random order of the agents, and no range; use more --seeds.";
   if (seeds > 1) {
-    text = "The figure for random agents is the 90th percentile of " +
-           counted(seeds, "random order") + " in which agents are removed. They end with " +
-           figures.text(figures.least()) + " to " + figures.text(figures.most()) +
-           " agents. The largest number is enough for another order with a chance of at least " +
-           percent_text(static_cast<double>(seeds) / static_cast<double>(seeds + 1)) + ".";
+    text =
+        "The figure for random agents is the 90th percentile of " + counted(seeds, "random order") +
+        " in which agents are removed. They end with " + figures.text(figures.least()) + " to " +
+        figures.text(figures.most()) +
+        " agents. The largest number is enough for another order with a probability of at least " +
+        percent_text(static_cast<double>(seeds) / static_cast<double>(seeds + 1)) + ".";
   }
   text += " Up to " + with_separators(figures.chosen().allowed) + " of " +
           counted(figures.chosen().tasks, "task");
@@ -86,7 +87,7 @@ void add_compact_notes(const CompactFigures& figures, Answer& answer) {
                            counted(chosen.pending, "pending task") + ". Copies of it were tried.");
   }
   if (figures.recorded && chosen.pending > 0) {
-    answer.notes.push_back("Placed from scratch, there is no place for " +
+    answer.notes.push_back("When tasks are placed from scratch, there is no place for " +
                            counted(chosen.pending, "task") +
                            " even in the present cluster, for example because of a quota. That is "
                            "allowed in a smaller one too.");

@@ -189,7 +189,7 @@ void add_drain_goals(const DrainFigures& figures, const RunPlan& plan, Answer& a
   const std::vector<Goal>& goals = plan.goals;
   const GoalRuns& with = figures.with;
   const GoalRuns& without = figures.without;
-  Answer::Table table{.title = "Goals, in runs in which the agents stay or go",
+  Answer::Table table{.title = "Goals, in runs with and without the agents",
                       .rows = {{"goal", "before", "met", "after", "met"}}};
   for (std::size_t i = 0; i < goals.size(); ++i) {
     table.rows.push_back({goals[i].expr, with.value_text(i), with.of_all(with.met(i)),
@@ -247,15 +247,15 @@ Answer answer_of_drain(const DrainFigures& figures) {
   if (std::ranges::count(shown.moves.all, name_of(placement::Rule::Spread), &MoveList::Entry::why) >
       0) {
     answer.notes.emplace_back(
-        "Drained agents still count as places for spread. A task that it stops may find a place "
-        "once they are deleted.");
+        "Drained agents still count as places for spread. A task that a spread rule blocks may "
+        "find a place once they are deleted.");
   }
   if (shown.can_return > 0) {
     answer.notes.push_back("Tasks that tolerate the cordon can be put back on a drained agent: " +
                            with_separators(shown.can_return) + " of them.");
   }
   if (shown.ended > 0) {
-    answer.notes.push_back("Tasks that run on every agent end with theirs: " +
+    answer.notes.push_back("Tasks that run on every agent end with their agent: " +
                            with_separators(shown.ended) + " of them.");
   }
   if (shown.unplaced_after_waiting > 0) {

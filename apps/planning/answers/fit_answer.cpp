@@ -183,7 +183,7 @@ Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {
 
   Answer::Table bounds{.title = "Tasks that fit now", .rows = {{"counting only", "tasks"}}};
   PageChart by_bound{.kind = PageChart::Kind::Bars,
-                     .title = "Tasks that fit now if only one thing counts",
+                     .title = "Tasks that fit now under each limit alone",
                      .series = {{.name = "tasks"}}};
   auto all = figures.bounds;
   all.emplace_back("all together", figures.now);
@@ -227,7 +227,7 @@ Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {
 void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, Answer& answer) {
   const FitSample& shown = figures.shown;
   const std::string seed = answer.simulated ? ", with the first seed" : "";
-  Answer::Table stops{.title = "What keeps one more task away" + seed,
+  Answer::Table stops{.title = "What blocks one more task" + seed,
                       .rows = {{"obstacle", "agents"}}};
   for (const ObstacleCount& one : shown.obstacles)
     stops.rows.push_back({one.text, with_separators(one.agents)});
@@ -352,8 +352,8 @@ Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
     describe_scheduler(source.question().plan.scenario, likely->seeds, answer, true);
   } else {
     answer.certainty +=
-        " After a loss, the lost tasks go to the fullest agents with room. Another placement can "
-        "leave more or less.";
+        " After a loss, the lost tasks go to the fullest agents with room. Another placement may "
+        "leave more or less free capacity.";
   }
   if (figures->after_waiting.mean != figures->now.mean) {
     answer.notes.push_back("If the waiting tasks are placed first, there is room for " +

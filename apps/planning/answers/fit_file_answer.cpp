@@ -65,7 +65,7 @@ Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWo
   const std::string begin = "At the maximum of the autoscalers (" + separated(maxima, ", ") + "), ";
   std::uint64_t tasks = 0;
   for (const WantedWorkload& one : workloads) tasks += one.count;
-  if (tasks > kPlacedCopiesMax) return begin + "the tasks are too many to try.";
+  if (tasks > kPlacedCopiesMax) return begin + "there are too many tasks to try.";
   auto state = source.first();
   TRY(state);
   const FileSample sample = look_at_files(*state, workloads, scheduler_seeds(source));
@@ -113,7 +113,7 @@ std::string sentence_of_files(const FileSample& sample, const Manifests& files) 
            ": there is a place for " + (sample.tasks > 1 ? "all " : "") + tasks;
   }
   if (sample.moves.victims > 0) {
-    text += " by preemption of " + counted(sample.moves.victims, "other") + " (for " +
+    text += " by preempting " + counted(sample.moves.victims, "other") + " (for " +
             with_separators(sample.peaceful) + " without)";
   }
   if (sample.stranded_victims() > 0)
@@ -169,9 +169,10 @@ Answer answer_of_files(const FileSample& sample, const Manifests& files) {
   answer.charts = {chart};
   answer.notes.push_back(
       sample.replaced.empty()
-          ? "No task of the cluster is named after these workloads, so all count in addition."
+          ? "No task of the cluster is named after these workloads, so all new tasks are "
+            "additional."
           : "The new tasks replace " + counted(sample.replaced.size(), "task") +
-                " of the same workloads. The placements are those if the old ones end first.");
+                " of the same workloads. The placements assume that the old tasks end first.");
   if (sample.unplaced_after_waiting > 0) {
     answer.notes.push_back("If the waiting tasks are placed first, there is no place for " +
                            counted(sample.unplaced_after_waiting, "task") + ".");
@@ -291,7 +292,7 @@ Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource
   if (!at_maximum->empty()) answer.sentence += " " + *at_maximum;
   worst.moves.note_budgets(answer);
   if (samples->size() > 1)
-    answer.certainty += " The answer is that of the worst seed, " + std::to_string(seed) + ".";
+    answer.certainty += " The answer is for the worst seed, " + std::to_string(seed) + ".";
   if (copies) {
     const std::string text = "Copies of " + files.workloads.front().name +
                              ", counting those of the file: " + copies->answer.sentence;

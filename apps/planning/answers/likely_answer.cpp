@@ -22,8 +22,9 @@ void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& a
                       (scenario.most_allocated ? "with MostAllocated" : "by default") + ", with " +
                       counted(seeds, "seed") + " for their order and for ties.";
   if (seeds < kEnoughSeeds)
-    answer.certainty += " So few can miss an outcome; --seeds 1..40 shows more.";
-  if (with_ranges) answer.certainty += " A number is the likely one, and its range is in brackets.";
+    answer.certainty += " So few seeds can miss an outcome; --seeds 1..40 shows more.";
+  if (with_ranges)
+    answer.certainty += " Each number is the likely value, with its range in brackets.";
 }
 
 std::string with_some_seeds(std::uint64_t some, std::uint64_t all) {

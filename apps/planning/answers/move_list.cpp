@@ -120,7 +120,8 @@ std::string placement_certainty(bool placed, bool sure, bool lacks_room) {
     return " This is the best placement that was found. Another can leave more or fewer tasks "
            "without a place.";
   if (sure && lacks_room)
-    return " No known rule can leave a task without a place, but what is left out can.";
+    return " No known rule can leave a task without a place, but something that the import left "
+           "out can.";
   return sure ? " Each task has a place whatever the scheduler chooses. It can choose other agents "
                 "than these."
               : " A placement exists, but a scheduler that chooses other agents or another order "

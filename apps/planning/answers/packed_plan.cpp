@@ -9,8 +9,8 @@ namespace meseta::planning {
 void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& exposed,
                           std::uint64_t held_back, bool places_waiting) const {
   answer.notes.push_back(domains.of_class.empty()
-                             ? "No room is kept for a failure."
-                             : "Room is kept for the loss of any one " + domains.noun +
+                             ? "No spare capacity is kept for a failure."
+                             : "Spare capacity is kept for the loss of any one " + domains.noun +
                                    (exposed.empty()
                                         ? "."
                                         : ", except for " + counted(exposed.size(), "task") +
@@ -19,11 +19,11 @@ void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& expose
   if (!domains.of_class.empty() && domains.noun != "agent" &&
       std::ranges::any_of(state.scenario.rules, spreads)) {
     answer.notes.emplace_back(
-        "The loss of a single agent was not tried. It can be worse, as rules for spread can keep "
-        "its tasks nearby: check it with `--failure-domain agent`.");
+        "The loss of a single agent was not tried. It can be worse, as spread rules can keep its "
+        "tasks nearby: check it with `--failure-domain agent`.");
   }
   if (held_back > 0) {
-    answer.notes.push_back("After such a loss, rules for spread can hold back " +
+    answer.notes.push_back("After such a loss, spread rules can hold back " +
                            counted(held_back, "task") +
                            " until the lost agents are removed from the cluster.");
   }

@@ -27,8 +27,8 @@ struct WaitGoal {
     return Duration{goal.bound} - wait(run);
   }
   [[nodiscard]] std::string against_error(Duration by) const {
-    return "'" + goal.expr + "' by only " + to_text(by) + ", and the replay is off the record by " +
-           to_text(replay.error) + ".";
+    return "'" + goal.expr + "' by only " + to_text(by) +
+           ", and the replay differs from the record by " + to_text(replay.error) + ".";
   }
 };
 

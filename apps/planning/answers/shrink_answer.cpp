@@ -46,16 +46,16 @@ struct ShrinkFigures {
 std::string sentence_of_shrink(const ShrinkFigures& figures) {
   const Shrinking& plan = figures.plan;
   std::string text = with_separators(plan.steps.size()) + " of " +
-                     counted(figures.state.agents.size(), "agent") + " can go";
+                     counted(figures.state.agents.size(), "agent") + " can be removed";
   if (plan.steps.empty())
-    text = plan.gap == 0 ? "No agent can go" : "No agent was found that can go";
+    text = plan.gap == 0 ? "No agent can be removed" : "No agent was found that can be removed";
   if (figures.saving > 0) text += ", and that saves " + figures.monthly(figures.saving);
   if (plan.exposed.empty()) return text + ".";
   std::map<std::string, std::uint64_t> by_domain;
   for (const ExposedTask& one : plan.exposed) ++by_domain[one.domain];
   const auto worst =
       std::ranges::max_element(by_domain, {}, [](const auto& one) { return one.second; });
-  return text + "; already today, the loss of " + figures.input.domains.noun + " " + worst->first +
+  return text + "; even today, the loss of " + figures.input.domains.noun + " " + worst->first +
          " leaves " + counted(worst->second, "task") + " without a place.";
 }
 
@@ -64,13 +64,14 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
   describe_scheduler(figures.state.scenario, plan.seeds, answer);
   answer.certainty += " The plan holds with each seed.";
   if (plan.left_today > 0) {
-    answer.sentence += " Already today, kube-scheduler can leave " +
+    answer.sentence += " Even today, kube-scheduler can leave " +
                        counted(plan.left_today, plan.exposed.empty() ? "task" : "more task") +
                        " without a place after a loss.";
   }
   if (plan.packed.size() > plan.steps.size()) {
     answer.sentence +=
-        " With the best packing found, " + with_separators(plan.packed.size()) + " could go" +
+        " With the best packing found, " + with_separators(plan.packed.size()) +
+        " could be removed" +
         (figures.packed_saving > 0 ? ", for " + figures.monthly(figures.packed_saving) : "") + ".";
   }
   const auto kept = std::ranges::find(plan.stays, "scheduler", &Shrinking::Stay::reason);
@@ -96,33 +97,33 @@ void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
             ? ", so no plan saves more than " + figures.monthly(figures.saving + plan.gap) + "."
             : ", so at most " +
                   with_separators(plan.steps.size() + static_cast<std::uint64_t>(plan.gap)) +
-                  " can go.";
+                  " can be removed.";
   }
   if (plan.seeds > 0) {
     add_scheduler_to_shrink(figures, answer);
   } else if (figures.moved > 0) {
     answer.certainty +=
-        " Each move is allowed at its turn, but a scheduler can choose other agents. Check each "
+        " Each move is allowed at its step, but a scheduler can choose other agents. Check each "
         "step with `meseta plan drain`, or leave --headroom.";
   }
   answer.notes.insert(answer.notes.begin(),
-                      "All agents that go are cordoned first. Then each is drained and removed. "
-                      "The tasks of the other agents stay.");
+                      "All agents to be removed are cordoned first. Then each is drained and "
+                      "removed. The tasks of the other agents stay.");
   if (plan.unchecked_steps > 0 && plan.seeds > 0) {
     answer.notes.emplace_back("Losses were tried after the last step.");
   } else if (plan.unchecked_steps > 0) {
-    answer.notes.push_back("Losses were tried after " +
-                           with_separators(plan.steps.size() - plan.unchecked_steps) + " of " +
-                           counted(plan.steps.size(), "step") +
-                           ", with the last one. After the others the room is enough too, but "
-                           "quotas and rules for spread and affinity were not checked.");
+    answer.notes.push_back(
+        "Losses were tried after " + with_separators(plan.steps.size() - plan.unchecked_steps) +
+        " of " + counted(plan.steps.size(), "step") +
+        ", including the last one. After the other steps there is also enough capacity, but "
+        "quotas, spread rules and affinity rules were not checked.");
   }
   if (plan.steps.empty() && !figures.input.domains.of_class.empty())
-    answer.notes.emplace_back("`--failure-domain none` plans without room for a loss.");
+    answer.notes.emplace_back("`--failure-domain none` plans without spare capacity for a loss.");
   if (figures.headroom > 0) {
     answer.notes.push_back("No move leaves an agent with less than " +
                            print_odds(static_cast<std::int64_t>(figures.headroom)) +
-                           " of its CPUs or memory free, also after a loss.");
+                           " of its CPUs or memory free, even after a loss.");
   }
   if (!plan.by_price && !plan.steps.empty()) {
     answer.notes.emplace_back(
@@ -162,19 +163,19 @@ Answer answer_of_shrink(const ShrinkFigures& figures) {
   Answer answer{.question = "shrink",
                 .sentence = sentence_of_shrink(figures),
                 .agents = picture_of_shrink(figures)};
-  answer.headlines = {{"Agents that can go", with_separators(plan.steps.size()),
+  answer.headlines = {{"Agents that can be removed", with_separators(plan.steps.size()),
                        "of " + with_separators(state.agents.size())},
                       {"Tasks that move", with_separators(figures.moved),
                        "of " + with_separators(state.tasks.size())},
                       {"Lower bound for what remains", figures.bound_text(),
                        plan.gap == 0 ? "reached" : "not reached"}};
-  Answer::Table steps{.title = "Agents that go, in this order",
+  Answer::Table steps{.title = "Agents to remove, in this order",
                       .left = 3,
                       .rows = {{"step", "agent", "class", "tasks to move"}}};
   if (priced) {
     answer.headlines.insert(answer.headlines.begin(), {"Saving", figures.monthly(figures.saving),
                                                        "of " + figures.monthly(figures.present)});
-    steps.rows[0].emplace_back("saving a month");
+    steps.rows[0].emplace_back("monthly saving");
   }
   for (const Shrinking::Step& step : plan.steps) {
     steps.add([&] {

@@ -110,7 +110,8 @@ std::string certainty_of_size(const SizeFigures& figures) {
   text += " The search took " + counted(figures.run_count(), "run") + ".";
   const bool largest = figures.setting.largest();
   if (figures.proven()) {
-    return text + " Each " + (largest ? "higher" : "lower") + " value of the range has missed.";
+    return text + " Each " + (largest ? "higher" : "lower") +
+           " value in the range missed the goals.";
   }
   return text + " It assumes that a " + (largest ? "lower" : "higher") +
          " value never makes the goals harder to meet. Without that, the " +
@@ -152,7 +153,8 @@ void add_size_notes(const SizeFigures& figures, Answer& answer) {
       if (run.good() || !good_since.contains(run.seed)) continue;
       doubt = "Seed " + std::to_string(run.seed) + " meets the goals with " +
               setting.text(good_since[run.seed]) + " but not with " + setting.text(index) +
-              ", against the assumption. Values near the answer can be better or worse by chance.";
+              ", which contradicts the search's assumption. Values near the answer can be better "
+              "or worse by chance.";
     }
     if (answer.status != Violated && !one.runs.violation_note().empty()) {
       answer.notes.push_back("With " + setting.text(index) + ": " + one.runs.violation_note());

@@ -73,7 +73,7 @@ void add_loss_of_missing_agents(const Scenario& scenario, Answer& answer) {
     }
   }
   if (tasks == 0) return;
-  answer.losses.push_back({"room for tasks whose recorded agent is not in the scenario", tasks,
+  answer.losses.push_back({"capacity for tasks whose recorded agent is not in the scenario", tasks,
                            missing.size(), ImportLoss::Errs::Optimistic});
 }
 
@@ -97,8 +97,9 @@ void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempt
         "The unused guarantee of the role " + roles.front().str() +
         (roles.size() > 1 ? " and of " + counted(roles.size() - 1, "other") : "") + what);
   };
-  add(lending, " is lent, and counts as room. Tasks that borrow it can be preempted.");
-  add(keeping, " counts as not lent: that needs offers: on_demand in each framework of the role.");
+  add(lending, " is lent, and counts as free capacity. Tasks that borrow it can be preempted.");
+  add(keeping,
+      " counts as not lent: lending needs `offers: on_demand` in each framework of the role.");
 }
 
 void StateSource::describe(Answer& answer, Method method) const {
@@ -131,11 +132,12 @@ void StateSource::describe(Answer& answer, Method method) const {
   add_preemption_notes(scenario, answer, method.preempts);
   if (const Estimate waiting = figure(&StateFacts::waiting);
       waiting.max > 0 && !method.places_waiting) {
-    answer.notes.push_back("No room is kept for " + waiting.words("waiting task") + ".");
+    answer.notes.push_back("No capacity is kept for " + waiting.words("waiting task") + ".");
     if (recorded_) add_loss_of_missing_agents(scenario, answer);
   }
   if (const std::uint64_t tasks = facts_.front().overcommitted; tasks > 0) {
-    answer.notes.push_back("The agents have too little for " + counted(tasks, "recorded task") +
+    answer.notes.push_back("The agents have too few resources for " +
+                           counted(tasks, "recorded task") +
                            ". Resources that are overcommitted count as full.");
   }
   if (figure(&StateFacts::agents).min < agent_count(scenario)) {

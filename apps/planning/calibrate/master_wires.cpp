@@ -111,7 +111,7 @@ void MasterWires::serve_until(const std::string& what, const std::function<bool(
   const Stopwatch watch;
   while (!error_ && !(writing_.empty() && done())) {
     serve(milliseconds(100));
-    if (watch.elapsed() > minutes(2)) fail("no answer of the master within 2 minutes: " + what);
+    if (watch.elapsed() > minutes(2)) fail("no answer from the master within 2 minutes: " + what);
   }
 }
 

@@ -100,7 +100,7 @@ std::size_t MockFramework::read_chunk(std::string_view bytes) {
   records_ += bytes.substr(line + kHttpLineEnd.size(), size);
   for (;;) {
     const auto record = api::take_record(records_, kEventBytesMax);
-    if (!record) wires_.fail("invalid record of the master: " + record.error().message);
+    if (!record) wires_.fail("invalid record from the master: " + record.error().message);
     if (!record || !*record) return whole;
     read_event(**record);
   }
@@ -108,7 +108,7 @@ std::size_t MockFramework::read_chunk(std::string_view bytes) {
 
 void MockFramework::read_event(std::string_view record) {
   const auto event = codec_.read(record);
-  if (!event) return wires_.fail("invalid event of the master: " + event.error().message);
+  if (!event) return wires_.fail("invalid event from the master: " + event.error().message);
   if (const auto* const made = std::get_if<Offers>(&*event)) {
     offers_.insert(offers_.end(), made->offers.begin(), made->offers.end());
   } else if (const auto* const update = std::get_if<UpdateForward>(&*event)) {

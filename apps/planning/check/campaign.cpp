@@ -190,7 +190,7 @@ void Campaign::differ(Trial first, const Trial& other, Round round) {
       first.failures.insert(first.failures.begin(), other.failures.front());
       first.last_events = other.last_events;
     }
-    first.failures.front() += "; another run of this seed did not fail so";
+    first.failures.front() += "; another run of this seed did not fail in this way";
     return conclude(std::move(first));
   }
   const char* const where =

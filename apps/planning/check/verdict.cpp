@@ -38,7 +38,7 @@ std::string shortfall_lines(const Verdict& verdict) {
     text += "  " + service + ": ";
     text += one.longest == Duration{}
                 ? "never\n"
-                : std::to_string(mean_seconds(one, verdict)) + " s a seed, at most " +
+                : std::to_string(mean_seconds(one, verdict)) + " s per seed, at most " +
                       std::to_string(one.longest / seconds(1)) + " s in a row (seed " +
                       std::to_string(one.seed) + ")\n";
   }

@@ -25,7 +25,7 @@ void apply_master_flags(MasterFlags flags, bool shows_preemption, ClusterImage& 
     allocator.preemption = preemption.enabled = shows_preemption;
     into.hides_victims = !preemption.enabled;
     into.gaps.push_back(
-        std::string("the flags of the master, which you may not see; preemption is taken as ") +
+        std::string("the master's flags, which you may not see; preemption is assumed to be ") +
         (preemption.enabled ? "on" : "off"));
     return;
   }

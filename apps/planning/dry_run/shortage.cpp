@@ -33,7 +33,7 @@ void add_quota_causes(const Master& master, const services::TaskSpec& task,
                        std::string(name.view()) + ":" + to_string(most));
     }
   }
-  if (guarded) causes.emplace_back("room is kept for the guarantees of other roles");
+  if (guarded) causes.emplace_back("capacity is kept for the guarantees of other roles");
 }
 
 void add_team_causes(const ClusterCopy& copy, const services::Service& service,

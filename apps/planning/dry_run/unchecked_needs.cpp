@@ -47,11 +47,11 @@ void add_paths(const services::TaskSpec& task, Needs& needs) {
 // the rights that its own process has.
 void add_rights(const services::ContainerSettings& container, Needs& needs) {
   for (const std::string& name : container.capabilities)
-    needs.insert("the agent's right to give the capability " + name);
+    needs.insert("the agent's right to grant the capability " + name);
   for (const services::ContainerSettings::Rlimit& limit : container.rlimits)
     needs.insert("the agent's right to set the limit " + limit.name + " as high as asked");
   for (const auto& [name, value] : container.sysctls)
-    needs.insert("a kernel that takes the sysctl " + name + " with its value");
+    needs.insert("a kernel that accepts the sysctl " + name + " with its value");
 }
 
 }  // namespace

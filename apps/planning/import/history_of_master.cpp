@@ -103,7 +103,7 @@ class RecordImport {
     }
     for (std::size_t i = 0; i < stays.size(); ++i) {
       if (stays[i].length.ns >= (end_ - begin_).ns / 100 * 99) continue;
-      into_.lose("agents that came or went serve all the time", into_.agents[i].name,
+      into_.lose("agents that joined or left are available the whole time", into_.agents[i].name,
                  {Errs::Optimistic, 0, 1});
     }
   }

@@ -64,8 +64,8 @@ void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jo
         {config_, listings_, jobs, log.period(), std::max(listed_at_, log.period().last), into_});
   } else {
     into_.fail(
-        "sacctmgr and sshare do not say which weights and limits hold; expected also a file of "
-        "`scontrol show config`, or slurm.conf");
+        "sacctmgr and sshare do not say which weights and limits apply; expected also the output "
+        "of `scontrol show config`, or slurm.conf");
   }
 }
 
@@ -75,7 +75,7 @@ void SlurmCluster::replay(SacctLog& log) {
   apply_conf();
   if (nodes_.empty()) {
     return into_.fail(
-        "sacct lists no nodes; expected also a file of `scontrol show node` or sinfo, or "
+        "sacct lists no nodes; expected also the output of `scontrol show node` or sinfo, or "
         "slurm.conf");
   }
   for (SeenAgent& agent : into_.agents) {
@@ -91,7 +91,7 @@ void SlurmCluster::replay(SacctLog& log) {
     if (into_.slurm) partition.limited = false;
   }
   apply_partitions();
-  into_.lose("today's nodes serve all the time, without outages", "",
+  into_.lose("today's nodes are available the whole time, without outages", "",
              {Errs::Optimistic, 0, nodes_.size()});
   const auto day = [](std::int64_t moment) {
     return utc_text(moment * 1'000'000'000).substr(0, 10);
@@ -117,7 +117,7 @@ void SlurmCluster::replay(SacctLog& log) {
                                 (row->constraints.empty() ? "" : "-" + std::to_string(known));
     }
     if (row->nodes > 1 && !into_.slurm) {
-      into_.lose("jobs of several nodes can run on fewer", row->id, {Errs::Optimistic, 1});
+      into_.lose("jobs with several nodes can run on fewer nodes", row->id, {Errs::Optimistic, 1});
     }
     if (!row->reservation.empty() &&
         (!into_.slurm ||

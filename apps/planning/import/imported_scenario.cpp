@@ -139,8 +139,8 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
   const std::string stem = std::filesystem::path(options.scenario_path).stem().string();
   ScenarioHead head{.name = is_name(stem) ? stem : "cluster",
                     .task_file = std::filesystem::path(options.task_path).filename().string(),
-                    .comments = {"A cluster of " + system_name(snapshot.system) + ": " +
-                                     snapshot_summary(snapshot) + ".",
+                    .comments = {"A " + system_name(snapshot.system) +
+                                     " cluster: " + snapshot_summary(snapshot) + ".",
                                  "Written by `meseta scenario from`."}};
   // Omit the examples, because they are copied from the source and can contain any bytes.
   for (const auto& [text, loss] : snapshot.losses) {
@@ -156,8 +156,8 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
 Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
   if (snapshot.error) return tl::unexpected(*snapshot.error);
   if (options.most_allocated && snapshot.system != SeenSystem::Kubernetes) {
-    return refuse("--most-allocated: the cluster is of " + system_name(snapshot.system) +
-                  "; expected one of Kubernetes");
+    return refuse("--most-allocated: this is a " + system_name(snapshot.system) +
+                  " cluster; expected a Kubernetes cluster");
   }
   snapshot.most_allocated = options.most_allocated;
   TRY(simplify_snapshot(snapshot, options.simplify));

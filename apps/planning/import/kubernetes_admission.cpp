@@ -106,7 +106,7 @@ std::string Admission::apply_namespace(PodShape& pod) const {
   if ((!agrees || pod.rules.constraints.size() > before) &&
       find_label(space->labels, kSelectorSeen) == nullptr) {
     pod.losses
-        ["the node selector of a namespace counts, though the admission plugin PodNodeSelector can "
+        ["the node selector of a namespace counts, though the admission plugin PodNodeSelector may "
          "be off"] = Errs::Pessimistic;
   }
   return agrees ? security_refusal(pod.security_faults, space->labels)

@@ -68,7 +68,8 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
       group.shape.rules.any_of = rule_index.layout().kinds[2 * i + 1].any_of;
     } else if (group.owner_kind == "Node") {
       group.shape.rules.constraints = {having(kNothing)};
-      group.shape.losses["new nodes get none of the static pods that only some equal nodes have"] =
+      group.shape
+          .losses["new nodes get none of the static pods that only some identical nodes have"] =
           Errs::Optimistic;
     } else {
       group.shape.losses

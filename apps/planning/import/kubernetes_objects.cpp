@@ -86,12 +86,12 @@ void apply_state(PodGroup& group) {
         ["pods that a custom controller ties to a node cannot move, though it may not need them "
          "elsewhere"] = Errs::Pessimistic;
   } else if (!group.owner_kind.empty() && !is_known_owner(group.owner_kind)) {
-    pod.losses["custom controllers are taken to replace the pods that a drain ends"] =
+    pod.losses["custom controllers are assumed to replace the pods that a drain ends"] =
         Errs::Optimistic;
   }
   if (!group.terminating) return;
   pod.rules.labels.push_back({kTerminating, "true"});
-  pod.standing_losses["pods that are being deleted still hold their room"] = Errs::Pessimistic;
+  pod.standing_losses["pods that are being deleted still hold their resources"] = Errs::Pessimistic;
   if (is_one_of(group.owner_kind, {"StatefulSet", "DaemonSet", "Node"})) return;
   // The pod's replacement already exists. So treat the pod like a daemon that ends with its node
   // and is never started on a new node.
@@ -112,7 +112,7 @@ class ClusterReader {
       // kubectl writes a list's `kind` last, and truncated YAML is still valid. So a missing `kind`
       // suggests a truncated file.
       if (object["apiVersion"] && !object["kind"])
-        into_.lose("a list has no kind, so its file can be cut off");
+        into_.lose("a list has no kind, so its file may be truncated");
       has_last_page_[std::string(kind)] |= metadata["continue"].text().empty();
       return;
     }
@@ -133,7 +133,7 @@ class ClusterReader {
       for (const Field condition : object["status"]["conditions"].items())
         note_time(condition["lastHeartbeatTime"]);
       if (!object["spec"] || !metadata["labels"] || !object["status"]["allocatable"]["pods"]) {
-        into_.lose("nodes lack fields that each real one has, so taints or limits can be missing",
+        into_.lose("nodes lack fields that every real node has, so taints or limits may be missing",
                    into_.agents.back().name, {Errs::Either, 0, 1});
       }
     } else if (kind == "DaemonSet") {
@@ -214,7 +214,7 @@ class ClusterReader {
     if (!names.insert(name).second)
       return into_.remark("left out pods that are listed again", name);
     if (node.empty() && !status["nominatedNodeName"].text().empty()) {
-      into_.lose("no room is kept for waiting pods that have preempted others", name,
+      into_.lose("no capacity is kept for waiting pods that have preempted others", name,
                  {Errs::Optimistic, 1});
     }
     const PodOwner owner = owner_of(metadata, node);
@@ -243,7 +243,7 @@ class ClusterReader {
       shape.node = tie;
       apply_state(groups_.back());
       if (!pod["spec"]["schedulerName"]) {
-        shape.standing_losses["pods lack fields that each real one has, so rules can be missing"] =
+        shape.standing_losses["pods lack fields that every real pod has, so rules may be missing"] =
             Errs::Either;
       }
     }
@@ -258,7 +258,7 @@ class ClusterReader {
     for (const Field hard : object["spec"]["hard"].members()) {
       const std::string key(hard.key());
       if (pod_quota_key(key).empty())
-        into_.remark("left out quotas for other objects than pods", key);
+        into_.remark("left out quotas for objects other than pods", key);
     }
     const PodQuota quota = PodQuota::read(object);
     for (const auto& [key, amount] : quota.hard) {
@@ -378,11 +378,11 @@ class ClusterReader {
     const std::size_t nodes = into_.agents.size();
     if (pods_.size() == 1 || (!pods_.contains("kube-system") && !pods_.contains("openshift-dns"))) {
       into_.lose(
-          "the pods are of one namespace, or none is of kube-system, so others can be missing; use "
-          "`kubectl get -A`",
+          "the pods are all in one namespace, or none is in kube-system, so others may be missing; "
+          "use `kubectl get -A`",
           "", {Errs::Optimistic, 0, nodes});
     } else if (2 * used.size() < nodes) {
-      into_.lose("most nodes have no pod at all, so pods can be missing", "",
+      into_.lose("most nodes have no pod at all, so pods may be missing", "",
                  {Errs::Optimistic, 0, nodes - used.size()});
     }
   }
@@ -401,7 +401,8 @@ class ClusterReader {
         into_.lose("disruption budgets can forbid a drain, if `kubectl get pdb -A` lists any", "",
                    {Errs::Optimistic, pods}, {.of_evictions = true});
       } else {
-        into_.remark("the files have no disruption budgets, so the cluster is taken to have none");
+        into_.remark(
+            "the files have no disruption budgets, so the cluster is assumed to have none");
       }
     }
     if (!asked_for_all && !(has("ResourceQuota") && has("LimitRange"))) {
@@ -414,7 +415,7 @@ class ClusterReader {
     }
     for (const auto& [kind, complete] : has_last_page_) {
       if (!complete)
-        into_.lose("a list of the API server lacks its last page", kind,
+        into_.lose("a list from the API server lacks its last page", kind,
                    {Errs::Either, 0, into_.agents.size()});
     }
   }

@@ -41,13 +41,13 @@ void read_job_limits(Field spec, Field status, Owner& job) {
   const auto per_index = spec["backoffLimitPerIndex"].integer();
   job.failures_left = spec["backoffLimit"].integer().value_or(per_index ? INT32_MAX : 6) - failed;
   if (action != "Count") {
-    job.refusal = "its Job fails by its podFailurePolicy";
+    job.refusal = "its Job fails because of its podFailurePolicy";
   } else if (job.failures_left <= 0) {
     job.refusal = "its Job fails, as it has reached its backoffLimit";
   } else if (per_index == 0) {
     job.refusal = "its Job fails, as its backoffLimitPerIndex is 0";
   } else if (per_index && failed >= *per_index) {
-    job.doubt = "pods of Jobs can have reached their backoffLimitPerIndex";
+    job.doubt = "pods of Jobs may have reached their backoffLimitPerIndex";
   }
 }
 

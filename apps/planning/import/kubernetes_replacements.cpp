@@ -158,7 +158,7 @@ class Replacer {
     if (!owner->only_revision.empty() &&
         (revision == nullptr || *revision != owner->only_revision)) {
       pod.losses
-          ["old pods of stateful sets with a partition are taken to be replaced as they are"] =
+          ["old pods of stateful sets with a partition are assumed to be replaced unchanged"] =
           Errs::Either;
       return pod;
     }

@@ -38,11 +38,11 @@ void check_security_context(Field context, SecurityFaults& to) {
     to.push_back({"its seccompProfile is Unconfined", 19});
   const Field options = context["seLinuxOptions"];
   if (!options["user"].text().empty() || !options["role"].text().empty())
-    to.push_back({"it has a user or a role of SELinux"});
+    to.push_back({"it has an SELinux user or role"});
   if (const auto type = options["type"].text();
       !is_one_of(type, {"", "container_t", "container_init_t", "container_kvm_t"}))
     to.push_back(
-        {"it has a forbidden type of SELinux", 0, type == "container_engine_t" ? 31 : INT64_MAX});
+        {"it has a forbidden SELinux type", 0, type == "container_engine_t" ? 31 : INT64_MAX});
   for (const Field sysctl : context["sysctls"].items())
     to.push_back({"it sets an unsafe sysctl", 0, sysctl_allowed_since(sysctl["name"].text())});
   for (const Field added : context["capabilities"]["add"].items()) {
@@ -104,13 +104,13 @@ std::vector<SecurityFault> read_security_faults(Field pod) {
   for (const Field note : pod["metadata"]["annotations"].members()) {
     if (note.key().starts_with("container.apparmor.security.beta.kubernetes.io/") &&
         note.text() == "unconfined")
-      faults.push_back({"its profile of AppArmor is unconfined"});
+      faults.push_back({"its AppArmor profile is unconfined"});
   }
   for (const Field volume : spec["volumes"].items()) {
     for (const Field source : volume.members()) {
       if (!source || is_harmless_volume(source.key())) continue;
       const bool of_host = source.key() == "hostPath";
-      faults.push_back({.what = of_host ? "it has a hostPath" : "it has a forbidden type of volume",
+      faults.push_back({.what = of_host ? "it has a hostPath" : "it has a forbidden volume type",
                         .in_baseline = of_host});
     }
   }

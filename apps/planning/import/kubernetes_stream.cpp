@@ -168,7 +168,7 @@ class JsonObjects {
         text_.consume(length);
         return text.substr(0, length);
       }
-      if (text.size() > kObjectBytesMax) return invalid("a value has more than 64 MiB");
+      if (text.size() > kObjectBytesMax) return invalid("a value is larger than 64 MiB");
     } while (read_twice_as_much());
     return invalid("the text is cut off");
   }
@@ -214,7 +214,7 @@ class JsonObjects {
       TRY(value);
       if (key == "\"kind\"" && value->size() > 2) kind = value->substr(1, value->size() - 2);
       rest.append(rest.empty() ? "{" : ",").append(key).append(":").append(*value);
-      if (rest.size() > kObjectBytesMax) return invalid("a value has more than 64 MiB");
+      if (rest.size() > kObjectBytesMax) return invalid("a value is larger than 64 MiB");
     } while (take(','));
     TRY(expect('}'));
     return pass(parser_.parse(rest += '}'), "");

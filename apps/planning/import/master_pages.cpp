@@ -476,7 +476,8 @@ Result<void> for_each_state_part(const AskMaster& ask,
   for (std::string part = "first"; !part.empty();) {
     const bool is_id = part.find_first_of(" &#%\r\n") == std::string::npos;
     if (!is_id || !asked.insert(part).second)
-      return refuse("/state: next_part is " + quote_input(part) + "; expected a further agent");
+      return refuse("/state: next_part is " + quote_input(part) +
+                    "; expected the id of an agent that has not been read yet");
     const auto page = ask("/state", "part=" + part);
     TRY(page);
     part = text_in(*page, "next_part");

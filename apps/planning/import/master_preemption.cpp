@@ -37,7 +37,7 @@ void settle_preemption(ClusterSnapshot& snapshot) {
   }
   if (!snapshot.preemption && (lends || ranks)) {
     snapshot.preemption = lends;
-    snapshot.lose(std::string("no source has the flags of the master, so policy.preemption is ") +
+    snapshot.lose(std::string("no source has the master's flags, so policy.preemption is ") +
                   (lends ? "on, as a role lends" : "off"));
   }
   if (!snapshot.preemption.value_or(false) || snapshot.system != SeenSystem::Mesos) return;

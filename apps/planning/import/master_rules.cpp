@@ -35,7 +35,7 @@ void note_unlike_constraints(ClusterSnapshot& snapshot) {
     };
     if (std::none_of(agent.attributes.begin(), agent.attributes.end(), differs)) continue;
     snapshot.lose(
-        "offer constraints compare attributes that are no texts, or are named like a domain",
+        "offer constraints compare attributes that are not text, or are named like a domain",
         agent.name, {Errs::Either, 0, 1});
   }
 }

@@ -102,9 +102,9 @@ void note_service_losses(const MasterServices::Service& service, bool knows_abil
   // The service's instances never move to another agent, so the losses below do not apply.
   if (terms.bound && !terms.everywhere) return;
   if (!knows_abilities && !(terms.needs.empty() && terms.needs_without_docker.empty()))
-    lose("left out the abilities that services need of agents", Errs::Optimistic);
+    lose("left out the abilities that services require of agents", Errs::Optimistic);
   for (const std::string& key : terms.unchecked)
-    lose("left out what `" + key + "` of services needs of agents", Errs::Optimistic);
+    lose("left out what `" + key + "` in services requires of agents", Errs::Optimistic);
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ class MasterSnapshot final : public MasterStateHandler {
   void add_flags(MasterFlags flags) override {
     add_preemption_flags(flags, into_);
     if (const std::string& list = flags["whitelist"]; !list.empty() && list != "*") {
-      into_.lose("left out the whitelist of the master", "", {Errs::Optimistic});
+      into_.lose("left out the master's whitelist", "", {Errs::Optimistic});
     }
   }
 

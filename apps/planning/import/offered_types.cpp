@@ -90,7 +90,7 @@ void drop_dominated(std::vector<OfferedType>& offers, ClusterSnapshot& snapshot)
       kept.push_back(offer);
     } else {
       snapshot.remark(
-          "left out types of the price list that are no larger and no cheaper than another",
+          "left out types in the price list that are no larger and no cheaper than another",
           offer.type.name);
     }
   }
@@ -114,7 +114,7 @@ void keep_best_value(std::vector<OfferedType>& offers, const SeenAmounts& model,
     offers.erase(best);
   }
   for (const OfferedType& offer : offers)
-    snapshot.remark("left out types of the price list after the " +
+    snapshot.remark("left out types in the price list after the " +
                         std::to_string(kOfferedTypesMax) + " with the best price for their size",
                     offer.type.name);
   offers = std::move(kept);
@@ -150,12 +150,12 @@ class TypeOfferer {
       keep_best_value(offers, models.front()->total, snapshot_);
       for (const OfferedType& offer : offers) {
         snapshot_.remark(
-            "types of the price list became classes without nodes, whose allocatable resources "
-            "are estimated",
+            "types in the price list became classes without nodes, whose allocatable resources are "
+            "estimated",
             offer.type.name);
         if (offer.type.architecture.empty()) {
           snapshot_.remark(
-              "the price list has no architecture, so by their names types are taken to be " +
+              "the price list has no architecture, so from their names, types are assumed to be " +
                   architecture,
               offer.type.name);
         }
@@ -170,7 +170,7 @@ class TypeOfferer {
   }
 
  private:
-  // Returns the types of the price list that can be offered, grouped by architecture.
+  // Returns the types in the price list that can be offered, grouped by architecture.
   std::map<std::string, std::vector<OfferedType>> candidates(bool spot, bool has_model) {
     std::map<std::string, std::vector<OfferedType>> found;
     for (const auto& [key, type] : types_) {
@@ -185,14 +185,14 @@ class TypeOfferer {
         why = "with GPUs";
       } else if (!has_model) {
         why = spot ? "with spot prices, as there is no spot node with a price to model them on"
-                   : "that no ordinary node of Kubernetes with a price is a model for";
+                   : "as there is no ordinary Kubernetes node with a price to model them on";
       } else {
         const char* const guess = has_name_of_arm(key) ? "arm64" : "amd64";
         found[type.architecture.empty() ? guess : type.architecture].push_back(
             {type, (*price)->monthly});
         continue;
       }
-      snapshot_.remark("left out types of the price list " + why, type.name);
+      snapshot_.remark("left out types in the price list " + why, type.name);
     }
     return found;
   }
@@ -209,7 +209,7 @@ class TypeOfferer {
       whole = {std::max(whole.cpus, listed->second.cpus), std::max(whole.mem, listed->second.mem)};
     if (whole.mem <= model.total.mem)
       snapshot_.remark(
-          "types of the price list reserve no memory for the system, as their model shows none",
+          "types in the price list reserve no memory for the system, as their model shows none",
           model.name);
     const auto allocatable = [&](std::int64_t size, std::int64_t SeenAmounts::*part) {
       return static_cast<std::int64_t>(Int128{size} * (model.total.*part) /

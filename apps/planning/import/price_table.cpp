@@ -341,7 +341,7 @@ Result<PriceTable::Price> PriceTable::price_of(const Entry& entry) const {
   if (const std::size_t at = digits.find_first_of(".,");
       mark == 0 && at != std::string_view::npos) {
     if (hours != 1 || digits[at] == ',')
-      return expected("a number that can be read in one way, such as 1234 or 1.2340");
+      return expected("a number that can be read in only one way, such as 1234 or 1.2340");
     mark = '.';
   }
   const auto number = grouped_number(digits, mark);
@@ -368,7 +368,7 @@ Result<std::optional<PriceTable::Price>> PriceTable::find(const std::vector<std:
       TRY(price);
       if (found && found->monthly != price->monthly) {
         return refuse(file_ + ":" + std::to_string(at->second.row) + ": " + quote_input(name) +
-                      " has another price in row " + std::to_string(own->second.row) +
+                      " has a different price in row " + std::to_string(own->second.row) +
                       "; expected one price");
       }
       found = *price;

@@ -137,7 +137,7 @@ class SlurmAccounts {
   void add_association(const SlurmListing& row) {
     SlurmAssociation& one = association_of(row, "Share");
     if (!row.text("Partition").empty())
-      return site_.lose("left out the own shares and limits of associations with a partition",
+      return site_.lose("left out the separate shares and limits of associations with a partition",
                         one.name);
     if (!one.user && row.has("ParentName")) one.parent = job_name_of(row.text("ParentName"));
     one.limits = limits_in(row, "GrpJobs", "GrpTRES");
@@ -211,7 +211,7 @@ class SlurmAccounts {
     }
     if (!known_.empty())
       site_.into.fail("the parents of account '" + known_.begin()->first.first +
-                      "' form a circle; expected a tree");
+                      "' form a cycle; expected a tree");
   }
 
   const SlurmSite& site_;

@@ -179,7 +179,7 @@ void SlurmCluster::add_waiting(const Placed& placed) {
   into_.lose("left out the priorities, holds, dependencies and limits of waiting jobs", job.id,
              {Errs::Either, placed.tasks()});
   if (nodes > 1)
-    into_.lose("waiting jobs of several nodes start node by node", job.id,
+    into_.lose("waiting jobs with several nodes start node by node", job.id,
                {Errs::Either, placed.tasks()});
   const auto each = [&](std::int64_t sum) { return (sum / 1000 + nodes - 1) / nodes * 1000; };
   const SeenAmounts& sum = job.sum.amounts;

@@ -143,8 +143,8 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   if (!pairs) {
     // The message does not show the line, because the line can contain a password.
     return into_.fail(place +
-                      " is no setting of slurm.conf; expected KEY=VALUE with quotes around a "
-                      "value that has blanks, or a comment after '#'");
+                      " is not a slurm.conf setting; expected KEY=VALUE with quotes around a value "
+                      "that has blanks, or a comment after '#'");
   }
   const bool of_nodes = same_word(word, "NodeName");
   const bool of_partition = same_word(word, "PartitionName");

@@ -134,15 +134,15 @@ void SlurmListings::read(meseta::Rows rows, ClusterSnapshot& snapshot) {
       Table& known = this->*headings.table;
       table = known ? &*known : &known.emplace();
       if (headings.separator != ' ') continue;
-      snapshot.fail(line + ": columns of fixed widths cut off values; expected `" +
-                    headings.command + "` with -P");
+      snapshot.fail(line + ": fixed-width columns cut off values; expected `" + headings.command +
+                    "` with -P");
     }
     CHECK(table != nullptr);
     const std::vector<std::string> cells = listing_cells(rows.row(), headings.separator);
     // Slurm's names are in lower case, so only a capitalized word such as `Total` marks a row of
     // sums.
     if (is_total_word(cells[0]) && cells[0][0] >= 'A' && cells[0][0] <= 'Z') {
-      snapshot.remark("left out rows of sums", cells[0]);
+      snapshot.remark("left out rows of totals", cells[0]);
       continue;
     }
     if (cells.size() != headings.keys.size()) {

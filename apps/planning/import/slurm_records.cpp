@@ -108,13 +108,13 @@ SlurmNodes nodes_of_conf(const SlurmConf& conf, const SlurmListing& line) {
       line.number("CPUs", 1'000'000).value_or(sockets * parts("CoresPerSocket") * threads);
   if (cpus > 1'000'000) line.fail("CPUs", "at most 1000000 in all sockets");
   if (!line.has("RealMemory"))
-    line.fail("RealMemory", "the memory in MiB, or also a file of `scontrol show node`");
+    line.fail("RealMemory", "the memory in MiB, or also the output of `scontrol show node`");
   const std::int64_t mem = line.number("RealMemory", 1'000'000'000).value_or(0);
   const bool unknown = line.lists("State", "UNKNOWN") || line.lists("State", "CLOUD");
   std::int64_t set_aside = line.count("CoreSpecCount", 0) * threads;
   if (line.has("CpuSpecList")) {
     const auto listed = slurm_hosts("cpu[" + line.text("CpuSpecList") + "]");
-    if (!listed) line.fail("CpuSpecList", "numbers of CPUs such as 0-3,8");
+    if (!listed) line.fail("CpuSpecList", "CPU numbers such as 0-3,8");
     set_aside = listed ? std::ssize(*listed) : 0;
   }
   return {.names = conf.hosts(line, "NodeName"),

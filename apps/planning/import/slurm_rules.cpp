@@ -87,7 +87,7 @@ void SlurmCluster::check_settings() {
 
 void SlurmCluster::apply_reservations() {
   if (!has_reservation_list_) {
-    into_.lose("reservations can be missing; add `scontrol show reservation`", "",
+    into_.lose("reservations may be missing; add `scontrol show reservation`", "",
                {Errs::Optimistic, 0, nodes_.size()});
   }
   for (const auto& [name, reservation] : reservations_) {
@@ -100,7 +100,7 @@ void SlurmCluster::apply_reservations() {
       if (reservation.active) reserved_.insert(node);
     }
     if (agents > 0 && !reservation.active) {
-      into_.lose("reservations that begin later keep no jobs away", name,
+      into_.lose("reservations that begin later do not block jobs", name,
                  {Errs::Optimistic, 0, agents});
     } else if (reservation.partial) {
       into_.lose("reservations of some cores take their whole nodes", name,
@@ -136,7 +136,7 @@ void SlurmCluster::add_sharing(const Placed& placed, placement::Rules& to) {
   const bool of_group =
       job.sharing == "mcs" || job.sharing == "topo" || (job.sharing == "user" && job.user.empty());
   if (of_group)
-    into_.lose("jobs that share only within a group have their nodes alone", job.id,
+    into_.lose("jobs that share only within a group have their nodes to themselves", job.id,
                {Errs::Either, placed.tasks()});
   if (of_group || job.sharing == "no" || job.sharing == "none")
     to.anti_affinity = {{.per = "hostname"}};

@@ -81,7 +81,7 @@ void note_other_slurm_settings(const SlurmSite& site) {
   }
   if (site.config.lists("SelectTypeParameters", "CR_LLN")) site.lose("left out CR_LLN");
   site.lose(
-      "today's policy holds for the whole log, without the nice values of jobs and the limits of "
+      "today's policy applies to the whole log, without the nice values of jobs and the limits of "
       "arrays");
 }
 

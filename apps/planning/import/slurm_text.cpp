@@ -87,7 +87,7 @@ class SlurmTable {
 
   bool skips_sums() {
     if (fields_.empty() || !is_total_word(fields_.front())) return false;
-    snapshot_.remark("left out rows of sums", std::string(fields_.front()));
+    snapshot_.remark("left out rows of totals", std::string(fields_.front()));
     return true;
   }
 

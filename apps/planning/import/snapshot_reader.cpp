@@ -53,8 +53,8 @@ Result<void> SnapshotReader::add_path(const std::string& path) {
   TRY(files);
   if (files->empty()) {
     return refuse("'" + path +
-                  "' is a folder without files usage-*.jsonl and without objects of Kubernetes; "
-                  "expected a file, the --usage-dir of a master, or a dump");
+                  "' is a folder without usage-*.jsonl files or Kubernetes objects; expected a "
+                  "file, the --usage-dir of a master, or a dump");
   }
   for (const std::string& file : *files) TRY(add_file(file));
   return {};

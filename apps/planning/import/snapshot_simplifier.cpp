@@ -316,7 +316,7 @@ Result<void> simplify_snapshot(ClusterSnapshot& snapshot, const SimplifyOptions&
   }
   const std::set<std::string> gone = simplify_agents(snapshot, options.all_agents);
   if (snapshot.agents.empty()) {
-    return refuse("no agent exists and has resources; expected at least one");
+    return refuse("no existing agent has resources; expected at least one");
   }
   simplify_tasks(snapshot, gone);
   if (snapshot.system == SeenSystem::Mesos && !snapshot.replays) settle_master_rules(snapshot);

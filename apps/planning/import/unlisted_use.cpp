@@ -35,7 +35,8 @@ void add_unlisted_tasks(const SeenAgent& agent, const ListedUse& listed,
   SeenAmounts missing = agent.used.above(listed.sum);
   if (missing == SeenAmounts()) return;
   snapshot.lose(
-      "agents use more than their listed tasks; the rest is one task without rules on each",
+      "agents use more than their listed tasks; on each agent, the rest becomes one task without "
+      "rules",
       agent.name, {Errs::Either, 0, 1});
   const auto take = [&](const std::string& role, const SeenAmounts& room) {
     const SeenAmounts part = missing.above(missing.above(room));

@@ -84,7 +84,7 @@ void check_depth_of_rules(Field spec, Field pod, bool has_template) {
   for (const Field other : others) {
     for (const char* const key : {"nodeSelector", "affinity", "tolerations",
                                   "topologySpreadConstraints", "priorityClassName"}) {
-      if (other[key]) other[key].refuse("it in the spec of the pod, beside `containers`");
+      if (other[key]) other[key].refuse("this key in the pod spec, beside `containers`");
     }
   }
   for (const Field sort : pod["spec"]["affinity"].members()) {
@@ -137,7 +137,7 @@ Result<void> ManifestReader::read(const std::string& text, const std::string& so
                            [&](Field object, std::string_view kind) { add(object, kind, source); });
   if (read || text.find("{{") == std::string::npos) return read;
   return refuse(read.error().message +
-                ". If this is a template of a chart, give the output of `helm template`");
+                ". If this is a Helm chart template, pass the output of `helm template`");
 }
 
 void ManifestReader::add(Field object, std::string_view kind, const std::string& source) {
@@ -168,11 +168,12 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
                std::string(kind),
            Errs::Optimistic, 0);
   } else if (kind == "ResourceQuota") {
-    lose("left out how much room the resource quotas in the manifests have", Errs::Either, 0);
+    lose("left out the remaining capacity of the resource quotas in the manifests", Errs::Either,
+         0);
   } else if (kind == "Namespace") {
     for (const Field label : metadata["labels"].members()) {
       if (facts_.find(kSelectedSpaceLabelFact, label.key()) == nullptr) continue;
-      lose("the affinities of running pods do not see new labels of namespaces", Errs::Either, 0);
+      lose("the affinities of running pods ignore new namespace labels", Errs::Either, 0);
     }
   }
 }
@@ -217,11 +218,12 @@ std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodSha
   for (auto& [name, quota] : quotas) add_charges(quota.used, quota.charge(pod), admitted);
   if (admitted == pods) return "";
   if (std::ranges::any_of(waiting_, blurs_use)) {
-    pod.losses["a quota for " + tightest + " can lack room for the new pods"] = Errs::Optimistic;
+    pod.losses["a quota for " + tightest + " may be too small for the new pods"] = Errs::Optimistic;
     return "";
   }
   if (admitted == 0) return "a quota refuses it: it exceeds " + tightest;
-  pod.losses["no pod is placed of workloads that a quota admits only in part"] = Errs::Pessimistic;
+  pod.losses["if a quota admits only part of a workload, none of its pods is placed"] =
+      Errs::Pessimistic;
   return "a quota for " + tightest + " has room for only " + std::to_string(admitted) + " of its " +
          std::to_string(pods) + " pods";
 }
@@ -256,7 +258,8 @@ void ManifestReader::add_workload(Field object, const Waiting& workload, Admissi
   for (const std::string& claim : shape.claims) {
     const Facts::Fact* const fact = facts_.find("PersistentVolumeClaim", claim);
     if (fact == nullptr || find_label(fact->labels, ".once") == nullptr) continue;
-    shape.losses["pods that share a volume for one node or one pod can be placed apart"] =
+    shape.losses
+        ["pods that share a single-node or single-pod volume may be placed on different nodes"] =
         Errs::Optimistic;
   }
   made.refusal = admission.admit(shape);

@@ -396,7 +396,7 @@ std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster, const Moves&
     return {{why, "both budgets " + budget(0).name + " and " + budget(1).name + " select it"}};
   }
   if (why == "budget" && budget(0).is_at_least)
-    return {{why, "at_least of " + budget(0).name + " lets no further instance stop"}};
+    return {{why, "at_least of " + budget(0).name + " allows no more instances to stop"}};
   if (why == "budget") {
     return {{why, "the budget " + budget(0).name +
                       (budget(0).away_max == 0 ? " allows no eviction"

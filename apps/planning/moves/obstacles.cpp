@@ -36,7 +36,7 @@ class ObstacleTally {
     if (violation) {
       count(*violation, agent);
     } else if (!cluster_.state().suits(wanted_, agent)) {
-      add("no-agent", "other cards, or not offered to its framework");
+      add("no-agent", "wrong GPU model, or not offered to the task's framework");
     } else if (const auto taken = cluster_.cut(shape_, agent)) {
       const std::string_view quota = cluster_.forbids(shape_, *taken);
       if (!quota.empty()) add(quota, limit_in_words(std::string(quota)));
@@ -161,7 +161,7 @@ std::string limit_in_words(const std::string& limit) {
   if (limit == "quota-limit") return "the quota limit of the role";
   if (limit == "quota-guarantee") return "the guarantees of other roles";
   if (limit == "max-offer") return "policy.max_offer";
-  if (limit == "protected") return "what protects the other tasks from preemption";
+  if (limit == "protected") return "the protection of other tasks from preemption";
   if (limit == "too-large") return "the size of the agents";
   if (limit == "no-agent") return "a lack of suitable agents";
   if (limit == name_of(TasksMax)) return "the number of tasks on an agent";

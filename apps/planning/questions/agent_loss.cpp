@@ -86,7 +86,7 @@ std::string AgentLoss::lengthening_note(const RunPlan& plan) const {
   const Duration to_judge = time_to_judge_loss(plan);
   if (!length || at.value_or(latest_loss_time(*length, to_judge)) + to_judge <= *length) return "";
   return "The duration of " + to_text(*length) + " is too short to judge the goals, so each run " +
-         "goes on for at least " + to_text(to_judge) + " after the agents are gone.";
+         "continues for at least " + to_text(to_judge) + " after the agents are gone.";
 }
 
 }  // namespace meseta::planning

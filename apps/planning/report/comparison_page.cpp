@@ -68,7 +68,7 @@ PageChart policy_waits(Runs runs, const std::string& title, Duration Spread::*wh
 std::vector<PageChart> policy_charts(Runs runs, const std::string& noun) {
   std::vector<PageChart> charts{
       policy_waits(runs, "Mean wait of " + noun, &Spread::mean),
-      policy_waits(runs, "Wait that 99 % of the " + noun + " do not exceed", &Spread::p99)};
+      policy_waits(runs, "99th percentile of the wait of " + noun, &Spread::p99)};
   PageChart use{
       .title = "Resources used", .unit = PageChart::Unit::Fraction, .steps = {"CPUs", "memory"}};
   if (any_uses_gpus(runs)) use.steps.insert(use.steps.end(), {"GPUs", "free GPUs fragmented"});

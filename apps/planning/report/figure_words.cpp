@@ -18,7 +18,7 @@ struct Wording {
 };
 
 constexpr auto kPathWords = std::to_array<Wording>({
-    {"goals_met", "part of the runs that meet all goals"},
+    {"goals_met", "fraction of runs that meet all goals"},
     {"events", "number of events"},
     {"sim", "duration of the run"},
     {"wall", "real time of the run"},
@@ -38,7 +38,7 @@ constexpr auto kPathWords = std::to_array<Wording>({
     {"utilization.cpus", "use of CPUs"},
     {"utilization.mem", "use of memory"},
     {"utilization.gpus", "use of GPUs"},
-    {"gpu_seconds", "work of GPUs in card seconds"},
+    {"gpu_seconds", "GPU work in card seconds"},
     {"gpu_allocated_max", "peak use of GPU cards"},
     {"gpu_allocated_end", "use of GPU cards at the end"},
     {"gpu_fragmentation", "fragmentation of free GPUs"},

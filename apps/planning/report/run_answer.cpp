@@ -14,7 +14,7 @@ namespace meseta::planning {
 namespace {
 
 std::string goals_clause(const Summary& summary) {
-  if (!summary.violations.empty()) return "the run has violated an invariant: ";
+  if (!summary.violations.empty()) return "the run violated an invariant: ";
   const std::size_t goals = summary.goals.size();
   const auto missed = std::ranges::count(summary.goals, false, &GoalResult::met);
   if (goals == 0) return "";
@@ -77,13 +77,13 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
   }
   if (layout.any_jobs)
     lines.emplace_back(
-        "Each job runs as long and ends as its source says, on whichever agents it gets.");
+        "Each job has the duration and outcome given in its source, whichever agents it runs on.");
   if (summary.jobs.too_large > 0) {
     lines.push_back("The waits of jobs leave out " + counted(summary.jobs.too_large, "job") +
                     " for which the cluster is too small.");
   } else if (summary.tasks.pending + summary.tasks.withdrawn > 0) {
     lines.emplace_back(
-        "What never started counts with its wait until it was withdrawn or the run ended.");
+        "Work that never started counts as waiting until it was withdrawn or the run ended.");
   }
   if (!layout.imported_at.empty()) lines.push_back("The data are from " + layout.imported_at + ".");
   if (summary.replay.jobs > 0 && !layout.imported_from.empty()) {
@@ -93,7 +93,7 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
                     to_text(recorded.waiting.mean) + " on average, and here " +
                     to_text(recorded.simulated_waiting.mean) +
                     ". With a real trace and its cluster, the difference is the error of the "
-                    "model. Those in scenarios/traces are made up.");
+                    "model. The traces in scenarios/traces are synthetic.");
   }
   if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
     lines.push_back("Unless a job is withdrawn or killed, no cluster runs the jobs in less than " +

@@ -48,12 +48,13 @@ std::string heat_map_note(const HeatMap& map) {
 
 std::string gantt_note(const GanttSample& sample) {
   if (sample.tasks().size() == sample.seen() && sample.stride() == 1) return "";
-  std::string note = "It shows " + part_of_all(sample.tasks().size(), sample.seen()) + " tasks:";
+  std::string note =
+      "The chart shows " + part_of_all(sample.tasks().size(), sample.seen()) + " tasks:";
   if (sample.floor() >= Duration{})
     note += " the longest, down to " + to_text(sample.floor()) + ",";
   note += sample.floor() >= Duration{} ? " on " : " those on ";
   note += sample.stride() == 1 ? "all agents" : "one agent in " + with_separators(sample.stride());
-  return note + ". jobs.csv has all.";
+  return note + ". jobs.csv lists them all.";
 }
 
 // Returns, for each chart, a note that says how its data were aggregated or sampled.

@@ -211,7 +211,8 @@ void put_jobs_first(const Summary& summary, bool only, FigurePage& page) {
 std::vector<std::string> summary_warnings(const Summary& summary) {
   std::vector<std::string> warnings;
   if (summary.stuck) {
-    warnings.emplace_back("The run ended because the tasks that wait are never offered enough.");
+    warnings.emplace_back(
+        "The run ended because the waiting tasks are never offered enough resources.");
   }
   for (const std::string& warning : summary.warnings) warnings.push_back("Warning: " + warning);
   std::size_t removed = 0;
@@ -220,7 +221,7 @@ std::vector<std::string> summary_warnings(const Summary& summary) {
     warnings.push_back("The master removed " + framework.name + ": " + framework.removed);
   }
   if (removed > kRemovalsMax) {
-    warnings.push_back("Other frameworks that it removed: " +
+    warnings.push_back("Other frameworks that the master removed: " +
                        with_separators(removed - kRemovalsMax));
   }
   return warnings;

@@ -27,9 +27,9 @@ void warn_of_held_jobs(const JobChains& chains, Summary& summary) {
   }
   if (cause == nullptr) return;
   summary.warnings.push_back(
-      "jobs were not submitted, as a job before them has not ended: " + std::to_string(held) +
-      ", such as " + quote_input(nodes[cause->followers[0]].job->name) + " after " +
-      quote_input(cause->job->name));
+      "jobs that were not submitted because a job they depend on did not end: " +
+      std::to_string(held) + ", such as " + quote_input(nodes[cause->followers[0]].job->name) +
+      " after " + quote_input(cause->job->name));
 }
 
 void describe_chains(const JobChains& chains, Summary& summary) {

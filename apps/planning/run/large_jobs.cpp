@@ -59,8 +59,8 @@ void mark_large_jobs(const Scenario& scenario, Census& census, Summary& summary)
   }
   if (large.empty()) return;
   summary.warnings.push_back(
-      "jobs do not fit into the empty cluster: " + std::to_string(large.size()) + ", such as " +
-      quote_input(large[0]->name) +
+      "jobs that do not fit into the empty cluster: " + std::to_string(large.size()) +
+      ", such as " + quote_input(large[0]->name) +
       "; job_waiting and job_slowdown leave them out, and goals for these figures fail");
 }
 

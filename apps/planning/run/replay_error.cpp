@@ -113,8 +113,8 @@ const ReplayError* error_of_wait(const WaitErrors& errors, std::string figure) {
 std::string doubt_of_effect(const std::string& figure, const ReplayError& replay, Duration effect) {
   if (!hides_effect(replay, effect)) return "";
   if (figure == "job_waiting.mean") return hidden_effect_sentence(replay, effect);
-  return "No recommendation: the replay is off the recorded " + figure_phrase(figure) + " by " +
-         to_text(replay.error) + ", and the effect on it is only " +
+  return "No recommendation: the replay differs from the recorded " + figure_phrase(figure) +
+         " by " + to_text(replay.error) + ", and the effect on it is only " +
          to_text(Duration{std::abs(effect.ns)}) + ".";
 }
 

@@ -18,7 +18,7 @@ namespace meseta::planning {
 namespace {
 
 constexpr const char* kEndsBeforeFrom =
-    "the run ends before the time after 'from'; expected an earlier one";
+    "the run ends before the goal's 'from' time; expected an earlier time";
 
 // Returns true if the goal is written in quotes in the file. Its text then begins one column after
 // `goal.column`.
@@ -85,7 +85,7 @@ std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
     if (known.path == goal.path) return "";
   }
   return "there is no role '" + goal.path.substr(kRoleMoney.size()) +
-         "'; expected that of a framework or a service";
+         "'; expected the role of a framework or a service";
 }
 
 std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {

@@ -77,7 +77,8 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
     hints.push_back(
         "hint: this scenario can run faster with --set 'frameworks.*.offers=on_demand'. That "
         "changes the waits, as the master then chooses the agents" +
-        std::string(scenario.policy.preemption.enabled ? ", and can preempt for all" : ""));
+        std::string(scenario.policy.preemption.enabled ? ", and can preempt for all frameworks"
+                                                       : ""));
   }
   // `detail: placement` does not reduce the number of offers, unless the only framework holds on to
   // its offers in order to start whole jobs.
@@ -87,7 +88,7 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
       !limits_sessions(scenario.costs)) {
     hints.emplace_back(
         "hint: this scenario can run faster with --set detail=placement. That leaves out messages; "
-        "waits and use stay nearly the same");
+        "waits and utilization stay nearly the same");
   }
   return hints;
 }

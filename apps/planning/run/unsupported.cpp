@@ -17,7 +17,7 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr const char* kNoCards = "the backend linux has no GPU cards";
+constexpr const char* kNoCards = "the linux backend has no GPU cards";
 
 std::string item(const char* list, std::size_t index) {
   return std::string(list) + "[" + std::to_string(index) + "]";
@@ -42,16 +42,16 @@ class Stripper {
 
   std::vector<Unsupported> run() {
     leave_out(scenario_.network, {}, "network",
-              "the backend linux uses the real network and clocks");
+              "the linux backend uses the real network and clocks");
     drop_profile();
-    leave_out(scenario_.costs, {}, "costs", "the backend linux cannot simulate costs");
-    leave_out(scenario_.faults, {}, "faults", "the backend linux cannot inject faults");
+    leave_out(scenario_.costs, {}, "costs", "the linux backend cannot simulate costs");
+    leave_out(scenario_.faults, {}, "faults", "the linux backend cannot inject faults");
     leave_out(scenario_.policy.masters, 1, "policy.masters",
-              "the backend linux runs a single master");
+              "the linux backend runs a single master");
     leave_out(scenario_.detail, Scenario::Detail::Full, "detail",
-              "the backend linux runs real agents");
+              "the linux backend runs real agents");
     strip_cards();
-    constexpr const char* kNoRules = "the backend linux has no placement rules";
+    constexpr const char* kNoRules = "the linux backend has no placement rules";
     leave_out(scenario_.rules, {}, "rules", kNoRules);
     for (std::size_t i = 0; i < scenario_.cluster.size(); ++i) {
       leave_out(scenario_.cluster[i].terms, {}, item("cluster", i), kNoRules);
@@ -63,7 +63,7 @@ class Stripper {
       const auto parsed = parse_goal(goal.expr, subjects);
       const bool never = goal.expr.starts_with("failover.") || goal.expr.starts_with("gpu_") ||
                          (parsed && (parsed->partial() || is_about_outages(*parsed)));
-      if (never) found_.push_back({part, "the backend linux cannot measure this", {}});
+      if (never) found_.push_back({part, "the linux backend cannot measure this", {}});
       return never;
     });
     return std::move(found_);
@@ -180,7 +180,7 @@ void check_size(const Scenario& scenario, std::vector<Unsupported>& found) {
 
 std::vector<Unsupported> strip_for_one_computer(Scenario& scenario) {
   if (!scenario.frameworks.empty() && scenario.frameworks.back().runs_services()) {
-    return {{"services", "the backend linux does not run services and jobs",
+    return {{"services", "the linux backend does not run services and jobs",
              "`meseta up` for a real cluster"}};
   }
   std::vector<Unsupported> found = Stripper(scenario).run();

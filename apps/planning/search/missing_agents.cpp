@@ -28,7 +28,7 @@ MissingAgents missing_agents(const ClusterState& state,
   MissingAgents missing{.found = found.mix.has_value(), .by_class = Mix(scenario.cluster.size())};
   if (!found.mix) {
     missing.sentence =
-        std::string("More agents of the classes ") + (priced ? "with a price" : "of the scenario") +
+        std::string("More agents of the ") + (priced ? "priced classes" : "scenario's classes") +
         (found.bound == kBeyondAllPrices ? " do" : " did") + " not help: " + found.failure + ".";
     if (!found.too_small.empty()) missing.sentence += " " + found.too_small_text(scenario);
     return missing;
@@ -48,7 +48,7 @@ MissingAgents missing_agents(const ClusterState& state,
   missing.bound = narrow(price - (found.price - found.bound));
   if (priced) missing.price = narrow(price);
   if (missing.agents == 0) {
-    missing.sentence = "No agent is missing: placed in another way, all tasks have room.";
+    missing.sentence = "No more agents are needed: all tasks fit if they are placed differently.";
     return missing;
   }
   missing.sentence =

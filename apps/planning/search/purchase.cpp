@@ -348,7 +348,7 @@ std::string Purchase::too_small_text(const Scenario& scenario) const {
   std::string names = scenario.cluster[*too_small.begin()].name;
   if (too_small.size() > 1) names += " and of " + counted(too_small.size() - 1, "other");
   return "Agents of the class " + names +
-         " are no choice, as they have no room for the tasks that run on every agent.";
+         " are not an option, as they are too small for the tasks that run on every agent.";
 }
 
 void add_growth(ClusterState& state, std::uint64_t per_million) {

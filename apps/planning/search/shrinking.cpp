@@ -253,7 +253,7 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
     } else {
       plan.stays.push_back(
           {agent, "not-tried",
-           "the plan counts on its room; the search ended before it tried without it"});
+           "the plan relies on its capacity; the search ended before trying to remove it"});
     }
   }
   std::ranges::sort(plan.stays, {}, &Shrinking::Stay::agent);

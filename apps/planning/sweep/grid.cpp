@@ -42,7 +42,7 @@ Result<void> add_values(std::string_view text, std::vector<std::string>& values)
   const std::size_t dots = text.find("..");
   const auto first = parse_thousandths(text.substr(0, dots));
   if (dots == std::string_view::npos || !first) {
-    if (text.empty()) return refuse("a value between all commas");
+    if (text.empty()) return refuse("a list without empty values");
     values.emplace_back(text);
     return {};
   }
@@ -52,7 +52,7 @@ Result<void> add_values(std::string_view text, std::vector<std::string>& values)
   const auto step =
       colon == std::string_view::npos ? 1000 : parse_thousandths(rest.substr(colon + 1));
   if (!last || !step || *step == 0 || *last < *first) {
-    return refuse("a rising range such as 10..20 or 0.5..2:0.25");
+    return refuse("an ascending range such as 10..20 or 0.5..2:0.25");
   }
   const std::int64_t steps = (*last - *first) / *step;
   if (static_cast<std::size_t>(steps) + values.size() >= kCellsMax) {

@@ -143,7 +143,7 @@ FigurePage sweep_page(const SweepFindings& findings) {
   }
   if (plan.cells.size() > 1 && plan.grid.lines().size() > kLinesOfChartMax) {
     page.notes.push_back("The charts show the first " + std::to_string(kLinesOfChartMax) +
-                         " combinations. The table has all.");
+                         " combinations. The table lists them all.");
   }
   return page;
 }

@@ -88,8 +88,8 @@ Result<void> choose_columns(SweepPlan& plan) {
     return invalid_value(
         "--show", name,
         near.empty()
-            ? "a figure such as waiting.p99 or 'waiting.p99 for FRAMEWORK', or that of a goal"
-            : "a figure, or that of a goal; did you mean '" + std::string(near) + "'?");
+            ? "a figure such as waiting.p99 or 'waiting.p99 for FRAMEWORK', or a goal's figure"
+            : "a figure, or a goal's figure; did you mean '" + std::string(near) + "'?");
   }
   return {};
 }

@@ -184,7 +184,8 @@ std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
   }
   for (std::size_t cell = 0; cell < plan.cells.size() && plan.seeds.count() > 1; ++cell) {
     if (findings.gives_confidence(cell)) continue;
-    lines.front() += " Settings whose seeds replay the same jobs and hardly differ have none.";
+    lines.front() +=
+        " Settings whose seeds replay the same jobs and hardly differ have no interval.";
     break;
   }
   return lines;

@@ -106,9 +106,9 @@ Pieces::Done Pieces::reap(std::size_t index) {
   const int status = status_of_process(ended.process);
   if (WIFSIGNALED(status)) {
     const bool killed = WTERMSIG(status) == SIGKILL;
-    return {ended.piece,
-            refuse(std::string("a run ended by a signal: ") + ::strsignal(WTERMSIG(status)) +
-                   (killed ? "; if memory was short, lower --jobs" : ""))};
+    return {ended.piece, refuse(std::string("a run was terminated by a signal: ") +
+                                ::strsignal(WTERMSIG(status)) +
+                                (killed ? "; if memory was short, lower --jobs" : ""))};
   }
   if (WEXITSTATUS(status) == 0) return {ended.piece, std::move(ended.bytes)};
   if (WEXITSTATUS(status) == kPieceRefused) return {ended.piece, refuse(ended.bytes)};

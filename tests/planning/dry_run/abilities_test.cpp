@@ -284,7 +284,7 @@ TEST(Abilities, AServiceThatIsOfferedNothingSaysSo) {
   cluster.options.allocator.whitelist = {Text("another")};
 
   EXPECT_THAT(run_on(cluster, state_with(key_examples().at(""))).second.detail,
-              HasSubstr("offers it no agent"));
+              HasSubstr("sends no offers for it"));
 }
 
 TEST(Abilities, AnAgentThatReportsNothingIsTried) {

@@ -124,7 +124,8 @@ TEST(ClusterImage, IsRefusedIfThePartsNeverEnd) {
   const auto image = image_of_parts("", "b");
 
   ASSERT_FALSE(image);
-  EXPECT_EQ(image.error().message, "/state: next_part is 'b'; expected a further agent");
+  EXPECT_EQ(image.error().message,
+            "/state: next_part is 'b'; expected the id of an agent that has not been read yet");
 }
 
 TEST(ClusterImage, IsRefusedForAnInvalidWeight) {

@@ -45,7 +45,7 @@ TEST(SweepFindings, WhatTheRunsOfASeedHaveInCommonIsNoUncertainty) {
 TEST(SweepFindings, AFailedRunMissesItsGoalsAndHasNoOtherFigure) {
   const SweepPlan plan = two_cells_with_three_seeds();
   std::vector<Row> rows = rows_with_tasks({1, 2, 3, 4, 5, 6});
-  rows[0] = {.error = "a run ended by a signal"};
+  rows[0] = {.error = "a run was terminated by a signal"};
   const SweepFindings findings(plan, rows);
 
   EXPECT_EQ(findings.value(0, kGoalsMetColumn), 0);

@@ -18,8 +18,8 @@ TEST(SweepAxis, HasTheValuesOfRangesAndKeepsCommasInBrackets) {
 TEST(SweepAxis, IsRefusedWithWhatWasExpected) {
   for (const auto& [text, expected] : {std::pair{"a", "PATH=A,B,C"},
                                        {"seed=1,2", "--seeds"},
-                                       {"a=1,,2", "a value between all commas"},
-                                       {"a=3..1", "a rising range"},
+                                       {"a=1,,2", "a list without empty values"},
+                                       {"a=3..1", "an ascending range"},
                                        {"a=1,1..2", "each value once"},
                                        {"a=0..10000", "at most 10,000 values"}}) {
     const auto axis = parse_axis(text);
