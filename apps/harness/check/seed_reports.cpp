@@ -67,7 +67,7 @@ std::string fault_lines(const FailedSeed& seed) {
     const bool shrunk = seed.repetitions.failures > 0;
     text = (shrunk ? "  shrunk to " : "  not shrunk, with ") + count + ": " +
            without_controls(seed.shrunk_path) + ", which " + repetitions_text(seed.repetitions) +
-           (shrunk && !seed.minimal ? "; fewer faults may do\n" : "\n");
+           (shrunk && !seed.minimal ? "; fewer faults may be enough\n" : "\n");
   }
   for (std::size_t i = 0; i < faults.size() && i <= kShownFaultsMax; ++i) {
     text += "    " + (i < kShownFaultsMax ? describe_fault(faults[i]) : "...") + "\n";

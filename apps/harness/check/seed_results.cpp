@@ -69,9 +69,9 @@ class SeedRunner {
   [[nodiscard]] std::string why_unstruck() const {
     if (plan_.allowed.external.empty() && plan_.allowed.cluster.empty()) return "";
     return "no fault struck in " + counted(results_.totals.seeds, "seed") +
-           ": faults wait for calls and updates, and too few of them came within the scenario's "
-           "duration. Run more --seeds, give the framework more work, or raise `duration` or "
-           "lower --speed. For a check without faults, use --faults none";
+           ": faults wait for calls and updates, and too few of those occurred within the "
+           "scenario's duration. Run more --seeds, give the framework more work, or raise "
+           "`duration` or lower --speed. For a check without faults, use --faults none";
   }
 
   FrameworkTrial plain_trial() {

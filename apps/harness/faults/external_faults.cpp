@@ -154,7 +154,7 @@ class ExternalFaults::Parts {
   void healed(const Entry& entry) {
     if (entry.fault.kind == What::SilenceStream) connections_.end_silence(entry);
     if (entry.fault.kind == What::BreakStream)
-      framework_observer_.happened("it can subscribe again", {});
+      framework_observer_.happened("the framework can subscribe again", {});
     if (entry.fault.kind == What::KillFramework) world_.after({}, [this] { hooks_.restart(); });
     // Moving the leader back cannot fail, because the first move has opened both ports.
     if (moves_to_undo_.erase(entry.number) > 0) CHECK(move_leader().has_value());
@@ -186,11 +186,12 @@ void ExternalFaults::begin() { parts_->begin(); }
 
 Result<void> ExternalFaults::add(const ExternalFault& fault) {
   if (fault.kind == ExternalFault::Kind::KillFramework && !parts_->hooks_.kill) {
-    return refuse("kill_framework: only `meseta check` has started the framework; use `kill -9`");
+    return refuse(
+        "kill_framework: this works only if `meseta check` started the framework; use `kill -9`");
   }
   if (!parts_->book_.make_room()) {
     return refuse(std::to_string(kFaultsMax) +
-                  " faults wait or are active, which is the limit; see `meseta fault heal`");
+                  " faults are pending or active, which is the limit; see `meseta fault heal`");
   }
   parts_->book_.add(fault);
   parts_->injected_ = {};

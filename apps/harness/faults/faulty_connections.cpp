@@ -229,7 +229,7 @@ std::uint32_t FaultyConnections::tells(Session& session, const Body& event) {
   with_.book.count(*on, latest_agent_);
   const bool twice = retried && with_.book.hits(ExternalFault::Kind::RepeatUpdate, *on);
   if (twice) {
-    with_.framework_observer.happened("an update comes twice", latest_agent_);
+    with_.framework_observer.happened("an update arrives twice", latest_agent_);
     with_.framework_observer.told(line.shown, event, FrameworkObserver::Fate::Arrives);
   }
   with_.counted();

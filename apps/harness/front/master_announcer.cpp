@@ -23,7 +23,7 @@ Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& 
     if (!others->empty() || registry->version)
       return refuse(
           "the path belongs to another cluster; expected an unused one. The nodes of a killed "
-          "`meseta serve` end after 10 s");
+          "`meseta serve` expire after 10 s");
     return made->bring_about(masters);
   }();
   if (!begun) return refuse("--zk: " + url.shown() + ": " + begun.error().message);

@@ -240,7 +240,7 @@ void RealExecutors::serve(std::uint32_t agent, AgentPort::Exchange exchange,
   Relay* const caller =
       find([&](const Relay& one) { return one.runs_on(agent) && one.has_made(*call); });
   if (caller == nullptr)
-    return answer(refused(400, "Unknown executor: this agent runs none with these ids"));
+    return answer(refused(400, "Unknown executor: this agent runs no executor with these ids"));
   if (!caller->has_agent()) return answer(refused(503, "The agent has not recovered yet"));
   auto* const subscription = std::get_if<SubscribeExecutor>(&call->content);
   if (subscription == nullptr) {

@@ -57,15 +57,15 @@ std::string how_to_reconcile(const Observations& observations, const Example& ex
            "an empty list, and kill or adopt the tasks that you do not expect.";
   }
   if (task.asked_at > framework.back) {
-    return "It has given up too early: the master does not answer while it waits for an agent. Ask "
+    return "It gave up too early: the master does not answer while it waits for an agent. Ask "
            "again after 5 s, 10 s, 20 s and so on, until each task has had an update.";
   }
   if (framework.asked_by_name < framework.back) {
     return "It reconciles only with an empty list, and the master answers that only for tasks that "
            "it knows. Then call RECONCILE with the ids of the tasks that have had no answer.";
   }
-  return "Its RECONCILE leaves out this task. Note each task before its ACCEPT is sent, and name "
-         "all that have not ended, also those that have never had an update.";
+  return "Its RECONCILE leaves out this task. Record each task before its ACCEPT is sent, and name "
+         "all tasks that have not ended, including those that have never had an update.";
 }
 
 std::string how_to_survive(const Observations& observations, bool repeated) {
@@ -75,12 +75,11 @@ std::string how_to_survive(const Observations& observations, bool repeated) {
 
   if (repeated)
     return look +
-           "Its last update was a repetition. If it has failed there, expect updates to come "
-           "twice, also for a task that you have forgotten.";
+           "Its last update was a duplicate. If that caused the failure, expect updates to arrive "
+           "twice, even for a task that you have forgotten.";
   return look + kSubscribeAgain +
-         " Expect repeated updates, and those of tasks that you do not know. To end with a failure "
-         "on purpose, call "
-         "TEARDOWN first.";
+         " Expect repeated updates, and updates for tasks that you do not know. To end with a "
+         "failure on purpose, call TEARDOWN first.";
 }
 
 // Returns the task whose terminal update was delivered twice just before the command exited, as the
@@ -130,7 +129,7 @@ Finding crashed(const Observations& observations) {
   finding.what =
       observations.exit_signal != 0
           ? "The command was ended by signal " + std::to_string(observations.exit_signal) + "."
-          : "The command has ended with status " + std::to_string(observations.exit_status) +
+          : "The command ended with status " + std::to_string(observations.exit_status) +
                 ", without TEARDOWN.";
   finding.repair = how_to_survive(observations, !finding.task.empty());
   return finding;
@@ -154,8 +153,8 @@ Finding absent(const Observations& observations, const Example& example) {
   Finding finding = about("does-not-resubscribe", observations, example);
   const FrameworkRecord& framework = *example.framework;
   if (observations.ended()) {
-    finding.what = "The command has ended without TEARDOWN, and has not waited for task '" +
-                   finding.task + "'.";
+    finding.what =
+        "The command ended without TEARDOWN, and did not wait for task '" + finding.task + "'.";
     finding.repair = std::string(kSubscribeAgain) + " When the work is done, call TEARDOWN.";
     return finding;
   }
@@ -172,12 +171,12 @@ Finding absent(const Observations& observations, const Example& example) {
   } else if (observations.refusal.at > observations.attempted &&
              observations.refusal_status == 307) {
     finding.repair =
-        "It keeps calling a master that answers 307. Subscribe at the address in the header "
-        "Location, which has no scheme, as in //HOST:PORT/api/v1/scheduler.";
+        "It keeps calling a master that answers 307. Subscribe at the address in the Location "
+        "header, which has no scheme, as in //HOST:PORT/api/v1/scheduler.";
   } else if (framework.v0 && observations.real_addresses) {
     finding.repair =
-        "Its driver must register again with each new leader, also one with the same pid. Most "
-        "drivers of v0 notice that only in ZooKeeper: give it {zk}, here and in production.";
+        "Its driver must register again with each new leader, even one with the same pid. Most v0 "
+        "drivers notice that only in ZooKeeper: give it {zk}, here and in production.";
   } else if (framework.v0) {
     finding.repair =
         "Its driver must notice the new leader, which has another pid in /state, and register "
@@ -185,11 +184,11 @@ Finding absent(const Observations& observations, const Example& example) {
   } else if (framework.connection != 0) {
     finding.repair =
         "Its stream has gone silent, and it has not replaced it. Subscribe again when nothing has "
-        "come for five of the heartbeat intervals that SUBSCRIBED announces.";
+        "arrived for five of the heartbeat intervals that SUBSCRIBED announces.";
   } else {
     finding.repair = std::string(kSubscribeAgain) +
-                     " Do the same when nothing has come for five heartbeat intervals, also before "
-                     "SUBSCRIBED. If it waits longer on purpose, raise --settle.";
+                     " Do the same when nothing has arrived for five heartbeat intervals, even "
+                     "before SUBSCRIBED. If it waits longer on purpose, raise --settle.";
   }
   return finding;
 }
@@ -201,13 +200,14 @@ Finding unacknowledged(const Observations& observations, const Example& example)
       of_task ? example.task->receipt : example.framework->operations.at(example.id);
   finding.what = "The update " + std::string(receipt.state) +
                  (of_task ? " of task '" : " of operation '") + story_word(example.id.view()) +
-                 "' has come " + counted(receipt.deliveries, "time") +
-                 ", and stays unacknowledged.";
+                 "' was delivered " + counted(receipt.deliveries, "time") +
+                 ", and is still unacknowledged.";
   if (receipt.misaddressed) {
-    finding.repair = "Its acknowledgement has another uuid or agent_id. Copy both from the update.";
+    finding.repair =
+        "Its acknowledgement has a different uuid or agent_id. Copy both from the update.";
   } else if (receipt.acknowledged != Time{}) {
     finding.repair =
-        "Its first acknowledgement was lost. Acknowledge an update each time that it comes.";
+        "Its first acknowledgement was lost. Acknowledge an update each time it arrives.";
   } else if (example.framework->acknowledged != Time{} &&
              example.framework->acknowledged_up_to < receipt.due_since) {
     finding.repair =
@@ -216,7 +216,7 @@ Finding unacknowledged(const Observations& observations, const Example& example)
         "lines or blocks gets each event only when the next one comes.";
   } else if (of_task) {
     finding.repair =
-        "Call ACKNOWLEDGE for every update that has a uuid, whatever its state, and also if you do "
+        "Call ACKNOWLEDGE for every update that has a uuid, whatever its state, and even if you do "
         "not know the task. Until then no later update of the task is sent.";
   } else {
     finding.repair = "Call ACKNOWLEDGE_OPERATION_STATUS for every status that has a uuid.";
@@ -255,11 +255,11 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
   };
   if (!of_tasks) {
     finding.repair =
-        "See whether the framework takes or holds what others need, and whether the goal can be "
+        "Check whether the framework takes or holds what others need, and whether the goal can be "
         "met under these faults.";
   } else if (!counts_work(goal)) {
     finding.repair =
-        "See in its output why it launches or kills tasks, and whether the goal can be met under "
+        "Check in its output why it launches or kills tasks, and whether the goal can be met under "
         "these faults.";
   } else if (example.task != nullptr && example.task->lives()) {
     finding.repair =
@@ -269,7 +269,7 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
   } else {
     finding.repair =
         "Replace each task that ends too early, whatever its terminal state, and only once, even "
-        "if its update comes twice.";
+        "if its update arrives twice.";
     if (std::ranges::any_of(observations.frameworks, suppresses)) {
       finding.repair += " Its offers are suppressed: call REVIVE when there is work.";
     }
@@ -281,7 +281,7 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
     if (observations.started > observations.began)
       finding.repair += " After a restart count the tasks that RECONCILE finds.";
     if (observations.real_executors && !observations.ended())
-      finding.repair += " If its tasks are still at work, raise --settle.";
+      finding.repair += " If its tasks are still working, raise --settle.";
     if (observations.in_review() && !observations.ended()) {
       finding.repair +=
           " If it has declined offers with a filter, call REVIVE. If it waits longer on purpose, "
@@ -294,8 +294,8 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
 Finding missed_sla(const Observations& observations, const GoalResult& goal) {
   Finding finding = missed(observations, goal);
   finding.repair =
-      "Replace tasks sooner, or see whether the goal can be met under these faults. Outages are in "
-      "simulated time, so --speed multiplies the framework's own delays.";
+      "Replace tasks sooner, or check whether the goal can be met under these faults. Outages are "
+      "in simulated time, so --speed multiplies the framework's own delays.";
   if (!goal.why_unmeasured.empty())
     finding.repair = "Keep the framework running for the whole duration.";
   return finding;
@@ -306,17 +306,18 @@ Finding revives_once(const Observations& observations, const GoalResult& goal) {
   finding.warning = true;
   finding.what = "A REVIVE was lost, and the goal '" + story_word(goal.expr) +
                  "' stayed missed until the stream was ended.";
-  finding.repair = "Repeat REVIVE every few seconds while work waits and no offer comes.";
+  finding.repair = "Repeat REVIVE every few seconds while work is waiting and no offer arrives.";
   return finding;
 }
 
 Finding killed_healthy(const Observations& observations, const Example& example) {
   Finding finding = about("kills-after-subscribing", observations, example);
   finding.warning = true;
-  finding.what = "The goals were met, but the framework has killed task '" + finding.task +
+  finding.what = "The goals were met, but the framework killed task '" + finding.task +
                  "' right after it subscribed again.";
   finding.repair =
-      "Unless that is meant, keep the tasks across subscriptions, and let RECONCILE confirm them.";
+      "Unless that is intended, keep the tasks across subscriptions, and let RECONCILE confirm "
+      "them.";
   return finding;
 }
 
@@ -324,8 +325,8 @@ Finding no_checkpoint(const Observations& observations) {
   Finding finding = about("does-not-checkpoint", observations, {});
   finding.warning = true;
   finding.what =
-      "The framework keeps tasks running, but they end whenever the process of their agent "
-      "restarts, as it does in each upgrade.";
+      "The framework keeps tasks running, but they end whenever their agent process restarts, as "
+      "it does in each upgrade.";
   finding.repair = "Set `checkpoint` in the FrameworkInfo of its first subscription.";
   return finding;
 }
@@ -340,10 +341,10 @@ void blame_refusals(const Observations& observations, Finding& finding) {
 Finding gave_up(const Observations& observations) {
   Finding finding = about("ends-with-failure", observations, behind_crash(observations));
   finding.warning = observations.set_back;
-  finding.what = "The command has called TEARDOWN, and has ended with status " +
+  finding.what = "The command called TEARDOWN, and ended with status " +
                  std::to_string(observations.exit_status) + ".";
   finding.repair =
-      "That is in order if a task has failed, or if it has given up on purpose. But some drivers "
+      "That is fine if a task failed, or if the framework gave up on purpose. But some drivers "
       "also call TEARDOWN after an exception, which kills all tasks.";
   if (!finding.warning) {
     finding.repair =
@@ -360,8 +361,9 @@ Finding expires(const Observations& observations, const FrameworkRecord& framewo
                  ", so the master removes it and its tasks when it loses its stream" +
                  (framework.failover_timeout == Duration{} ? "." : " for longer.");
   finding.repair =
-      "If that is meant, nothing: such an end is no failure. Otherwise set a failover_timeout that "
-      "outlasts a lost connection, and after a removal subscribe without an id.";
+      "If that is intended, do nothing: such a removal is not a failure. Otherwise set a "
+      "failover_timeout that outlasts a lost connection, and after a removal subscribe without an "
+      "id.";
   return finding;
 }
 
@@ -391,7 +393,7 @@ Finding hasty(const Observations& observations, std::string_view calls, const Ca
                  ".";
   finding.story = story_until(observations, now);
   finding.repair =
-      "Wait before you repeat a call, such as a second at first, and longer each time.";
+      "Wait before you repeat a call: for example, a second at first, and longer each time.";
   return finding;
 }
 

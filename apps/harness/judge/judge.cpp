@@ -32,7 +32,7 @@ std::string declined_offers(const Observations& observations) {
   if (observations.declined == 0)
     return "it got " + counted(observations.offered, "offer") + ", and declined none";
   return "it declined " + counted(observations.declined, "offer") +
-         (observations.declined == 1 ? ", which had " : ", the largest had ") +
+         (observations.declined == 1 ? ", which had " : ", the largest of which had ") +
          story_word(to_string(observations.largest_declined));
 }
 
@@ -59,7 +59,7 @@ std::string why_idle(const Observations& observations) {
     if (!observations.real_executors || observations.faulted || observations.figures.finished > 0)
       return "";
     return "no task has run, so nothing was tested" + end +
-           "; see in the output whether its executor starts and subscribes";
+           "; check in the output whether its executor starts and subscribes";
   }
   return "no task has run, so nothing was tested" + end +
          "; the master says: " + *observations.invalid;
@@ -180,7 +180,7 @@ bool Judge::spare_streams() {
 std::optional<Verdict> Judge::verdict() {
   Observations& observations = *observations_;
   if (!observations.overflow.empty()) {
-    return Verdict{.untested = "the command has had more than " + observations.overflow +
+    return Verdict{.untested = "the command had more than " + observations.overflow +
                                ", which is too many to judge"};
   }
   // There was no fault and no launch, so there is nothing to judge. The scenario's clock may not

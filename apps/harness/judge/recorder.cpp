@@ -125,7 +125,7 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
                                            call.as<Subscribe>().info};
     if (observations_.attempts.size() > kJudgedFrameworksMax)
       observations_.attempts.erase(observations_.attempts.begin());
-    return note_repetition("equal calls of SUBSCRIBE", call.digest());
+    return note_repetition("identical SUBSCRIBE calls", call.digest());
   }
   FrameworkRecord* const framework = find(from.framework);
   if (framework == nullptr) return;
@@ -145,14 +145,14 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
       note_receipt(*framework, *receipt, ack.uuid, ack.agent);
   } else if (call.is<Reconcile>()) {
     note_questions(*framework, call.as<Reconcile>());
-    note_repetition("equal calls of RECONCILE", call.digest());
+    note_repetition("identical RECONCILE calls", call.digest());
   } else if (call.is<Kill>()) {
     note_kill(*framework, call.as<Kill>().task, lost);
-    note_repetition("equal calls of KILL", call.digest());
+    note_repetition("identical KILL calls", call.digest());
   } else if (call.is<Revive>()) {
     framework->suppressed = false;
     framework->lost_revive = lost;
-    note_repetition("equal calls of REVIVE", call.digest());
+    note_repetition("identical REVIVE calls", call.digest());
   } else if (call.is<Suppress>()) {
     framework->suppressed = true;
   } else if (call.is<Teardown>()) {

@@ -303,21 +303,21 @@ class RuleCheck {
       finding.warning = excused || misled_ || is_shared(goal);
       if (is_shared(goal)) {
         finding.repair =
-            "This goal also depends on the scenario's own frameworks, so this is no failure. Goals "
-            "about your framework alone begin with 'external.'.";
+            "This goal also depends on the scenario's own frameworks, so this is not a failure. "
+            "Goals about your framework alone begin with 'external.'.";
       } else if (excused) {
         finding.repair =
-            "The framework has ended in order, so this is no failure. See whether it has ended too "
+            "The framework ended cleanly, so this is not a failure. Check whether it ended too "
             "early.";
       } else if (!at_work_) {
         finding.repair =
-            "The framework has ended before it met the goal. Look for the cause in its output: "
-            "some drivers call TEARDOWN after an exception. If it ends when its work is done, "
-            "set a goal for external.tasks.finished.";
+            "The framework ended before it met the goal. Look for the cause in its output: some "
+            "drivers call TEARDOWN after an exception. If it ends when its work is done, set a "
+            "goal for external.tasks.finished.";
       } else if (misled_) {
         finding.repair =
-            "The master has not told the framework the truth about a task yet, so this is no "
-            "failure. Raise --settle or --speed.";
+            "The master has not yet reported a task's actual state to the framework, so this is "
+            "not a failure. Raise --settle or --speed.";
       }
       findings_.push_back(std::move(finding));
     }

@@ -24,7 +24,7 @@ std::string sentence_of(const TaskNote& note) {
       return "the framework is told " + state +
              (note.times > 1 ? ", " + std::to_string(note.times) + " times" : "");
     case TaskNote::What::NotTold:
-      return "the update " + state + " is lost on its way";
+      return "the update " + state + " is lost in transit";
     case TaskNote::What::Asked:
       return "the framework names the task in RECONCILE";
     case TaskNote::What::Killed:

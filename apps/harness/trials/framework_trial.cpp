@@ -119,7 +119,7 @@ class KeeperPool {
     if (std::exchange(warned_, true)) return;
     queue_.warn("the command has not subscribed yet, and has " +
                 print_duration(terms_.start_timeout.ns) +
-                " for that; does it connect to {master} or MESOS_MASTER?");
+                " to do so; does it connect to {master} or MESOS_MASTER?");
   }
 
   // Passes the outcome of each finished trial to the queue. Returns false if the queue wants no
@@ -136,7 +136,7 @@ class KeeperPool {
       auto outcome = status == 0 ? ended.board->reported() : std::nullopt;
       if (!outcome) {
         outcome.emplace().error =
-            "a failure of Meseta, not of the framework: the keeper of the trial " +
+            "a failure of Meseta, not of the framework: the process that supervises the trial " +
             exit_in_words(status);
       }
       if (!queue_.done(ended.number, std::move(*outcome))) return false;

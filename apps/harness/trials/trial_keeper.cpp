@@ -132,7 +132,7 @@ std::string watch_cluster(int cluster, const TrialBoard& board, OutputTail& outp
     const std::uint64_t before = std::exchange(ticks, board.ticks.load());
     still_seconds = ticks == before ? still_seconds + 1 : 0;
   }
-  return "has stood still for " + std::to_string(kStillSecondsMax) + " s";
+  return "made no progress for " + std::to_string(kStillSecondsMax) + " s";
 }
 
 Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& trial,
@@ -174,7 +174,7 @@ Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& t
   if (!trouble.empty() || !outcome) {
     return TrialOutcome{
         .error = "a failure of Meseta, not of the framework: the simulated cluster " +
-                 (trouble.empty() ? "has ended without a verdict" : trouble),
+                 (trouble.empty() ? "ended without a verdict" : trouble),
         .output = log.text};
   }
   if (!all_ended) {

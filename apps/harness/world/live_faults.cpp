@@ -73,7 +73,7 @@ void tell_of_fault(FrameworkObserver& framework_observer, const ScenarioComponen
     return framework_observer.happened(what + std::to_string(fault.victims.size()) + noun, "");
   }
   if (fault.victims.empty() && begins)
-    framework_observer.happened(what + "nothing, as no master leads", "");
+    framework_observer.happened(what + "nothing, as there is no leader", "");
   for (const std::uint32_t victim : fault.victims) {
     if (fault.role == Boot::Role::Agent) {
       const Text& hostname = cast.agent(victim)->hostname;

@@ -93,7 +93,7 @@ TEST(Judge, ACrashIsNotBlamedOnARepeatedUpdateIfAnotherEventCameLater) {
   c.event(Rescind{});
   c.exit({.status = 1});
   ASSERT_EQ(c.rules(), "crashed");
-  EXPECT_EQ(c.findings[0].repair.find("come twice"), std::string::npos);
+  EXPECT_EQ(c.findings[0].repair.find("arrive twice"), std::string::npos);
   EXPECT_TRUE(c.findings[0].story.end()[-2].ends_with("gets the event 'rescind'"));
 }
 
@@ -119,7 +119,7 @@ TEST(Judge, AnAcknowledgementNeedsTheUuid) {
   c.come_back();
   c.tell("t", State::Running, 5);
   c.ack("t", 6);
-  c.expect("does-not-acknowledge", "another uuid");
+  c.expect("does-not-acknowledge", "a different uuid");
 }
 
 TEST(Judge, AnOperationNeedsAnAcknowledgement) {
@@ -297,7 +297,7 @@ TEST(Judge, NoFailoverTimeoutExcusesNoOtherCrash) {
   JudgeBench c;
   c.subscribe(1, kArrives, {});
   c.run("t");
-  c.judge.happened("an update comes twice", "a-1");
+  c.judge.happened("an update arrives twice", "a-1");
   c.exit({.status = 1});
   EXPECT_EQ(c.rules(), "crashed");
 }

@@ -41,7 +41,7 @@ TEST(Judge, NoLaunchIsNoFailureAndNamesWhatWasDeclined) {
   c.exit({.status = 1});
   EXPECT_EQ(c.rules(), "untested");
   EXPECT_TRUE(c.verdict.untested.ends_with(
-      "it declined 3 offers, the largest had cpus:4;mem:32; it ended with status 1"))
+      "it declined 3 offers, the largest of which had cpus:4;mem:32; it ended with status 1"))
       << c.verdict.untested;
 }
 

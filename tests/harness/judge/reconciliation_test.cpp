@@ -20,7 +20,7 @@ TEST(Judge, AStoryHasTheLaunchTheFaultsOfItsAgentAndTheTruth) {
       "  0.0 s  the framework is told TASK_RUNNING",
       "  2.0 s  a-1 is lost",
       "  2.0 s  the task ends with its agent",
-      "  2.0 s  the update TASK_LOST is lost on its way",
+      "  2.0 s  the update TASK_LOST is lost in transit",
       " 12.0 s  all faults have healed, and the stream is ended",
       " 13.0 s  the framework subscribes again",
       "    now  't' has ended; the framework was last told TASK_RUNNING"};
