@@ -20,8 +20,8 @@ int print_completion(const Flags& flags) {
 Command completion_command() {
   static const CommandLine kLine{.command = "completion",
                                  .argument = "bash|zsh",
-                                 .summary = "Print the completion script of a shell.",
-                                 .about = "An installation has both scripts."};
+                                 .summary = "Print the completion script for a shell.",
+                                 .about = "Both scripts are installed with Meseta."};
   return {Purpose::Help, &kLine, print_completion};
 }
 

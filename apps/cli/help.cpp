@@ -22,9 +22,9 @@ std::string program_help() {
       "`meseta help SUBCOMMAND` shows examples and common flags; --all adds the rest.";
   if (!connection_flags(commands()).empty()) {
     more +=
-        "\n`meseta help connection` says how subcommands reach a cluster."
-        "\n`meseta help mesos-master` says how to run with the flags of Apache Mesos."
-        "\nTo begin: meseta execute --command 'echo hello'";
+        "\n`meseta help connection` explains how subcommands reach a cluster.\n`meseta help "
+        "mesos-master` explains how to run with Apache Mesos flags.\nTo begin: meseta execute "
+        "--command 'echo hello'";
   }
   return "Usage: meseta SUBCOMMAND [FLAGS]\n" + help_paragraph(kIntroduction) + "\n" + overview() +
          help_paragraph(more);

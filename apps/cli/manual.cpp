@@ -30,8 +30,9 @@ Command manual_command() {
       .command = "manual",
       .argument = "DIR",
       .summary = "Write the man pages into a folder.",
-      .about = "An installation has them: man meseta",
-      .flags = {{.name = "markdown", .help = "Write the same as one page, commands.md, instead."}}};
+      .about = "An installation already includes them: try `man meseta`.",
+      .flags = {
+          {.name = "markdown", .help = "Write a single Markdown page, commands.md, instead."}}};
   return {Purpose::Help, &kLine, write_manual};
 }
 

@@ -28,8 +28,8 @@ Command version_command() {
       .command = "version",
       .summary = "Print the version, the history format and the commit of the program.",
       .about =
-          "The commit is `unknown` if the source was neither a clone nor made by `git archive`. "
-          "`modified` follows it if tracked files of a clone were changed."};
+          "The commit is `unknown` if the source was neither a clone nor made by `git archive`. It "
+          "is followed by `modified` if tracked files in the clone were changed."};
   return {Purpose::Help, &kLine, version};
 }
 

@@ -75,7 +75,8 @@ int check(const Flags& flags) {
   }
   for (const Flag& flag : external_flags()) {
     if (flags.has(flag.name))
-      return bad_input("--" + flag.name + ": is only for an external framework; add `-- COMMAND`");
+      return bad_input("--" + flag.name +
+                       ": applies only to an external framework; add `-- COMMAND`");
   }
   return check_simulation(flags);
 }
@@ -96,16 +97,16 @@ Command check_command() {
        .argument = "SCENARIO",
        .summary = "Run a scenario under random faults, with many seeds.",
        .about =
-           "Each seed draws other faults. At the end of the scenario's duration they are healed. "
-           "Then, within some time, a master must lead, all views of the cluster must agree, and "
-           "no task may wait. Goals on running, active and pending tasks must hold then; other "
-           "goals are only listed. Each seed runs at least twice, and must give the same results. "
-           "Failing scenarios are shrunk.\n\n"
-           "With a COMMAND it tests that framework, in any language. Each seed starts it once, "
+           "Each seed injects different faults, which are healed at the end of the scenario's "
+           "duration. Then, within a time limit, a master must lead, all views of the cluster must "
+           "agree, and no task may wait. Goals on running, active and pending tasks must hold "
+           "then; other goals are only listed. Each seed runs at least twice, and must give the "
+           "same results. Failing scenarios are shrunk.\n\n"
+           "COMMAND is a framework to test, in any language. It is started once for each seed, "
            "with the address of a simulated cluster in place of {master} and in MESOS_MASTER, and "
            "a folder of its own in place of {folder} and in MESETA_FOLDER. {port} is a free port. "
-           "Faults also hit its connection. It fails if it does not know the state of its tasks in "
-           "the end. If it fails a run without faults, the seeds do not count.\n\n"
+           "Faults also affect its connection. The framework fails if it does not know the state "
+           "of its tasks at the end. If it fails a run without faults, the seeds do not count.\n\n"
            "The exit status is 0 if no seed failed, 2 for invalid input or a seed without a "
            "verdict, 3 if a seed failed, and 4 if --require-coverage found that something did not "
            "occur.",
@@ -116,17 +117,17 @@ Command check_command() {
             .standard = "1..100, or 1..50 with a command; unlimited with --for"},
            {.name = "for",
             .value = std::string(kDuration),
-            .help = "Time for which to start new seeds.",
+            .help = "How long to keep starting new seeds.",
             .standard = "until the last seed"},
            {.name = "jobs",
             .value = "N",
-            .help = "Number of runs at the same time.",
+            .help = "Number of parallel runs.",
             .range = "1 to 1024",
             .standard = "the number of processors, or up to 64 with a command"},
            {.name = "faults",
             .value = "KIND,...",
             .help = "Kinds of random faults to add to those of the scenario, or all, or none. With "
-                    "a command, all is a selection.",
+                    "a command, all means only a subset of the kinds.",
             .standard = "all"},
            {.name = "set",
             .value = "PATH=VALUE",
@@ -134,7 +135,7 @@ Command check_command() {
             .repeatable = true},
            {.name = "out",
             .value = "DIR",
-            .help = "Folder for shrunk scenarios, which repeat a failure.",
+            .help = "Folder for shrunk scenarios, which reproduce a failure.",
             .standard = "the current folder"},
            {.name = "history",
             .value = "FILE",

@@ -6,8 +6,8 @@ std::vector<Flag> external_flags() {
   std::vector<Flag> flags{
       {.name = "speed",
        .value = "FACTOR",
-       .help =
-           "Simulated seconds in one real second. Timeouts that wait for the framework stay real.",
+       .help = "Simulated seconds per real second. Timeouts that wait for the framework still use "
+               "real time.",
        .range = "1 to 1000",
        .standard = "such that the scenario's duration takes 10 seconds"},
       {.name = "settle",
@@ -23,9 +23,8 @@ std::vector<Flag> external_flags() {
        .standard = "1m"},
       {.name = "zk",
        .value = "URL",
-       .help =
-           "ZooKeeper in which the masters announce themselves, as zk://HOST:PORT/PATH. {zk} in "
-           "the command is a path below it for each seed.",
+       .help = "ZooKeeper in which the masters announce themselves, as zk://HOST:PORT/PATH. {zk} "
+               "in the command is replaced by a separate path below this URL for each seed.",
        .standard = "none"},
       {.name = "kill", .help = "Also kill the command with SIGKILL, and start it again."},
       {.name = "restart", .help = "Start the command again when it fails, as a supervisor does."},

@@ -103,7 +103,8 @@ Result<std::vector<std::string>> read_kind_names(const std::string& text,
     at = end + 1;
     if (std::find(names.begin(), names.end(), name) != names.end()) continue;
     if (find_external_kind(name) != nullptr) {
-      return refuse("--faults: '" + name + "' hits an external framework; add `-- COMMAND`");
+      return refuse("--faults: '" + name +
+                    "' applies only to an external framework; add `-- COMMAND`");
     }
     const std::string near(closest(name, names));
     return refuse("--faults: unknown kind '" + name + "'; " +

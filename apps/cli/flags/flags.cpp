@@ -106,7 +106,7 @@ std::string syntax_error(const CommandLine& line, const po::invalid_command_line
 // default folder.
 Result<void> check_not_empty(const CommandLine& line, const Flags& flags,
                              std::span<const std::string> names) {
-  const std::string hint = " is empty; is a variable of the shell not set?";
+  const std::string hint = " is empty; is a shell variable unset?";
   if (std::count(names.begin(), names.end(), "") > 0) return refuse(line.argument + hint);
   for (const std::string name : {"framework", "state-dir"}) {
     if (flags.get(name) == "") return refuse("--" + name + hint);

@@ -102,8 +102,8 @@ std::vector<HelpEntry> value_kinds(const CommandLine& line) {
   }
   if (line.argument == kScenarioArgument) {
     used.push_back({line.argument,
-                    "A YAML file. If there is no such file: the name of a scenario that comes with "
-                    "Meseta, such as quickstart. An unknown name lists them."});
+                    "A YAML file or, if no such file exists, the name of a bundled scenario, such "
+                    "as quickstart. An unknown name prints the list of bundled scenarios."});
   }
   return used;
 }

@@ -13,7 +13,7 @@ constexpr std::uint64_t kPiecesAtOnceMax = 1024;
 Flag jobs_flag() {
   return {.name = "jobs",
           .value = "N",
-          .help = "Number of runs at the same time. It does not change the results.",
+          .help = "Number of parallel runs. It does not change the results.",
           .range = "1 to " + std::to_string(kPiecesAtOnceMax),
           .standard = "the number of cores"};
 }

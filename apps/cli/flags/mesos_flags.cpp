@@ -24,20 +24,20 @@ constexpr MesosFlag not_taken(Words name, Words why, Words usual = {}) {
 
 // Formatting is turned off so that each flag stays on one line.
 // clang-format off
-constexpr Words kOwnElection = "modules cannot elect or find the leader; use --store of the masters, and its URL in --master";
+constexpr Words kOwnElection = "modules cannot elect or find the leader; use --store on the masters, and give its URL in --master";
 constexpr Words kNoSaslModules = "v0 schedulers use CRAM-MD5, and all others HTTP authentication; use --credentials or --http-authenticators";
-constexpr Words kRegistry = "the registry is in the store of --zk, or else a SQLite file in --work-dir";
+constexpr Words kRegistry = "the registry is in the store given by --zk, or else a SQLite file in --work-dir";
 constexpr Words kOnePolicy = "one policy orders both roles and frameworks";
 constexpr Words kRetries = "authentication is part of the registration; use --registration-backoff-factor";
 constexpr Words kAppc = "appc images are not pulled; unpack them into --images-dir";
 constexpr Words kOldPuller = "a registry names its own login server; use --docker-registry and --docker-config";
 constexpr Words kNoProviders = "there are no resource providers and no CSI; use --resources, and host volumes";
-constexpr Words kNoNetCls = "there is no isolator cgroups/net_cls; network/port_mapping limits and counts traffic";
+constexpr Words kNoNetCls = "there is no cgroups/net_cls isolator; network/port_mapping limits and counts traffic";
 constexpr Words kAllStatistics = "network/port_mapping always reports all statistics in /monitor/statistics";
-constexpr Words kCapabilityIsolator = "needs the isolator linux/capabilities";
+constexpr Words kCapabilityIsolator = "needs the linux/capabilities isolator";
 constexpr Words kNoSystemd = "tasks stay in the agent's service; use KillMode=process and Delegate=yes, as meseta-agent.service does";
-constexpr Words kOwnTokenKey = "each agent makes its own key in --work-dir";
-constexpr Words kNoXfs = "there is no isolator disk/xfs; use disk/du with --enforce-container-disk-quota";
+constexpr Words kOwnTokenKey = "each agent generates its own key in --work-dir";
+constexpr Words kNoXfs = "there is no disk/xfs isolator; use disk/du with --enforce-container-disk-quota";
 constexpr Words kNoFlows = "containers share one queue; use --egress-rate-limit-per-container";
 constexpr Words kFoundCgroups = "cgroups are found where they are mounted; use --isolation and --cgroups-root";
 
@@ -49,14 +49,14 @@ constexpr MesosFlag kCommon[]{
     applied("authenticate_http_readwrite"),
     applied("domain"),
     ignored("external_log_file", "only the log in --log-dir is served over HTTP"),
-    not_taken("firewall_rules", "rules for endpoints are not supported, and all would be open; get_endpoints in --acls can close some"),
+    not_taken("firewall_rules", "endpoint rules are not supported, so all endpoints would be open; get_endpoints in --acls can close some"),
     applied("hooks", "modules must be built for Meseta"),
     applied("hostname"),
     ignored("hostname_lookup", "names are not looked up; use --hostname"),
     applied("http_authenticators", "modules must be built for Meseta", "basic"),
-    ignored("initialize_driver_logging", "it applies only to the drivers of Mesos"),
+    ignored("initialize_driver_logging", "it applies only to the Mesos drivers"),
     applied("ip", "the default is 0.0.0.0, as in Mesos"),
-    renamed("ip_discovery_command", "ip", "the shell runs the command at the start"),
+    renamed("ip_discovery_command", "ip", "the shell runs the command at startup"),
     applied("log_dir"),
     ignored("logbufsecs", "each line is written at once; use --logging-level to write less", "0"),
     applied("logging_level"),
@@ -66,7 +66,7 @@ constexpr MesosFlag kCommon[]{
     applied("modules_dir", "modules must be built for Meseta"),
     applied("port"),
     ignored("quiet", "use --logging-level error", "false"),
-    applied("work_dir", "the files of Mesos in it are neither read nor changed"),
+    applied("work_dir", "Mesos files in this folder are neither read nor changed"),
 };
 
 constexpr MesosFlag kOfMaster[]{
@@ -82,8 +82,7 @@ constexpr MesosFlag kOfMaster[]{
     renamed("authenticate_http_frameworks", "authenticate-frameworks", "it applies to the v0 protocol, too"),
     applied("authentication_v0_timeout"),
     not_taken("authenticators", kNoSaslModules, "crammd5"),
-    renamed("authorizers", "authorizer", "a module is asked in addition to --acls, not instead", "local"),
-    applied("cluster"),
+    renamed("authorizers", "authorizer", "a module is consulted in addition to --acls, not instead of it", "local"), applied("cluster"),
     applied("credentials", "only in JSON"),
     applied("fair_sharing_excluded_resource_names"),
     applied("filter_gpu_resources"),
@@ -101,17 +100,17 @@ constexpr MesosFlag kOfMaster[]{
     applied("offer_constraints_re2_max_mem"),
     applied("offer_constraints_re2_max_program_size"),
     applied("offer_timeout"),
-    ignored("publish_per_framework_metrics", "/metrics/snapshot always has them", "true"),
+    ignored("publish_per_framework_metrics", "/metrics/snapshot always includes these metrics", "true"),
     applied("quorum", "above 1 it needs --zk or --store, which replicates the registry", "1"),
     applied("rate_limits"),
     applied("recovery_agent_removal_limit"),
     ignored("registry", kRegistry),
     ignored("registry_fetch_timeout", kRegistry),
-    ignored("registry_gc_interval", "old agents are forgotten by number; use --registry-max-agent-count"),
-    ignored("registry_max_agent_age", "old agents are forgotten by number; use --registry-max-agent-count"),
+    ignored("registry_gc_interval", "old agents are removed by count, not by age; use --registry-max-agent-count"),
+    ignored("registry_max_agent_age", "old agents are removed by count, not by age; use --registry-max-agent-count"),
     applied("registry_max_agent_count"),
     ignored("registry_store_timeout", "a leader that cannot write is replaced; see --session-timeout and --leader-timeout"),
-    ignored("registry_strict", "agents with another cluster id are refused; see --cluster-id"),
+    ignored("registry_strict", "agents with a different cluster id are refused; see --cluster-id"),
     applied("require_agent_domain"),
     renamed("role_sorter", "allocation-policy", kOnePolicy),
     applied("roles"),
@@ -120,13 +119,13 @@ constexpr MesosFlag kOfMaster[]{
     applied("webui_dir"),
     applied("weights"),
     applied("whitelist", {}, "*"),
-    applied("zk", "another name of --store; with --quorum=1, a master that has a registry in --work-dir keeps that"),
-    applied("zk_session_timeout", "another name of --session-timeout"),
+    applied("zk", "an alias for --store; with --quorum=1, a master that has a registry in --work-dir keeps using it"),
+    applied("zk_session_timeout", "an alias for --session-timeout"),
 };
 
 constexpr MesosFlag kOfAgent[]{
     ignored("agent_features", "all agents have the same features; frameworks choose by their capabilities"),
-    ignored("agent_subsystems", "the agent gets no cgroups for accounting; use the accounting of systemd"),
+    ignored("agent_subsystems", "the agent gets no cgroups for accounting; use systemd's accounting"),
     renamed("allowed_capabilities", "effective-capabilities", kCapabilityIsolator),
     not_taken("allowed_devices", "cgroups/devices allows only its own list; leave that isolator out"),
     ignored("appc_simple_discovery_uri_prefix", kAppc),
@@ -137,10 +136,10 @@ constexpr MesosFlag kOfAgent[]{
     ignored("authentication_backoff_factor", kRetries),
     ignored("authentication_timeout_max", kRetries),
     ignored("authentication_timeout_min", kRetries),
-    applied("authorizer", "a module is asked in addition to --acls, not instead", "local"),
+    applied("authorizer", "a module is consulted in addition to --acls, not instead of it", "local"),
     applied("bounding_capabilities", kCapabilityIsolator),
-    ignored("cgroups_cpu_enable_pids_and_tids_count", "use the isolator cgroups/pids to count processes and threads"),
-    ignored("cgroups_destroy_timeout", "the time is fixed; the log has container_failed if a cgroup stays"),
+    ignored("cgroups_cpu_enable_pids_and_tids_count", "use the cgroups/pids isolator to count processes and threads"),
+    ignored("cgroups_destroy_timeout", "the timeout is fixed; container_failed is logged if a cgroup cannot be removed"),
     applied("cgroups_enable_cfs"),
     ignored("cgroups_hierarchy", kFoundCgroups),
     applied("cgroups_limit_swap"),
@@ -149,7 +148,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("cgroups_root", "the default is meseta"),
     ignored("cgroups_subsystems", kFoundCgroups),
     applied("check_agent_port_range_only"),
-    ignored("checkpoint", "each framework decides by its field checkpoint", "true"),
+    ignored("checkpoint", "each framework decides with its checkpoint field", "true"),
     applied("container_disk_watch_interval"),
     ignored("container_logger", "output goes to the sandbox; use --max-stdout-size and --max-stderr-size"),
     applied("container_ports_isolated_range"),
@@ -167,7 +166,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("disallow_sharing_agent_pid_namespace"),
     not_taken("disk_profile_adaptor", kNoProviders),
     applied("disk_watch_interval"),
-    ignored("docker", "the agent talks to the engine itself; use --docker-socket"),
+    ignored("docker", "the agent talks to the Docker engine directly; use --docker-socket"),
     ignored("docker_auth_server", kOldPuller),
     ignored("docker_auth_server_port", kOldPuller),
     applied("docker_config"),
@@ -176,13 +175,13 @@ constexpr MesosFlag kOfAgent[]{
     renamed("docker_local_archives_dir", "images-dir"),
     ignored("docker_mesos_image", "meseta-docker runs beside the agent; keep it alive as meseta-agent.service does"),
     ignored("docker_puller", "images are taken from --images-dir, or else from --docker-registry"),
-    ignored("docker_puller_timeout", "a kill of the task ends its pull"),
+    ignored("docker_puller_timeout", "killing the task cancels its pull"),
     applied("docker_registry", "an absolute path sets --images-dir"),
     not_taken("docker_registry_port", "images would come from another port; use --docker-registry HOST:PORT", "443"),
-    ignored("docker_remove_delay", "containers are removed at their end; their output stays in the sandbox"),
+    ignored("docker_remove_delay", "containers are removed when they exit; their output stays in the sandbox"),
     renamed("docker_sandbox_directory", "sandbox-directory"),
     applied("docker_socket"),
-    ignored("docker_stop_timeout", "use kill_policy of the task"),
+    ignored("docker_stop_timeout", "use the task's kill_policy"),
     applied("docker_store_dir"),
     ignored("docker_volume_checkpoint_dir", "the mounts of volume plugins are recorded in --work-dir"),
     applied("docker_volume_chown"),
@@ -203,31 +202,31 @@ constexpr MesosFlag kOfAgent[]{
     applied("executor_shutdown_grace_period"),
     applied("fetcher_cache_dir"),
     applied("fetcher_cache_size"),
-    ignored("fetcher_stall_timeout", "the time is fixed; a kill of the task ends its downloads"),
+    ignored("fetcher_stall_timeout", "the timeout is fixed; killing the task cancels its downloads"),
     applied("frameworks_home"),
     applied("gc_delay"),
     applied("gc_disk_headroom"),
     ignored("gc_non_executor_container_sandboxes", "sandboxes of a group's ended tasks are removed anyway; see --gc-delay"),
     applied("hadoop_home"),
-    not_taken("host_path_volume_force_creation", "the containerizer mesos creates no host paths; create them before"),
+    not_taken("host_path_volume_force_creation", "the mesos containerizer does not create host paths; create them in advance"),
     ignored("http_command_executor", "commands need no executor"),
     applied("http_credentials"),
     applied("http_executor_domain_sockets"),
     ignored("http_heartbeat_interval", "the interval is fixed; executors need no setting"),
     ignored("image_gc_config", "unused layers are removed when the disk fills; use --gc-disk-headroom"),
-    ignored("image_providers", "an agent of root runs images without a flag"),
-    ignored("image_provisioner_backend", "the containerizer mesos uses overlayfs; --docker-store-dir has pulled layers", "overlay"),
+    ignored("image_providers", "an agent that runs as root needs no flag to run images"),
+    ignored("image_provisioner_backend", "the mesos containerizer uses overlayfs; pulled layers are kept in --docker-store-dir", "overlay"),
     applied("ip6"),
-    renamed("ip6_discovery_command", "ip6", "the shell runs the command at the start"),
-    applied("isolation", "names such as posix/cpu are dropped, because all containers have that; an isolator that Meseta lacks is refused"),
+    renamed("ip6_discovery_command", "ip6", "the shell runs the command at startup"),
+    applied("isolation", "names such as posix/cpu are dropped, because all containers have these features; an isolator that Meseta lacks is refused"),
     ignored("jwt_secret_key", kOwnTokenKey),
-    ignored("launcher", "the containerizer mesos always uses meseta-init; use --isolation"),
-    ignored("launcher_dir", "meseta-init and the other programs are beside meseta"),
+    ignored("launcher", "the mesos containerizer always uses meseta-init; use --isolation"),
+    ignored("launcher_dir", "meseta-init and the other programs are in the same folder as meseta"),
     ignored("lo_name", "the loopback device is always lo; see --eth0-name", "lo"),
     applied("master"),
     applied("max_completed_executors_per_framework"),
     applied("network_cni_config_dir"),
-    ignored("network_cni_metrics", "/monitor/statistics always has them", "true"),
+    ignored("network_cni_metrics", "/monitor/statistics always includes these metrics", "true"),
     applied("network_cni_plugins_dir"),
     ignored("network_cni_root_dir_persist", "networks are recorded in /run/meseta/networks until a reboot"),
     ignored("network_enable_snmp_statistics", kAllStatistics, "true"),
@@ -240,7 +239,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("perf_events"),
     applied("perf_interval"),
     applied("qos_controller", "modules must be built for Meseta"),
-    applied("qos_correction_interval_min", "0ns, the default of Mesos, selects the default of Meseta", "0ns"),
+    applied("qos_correction_interval_min", "0ns, the Mesos default, selects Meseta's default", "0ns"),
     ignored("reconfiguration_policy", "an agent can restart with any --resources and --attributes"),
     applied("recover"),
     applied("recovery_timeout"),
@@ -259,7 +258,7 @@ constexpr MesosFlag kOfAgent[]{
     not_taken("switch_user", "tasks would still switch users; let frameworks name the agent's user", "true"),
     ignored("systemd_enable_support", kNoSystemd),
     ignored("systemd_runtime_directory", kNoSystemd),
-    ignored("volume_gid_range", "volumes of the type PARENT can be used by all tasks of a group; no range is needed"),
+    ignored("volume_gid_range", "PARENT volumes can be used by all tasks of a group; no range is needed"),
     ignored("xfs_kill_containers", kNoXfs, "false"),
     ignored("xfs_project_range", kNoXfs),
     ignored("zk_session_timeout", "an agent has no node in ZooKeeper; use --master-silence-timeout"),

@@ -52,12 +52,13 @@ CommandLine with_module_flags(CommandLine line, const std::string& group) {
                         .help = "Libraries and the modules to load from them.",
                         .standard = "none",
                         .group = group});
-  line.flags.push_back({.name = "modules-dir",
-                        .value = "DIR",
-                        .help = "Folder of files for --modules, which are read in the order of "
-                                "their names.",
-                        .standard = "none",
-                        .group = group});
+  line.flags.push_back(
+      {.name = "modules-dir",
+       .value = "DIR",
+       .help =
+           "Folder of files in the --modules format, which are read in the order of their names.",
+       .standard = "none",
+       .group = group});
   return line;
 }
 
@@ -66,7 +67,7 @@ CommandLine with_authorizer_flag(CommandLine line, const std::string& group) {
                         .value = "NAME",
                         .help = "Module that must permit each request, in addition to the ACLs.",
                         .alias = "authorizers",
-                        .standard = "local, which is only the ACLs",
+                        .standard = "local, which uses only the ACLs",
                         .group = group});
   return with_module_flags(std::move(line), group);
 }

@@ -31,7 +31,7 @@ Result<std::string> entry_text(const YamlEntry& entry) {
   if (!text) return text;
   if (value.kind == YamlNode::Kind::Map || text->empty() || text->find(';') != std::string::npos) {
     return refuse("'" + entry.key + "': found " + describe(value) +
-                  "; expected a number, a text without ';', or a list of them");
+                  "; expected a number, a string without ';', or a list of them");
   }
   return entry.key + ":" + *text;
 }

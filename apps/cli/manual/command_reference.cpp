@@ -23,7 +23,7 @@ constexpr const char* kReferenceHead = R"(# Commands
 <!-- Generated from the tables of flags by: meseta manual --markdown docs/reference -->
 
 This page lists each subcommand of `meseta` with examples and all its flags. `--flag value` and `--flag=value` are the same, and so are
-`-` and `_` in the name of a flag. Where a section describes a flag and also links to a description, its own description holds.
+`-` and `_` in the name of a flag. Where a section describes a flag and also links to a description, its own description applies.
 )";
 
 // Maps the name of a flag or value type to its description.
@@ -76,9 +76,9 @@ std::vector<LinkedFlags> linked_flags(const CommandLine& line, std::span<const C
     linked.push_back({"flags of " + command_link("master"), master->flags});
     linked.push_back({"flags of " + command_link("agent"), agent->flags});
   } else if (line.command == "execute") {
-    linked.push_back(
-        {"flags under **Containers** of " + command_link("agent") + " for a cluster of its own",
-         agent->flags});
+    linked.push_back({"flags under **Containers** of " + command_link("agent") +
+                          " when it starts its own cluster",
+                      agent->flags});
     std::erase_if(linked.back().flags, [](const Flag& flag) { return flag.group != "Containers"; });
   }
   return linked;
@@ -205,7 +205,7 @@ std::string sources_section(std::span<const Command> commands) {
   }
   std::string text = users.empty() ? "" : "\n## Environment and files\n";
   for (const auto& [paragraph, names] : users) {
-    text += "\n" + markdown(paragraph) + " This holds for " + names + ".\n";
+    text += "\n" + markdown(paragraph) + " This applies to " + names + ".\n";
   }
   return text;
 }

@@ -23,7 +23,7 @@ int list_modules(const Flags& /*flags*/) {
     rows.push_back({name, head.kind, head.program_version, head.author, head.description});
   }
   if (rows.size() == 1)
-    return print_out("No modules. --modules or --modules-dir loads some.\n", Met);
+    return print_out("No modules. Use --modules or --modules-dir to load some.\n", Met);
   return print_out(table(rows, rows.front().size(), 0), Met);
 }
 
@@ -33,7 +33,7 @@ int new_module(const Flags& flags) {
   if (!files) return bad_input(files.error().message);
   std::error_code error;
   if (std::filesystem::exists(std::filesystem::symlink_status(name, error))) {
-    return bad_input("'" + name + "' exists already; choose another NAME");
+    return bad_input("'" + name + "' already exists; choose another NAME");
   }
   if (const auto made = make_folder(name); !made) return bad_input(made.error().message);
   for (const ProjectFile& file : *files) {
@@ -61,7 +61,7 @@ Command module_new_command() {
   static const CommandLine kLine{
       .command = "module new",
       .argument = "KIND NAME",
-      .summary = "Create the folder NAME with the project of a module and its test.",
+      .summary = "Create the folder NAME with a module project and its test.",
       .about = "KIND is " + module_kinds() + ". The project needs CMake and an installed Meseta."};
   return {Purpose::Simulate, &kLine, new_module};
 }

@@ -30,7 +30,7 @@ std::vector<Flag> flags_of_any_buy() {
        .standard = "0%"},
       {.name = "months",
        .value = "N",
-       .help = "Months of monthly prices that are added to a purchase price.",
+       .help = "Number of months of monthly costs to add to a purchase price.",
        .range = "1 to 240",
        .standard = "36"},
       {.name = "skip-goals", .help = "Pack the tasks even if there are goals."},
@@ -58,7 +58,7 @@ std::vector<Flag> flags_of_simulated_buy() {
           seed_share_flag(),
           {.name = "mixes-max",
            .value = "N",
-           .help = "Most mixes to simulate.",
+           .help = "Maximum number of agent mixes to simulate.",
            .range = "1 to 100000",
            .standard = "200"}};
 }
@@ -87,7 +87,7 @@ Result<planning::FutureTasks> read_future_tasks(const Flags& flags, const planni
                                                 const planning::PackedPlan& input) {
   if (input.state.tasks.size() * growth.per_million / 1'000'000 > kGrownTasksMax) {
     return invalid_value("--growth", growth.text,
-                         "a growth by at most " + counted(kGrownTasksMax, "task"));
+                         "growth of at most " + counted(kGrownTasksMax, "task"));
   }
   auto files = read_wanted_files(flags, input.state.scenario);
   TRY(files);

@@ -43,7 +43,7 @@ Command plan_compact_command() {
       {.command = "plan compact",
        .summary = "Find how many agents, drawn at random, still hold the workload.",
        .about =
-           "Each seed removes agents in a random order, so the mix of machines stays. The "
+           "Each seed removes agents in a random order, so the mix of machines stays the same. The "
            "answer is the 90th percentile. The exit status is 1 if no cluster is large enough.",
        .flags = {{.name = "pending",
                   .value = "PERCENT",
@@ -57,7 +57,7 @@ Command plan_compact_command() {
                   .standard = "1m"},
                  {.name = "copies-max",
                   .value = "N",
-                  .help = "Largest cluster to simulate, in copies of the present one.",
+                  .help = "Largest cluster to simulate, in copies of the current cluster.",
                   .range = "1 to 100",
                   .standard = "8"},
                  {.name = "simulate",

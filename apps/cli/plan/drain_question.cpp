@@ -42,8 +42,9 @@ Command plan_drain_command() {
   static const CommandLine kLine = with_question_flags(
       {.command = "plan drain",
        .summary = "Show what happens if some agents are removed.",
-       .about = "No cluster is changed. The exit status is 1 if a task cannot be evicted, finds no "
-                "place or is not replaced, or if a goal is missed in a run that drains the agents.",
+       .about =
+           "No cluster is changed. The exit status is 1 if a task cannot be evicted, cannot be "
+           "placed or is not replaced, or if a goal is missed in a run that drains the agents.",
        .flags = {{.name = "agents",
                   .value = "A,B",
                   .help = "Agents to remove: names of agents or classes, with the wildcards * and "

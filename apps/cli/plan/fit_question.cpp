@@ -21,7 +21,8 @@ Result<planning::RenderedAnswer> ask_fit_of_files(const planning::Question& ques
                                                   const planning::Manifests& files) {
   for (const Flag& flag : wanted_task_flags()) {
     if (flags.has(flag.name))
-      return refuse("--" + flag.name + ": --file describes the tasks; expected one of them");
+      return refuse("--" + flag.name +
+                    ": --file already describes the tasks; expected only one of the two flags");
   }
   planning::FitFileOptions options{.count_in_sentence = flags.has("failure-domain")};
   if (planning::has_one_shape(files)) {
@@ -60,7 +61,8 @@ CommandLine line_of_fit() {
       .summary = "Count how many more tasks fit, now and after the loss of a failure domain.",
       .about =
           "The tasks of a lost domain are placed first. Placement rules, priorities, quotas and "
-          "reservations count. With --file, the exit status is 1 if the workloads do not fit.",
+          "reservations are taken into account. With --file, the exit status is 1 if the workloads "
+          "do not fit.",
       .flags = wanted_task_flags()};
   const std::vector<Flag> files = wanted_file_flags();
   line.flags.insert(line.flags.begin() + 1, files.begin(), files.end());

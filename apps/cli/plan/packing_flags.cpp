@@ -11,16 +11,16 @@ namespace meseta::cli {
 std::vector<Flag> packed_plan_flags() {
   return {{.name = "keep",
            .value = "A,B",
-           .help = "Agents or classes that stay with their tasks, with the wildcards * and ?.",
+           .help = "Agents or classes to keep, along with their tasks, with the wildcards * and ?.",
            .repeatable = true},
           {.name = "failure-domain",
            .value = "KIND",
-           .help = "Keep room for the loss of any one: domain, region, zone, level:N, "
-                   "attribute:NAME, class, agent or none.",
+           .help = "Keep enough free capacity to lose any one failure domain of this kind: domain, "
+                   "region, zone, level:N, attribute:NAME, class, agent or none.",
            .standard = "domain if there are several, else agent"},
           {.name = "effort",
            .value = "N",
-           .help = "Multiply the steps that the search may take.",
+           .help = "Multiplier for the number of steps that the search may take.",
            .range = "1 to 100",
            .standard = "1"},
           planning::StateSource::flag()};

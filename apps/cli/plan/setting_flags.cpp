@@ -4,30 +4,31 @@
 namespace meseta::planning {
 
 std::vector<cli::Flag> Setting::flags() {
-  return {{.name = "class",
-           .value = "NAME",
-           .help = "Class of agents whose number to find. With the wildcards * and ?, all matching "
-                   "classes get the same number.",
-           .standard = "the only class"},
-          {.name = "setting",
-           .value = "PATH",
-           .help = "Setting whose value to find, with a path as for --set. In PATH=TEXT, the value "
-                   "replaces {} in the text.",
-           .standard = "none"},
-          {.name = "min",
-           .value = "VALUE",
-           .help = "Lowest value to try: a number, a duration or a percentage.",
-           .standard = "0 for --class if other agents remain, else one step"},
-          {.name = "max",
-           .value = "VALUE",
-           .help = "Highest value to try. Required for settings other than numbers of agents.",
-           .standard = "ten times the class size or --min, at least 100"},
-          {.name = "step",
-           .value = "VALUE",
-           .help = "Distance between two values.",
-           .standard = "1, or the last decimal of the bounds; for durations, a suitable unit"},
-          {.name = "largest",
-           .help = "Find the largest value instead of the smallest, such as that of a load."}};
+  return {
+      {.name = "class",
+       .value = "NAME",
+       .help = "Agent class to find the number of agents for. With the wildcards * and ?, all "
+               "matching classes get the same number.",
+       .standard = "the only class"},
+      {.name = "setting",
+       .value = "PATH",
+       .help = "Setting to find a value for, with a path as for --set. In PATH=TEXT, the value "
+               "replaces {} in the text.",
+       .standard = "none"},
+      {.name = "min",
+       .value = "VALUE",
+       .help = "Lowest value to try: a number, a duration or a percentage.",
+       .standard = "0 for --class if other agents remain, else one step"},
+      {.name = "max",
+       .value = "VALUE",
+       .help = "Highest value to try. Required for settings other than numbers of agents.",
+       .standard = "ten times the class size or --min, at least 100"},
+      {.name = "step",
+       .value = "VALUE",
+       .help = "Distance between two values.",
+       .standard = "1, or the last decimal of the bounds; for durations, a suitable unit"},
+      {.name = "largest",
+       .help = "Find the largest value instead of the smallest, for example the highest load."}};
 }
 
 Result<Setting> Setting::read(const Question& question, const cli::Flags& flags) {

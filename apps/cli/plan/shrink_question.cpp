@@ -26,21 +26,21 @@ Result<planning::RenderedAnswer> ask_shrink(const Flags& flags) {
 
 CommandLine line_of_shrink() {
   CommandLine line{.command = "plan shrink",
-                   .summary = "Find the agents that can go, their order, and the saving.",
+                   .summary = "Find the agents to remove, their order, and the savings.",
                    .about =
-                       "Room is kept for the loss of any one failure domain; the answer names "
-                       "exceptions. Agents of the control plane stay.",
+                       "Enough capacity stays free for the loss of any one failure domain; the "
+                       "answer names exceptions. Control plane agents are kept.",
                    .flags = packed_plan_flags()};
   line.flags.push_back(
       {.name = "headroom",
        .value = "PERCENT",
-       .help = "Share of the CPUs and the memory of each agent that moves leave free.",
+       .help = "Share of each agent's CPUs and memory to leave free when tasks are moved.",
        .range = "0% to 100%",
        .standard = "0%"});
   line = with_question_flags(std::move(line), "1");
   std::ranges::find(line.flags, "seeds", &Flag::name)->help =
-      "The one seed of a simulated state, or the seeds of kube-scheduler. For recorded Kubernetes "
-      "states, Meseta chooses the default.";
+      "A single seed for a simulated state, or the seeds for kube-scheduler. For recorded "
+      "Kubernetes states, Meseta chooses the default.";
   return line;
 }
 

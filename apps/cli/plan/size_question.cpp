@@ -39,7 +39,7 @@ CommandLine line_of_size() {
   line.flags.push_back(seed_share_flag());
   line.flags.push_back(
       {.name = "prove",
-       .help = "Try each value before the answer, instead of assuming that it misses."});
+       .help = "Try each value before the answer, instead of assuming that it misses the goals."});
   return with_question_flags(std::move(line), "1..20");
 }
 

@@ -24,7 +24,7 @@ std::vector<Flag> wanted_file_flags() {
            .standard = "none"},
           {.name = "namespace",
            .value = "NAME",
-           .help = "Namespace of the manifests that name none.",
+           .help = "Namespace for manifests that do not specify one.",
            .standard = "default"}};
 }
 

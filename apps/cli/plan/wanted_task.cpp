@@ -89,7 +89,9 @@ Result<void> read_task_models(const Flags& flags, const Scenario& scenario,
 Result<void> read_task_owner(const Flags& flags, const Scenario& scenario,
                              planning::WantedTask& task) {
   if (const auto name = flags.get("framework")) {
-    if (flags.has("role")) return refuse("--role: --framework sets the role; expected one of them");
+    if (flags.has("role"))
+      return refuse(
+          "--role: --framework already sets the role; expected only one of the two flags");
     std::vector<std::string> names;
     for (const FrameworkSpec& spec : scenario.frameworks) {
       names.push_back(spec.name);
@@ -108,7 +110,7 @@ Result<void> read_task_owner(const Flags& flags, const Scenario& scenario,
   const std::vector<std::string>& roles = scenario.policy.roles;
   if (roles.empty() || task.role == kEverybody || std::ranges::count(roles, task.role) > 0)
     return {};
-  return refuse(quoted_value("--role", task.role) + ": it is not in policy.roles" +
+  return refuse(quoted_value("--role", task.role) + ": this role is not in policy.roles" +
                 known_names(task.role, roles, "any"));
 }
 
@@ -219,7 +221,7 @@ std::vector<Flag> wanted_task_flags() {
        .standard = "1000"},
       {.name = "models",
        .value = "A,B",
-       .help = "Models of cards that the task can use.",
+       .help = "GPU models that the task can use.",
        .repeatable = true,
        .standard = "any"},
       {.name = "role",
@@ -234,15 +236,14 @@ std::vector<Flag> wanted_task_flags() {
        .value = "N",
        .help = "Priority of the tasks, for preemption.",
        .range = "-1000000000 to 1000000000",
-       .standard = "that of the framework or the role"},
+       .standard = "the framework's or the role's priority"},
       {.name = "rules",
        .value = "NAME",
-       .help = "Take these placement rules of the scenario.",
-       .standard = "those of the framework"},
+       .help = "Use the scenario's placement rules with this name.",
+       .standard = "the framework's rules"},
       task_rule_flag("constraint", "CONDITION",
                      "Condition that an agent must meet, such as 'disk == ssd'."),
-      task_rule_flag("toleration", "TAINT",
-                     "Taint that does not keep the tasks away, such as gpu=true."),
+      task_rule_flag("toleration", "TAINT", "Taint that the tasks tolerate, such as gpu=true."),
       task_rule_flag("host-port", "PORT",
                      "Port of the agent that each task needs, such as 80 or 53/udp."),
       task_rule_flag("label", "NAME=VALUE", "Label of the tasks, by which rules select them."),

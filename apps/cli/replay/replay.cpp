@@ -193,10 +193,9 @@ Command replay_command() {
       {.command = "replay",
        .argument = "HISTORY",
        .summary = "Replay the history of a run, and compare the digests.",
-       .about =
-           "HISTORY is a file that `meseta run --history` has written. The exit status is 0 if "
-           "the digests are equal, 1 if --diff found a difference, 2 for invalid input such as "
-           "a damaged history, and 3 if the digests differ.",
+       .about = "HISTORY is a file written by `meseta run --history`. The exit status is 0 if the "
+                "digests are equal, 1 if --diff found a difference, 2 for invalid input such as a "
+                "damaged history, and 3 if the digests differ.",
        .flags = {
            {.name = "until",
             .value = "N",

@@ -62,7 +62,7 @@ Command run_command() {
             .standard = "none"},
            {.name = "report-points",
             .value = "N",
-            .help = "Largest number of points of each line in report.html and in the trace.",
+            .help = "Maximum number of points per line in report.html and in the trace.",
             .range = std::to_string(planning::kReportPointsMin) + " to " +
                      std::to_string(planning::kReportPointsMax),
             .standard = std::to_string(planning::kReportPoints)},

@@ -85,7 +85,7 @@ Result<void> check_trace(const planning::RunPlan& plan, const std::filesystem::p
   for (const std::string& path : taken) {
     if (trace.empty() || !is_same_path(trace, path)) continue;
     return refuse(quoted_value("--trace", trace) +
-                  ": the run reads or writes this file already; choose another name");
+                  ": the run already reads or writes this file; choose another name");
   }
   std::error_code ignored;
   const bool in_new_folder = plan.out && !std::filesystem::exists(*plan.out, ignored) &&
@@ -100,7 +100,7 @@ Result<void> read_report_points(const Flags& flags, planning::RunPlan& plan) {
                                    planning::kReportPointsMax);
   TRY(points);
   if (!plan.out && !plan.trace) {
-    return refuse("--report-points: nothing is written that has points; add --out or --trace");
+    return refuse("--report-points: the run writes no report or trace; add --out or --trace");
   }
   plan.report_points = *points;
   return {};

@@ -135,7 +135,7 @@ Command sweep_command() {
            {.name = "seeds",
             .value = "A..B",
             .help = "Seeds of each cell, or a single one. A sweep has at most 100,000 runs.",
-            .standard = "1..10, or 1..2 if these agree on a replayed log"},
+            .standard = "1..10, or 1..2 if the first two seeds agree on a replayed log"},
            {.name = "set",
             .value = "PATH=VALUE",
             .help = "Replace a value of the scenario in all cells.",
@@ -155,8 +155,8 @@ Command sweep_command() {
            jobs_flag(),
            {.name = "take-over-after",
             .value = std::string(kDuration),
-            .help = "Time without a sign of life after which the runs of another process are taken "
-                    "over.",
+            .help = "Take over the runs of another process after it has shown no activity for this "
+                    "long.",
             .range = "2s to 24h",
             .standard = "1m"},
        }});

@@ -154,7 +154,7 @@ int describe_traces(const Flags& flags) {
     traces.push_back(describe_trace(scenario, i));
     if (!has_links(scenario.traces[i].jobs)) continue;
     complain("warning: trace '" + scenario.traces[i].name +
-             "': these figures ignore that jobs wait for jobs; a run shows the critical path");
+             "': these figures ignore dependencies between jobs; a run shows the critical path");
   }
   if (flags.has("json")) return print_out(descriptions_json(traces, scenario.seed), Met);
   std::string text;

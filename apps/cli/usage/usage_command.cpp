@@ -46,7 +46,7 @@ Result<UsageRecord> usage_record_of(const Flags& flags) {
 
 Result<std::string> usage_answer(const Flags& flags) {
   if (flags.has("json") && flags.has("csv")) {
-    return refuse("--json is given together with --csv; expected one of them");
+    return refuse("--json and --csv cannot be combined; expected one of them");
   }
   std::map<std::string, std::string UsageTask::*> fields = {
       {"role", &UsageTask::role},
@@ -72,9 +72,9 @@ Result<std::string> usage_answer(const Flags& flags) {
   options.from = from->value_or(record->from);
   options.to = to->value_or(record->to);
   if (options.to < options.from) {
-    return refuse("the time from " + utc_text(options.from.ns) + " to " + utc_text(options.to.ns) +
-                  " is empty; the record is from " + utc_text(record->from.ns) + " to " +
-                  utc_text(record->to.ns));
+    return refuse("the period from " + utc_text(options.from.ns) + " to " +
+                  utc_text(options.to.ns) + " is empty; the record is from " +
+                  utc_text(record->from.ns) + " to " + utc_text(record->to.ns));
   }
   const UsageSums sums = sum_usage(*record, options);
   if (flags.has("json")) return usage_sums_json(sums, names);
@@ -94,25 +94,23 @@ Command usage_command() {
       .argument = "FILE...",
       .summary = "Sum the resources that tasks have held, by role and principal.",
       .about =
-          "Give the folder that --usage-dir names, or files from it, of all masters. `-` is the "
+          "Pass the --usage-dir folder of every master, or files from these folders. `-` is "
           "standard input. The result says if the record has gaps, and --json lists them.",
-      .flags = {
-          {.name = "from",
-           .value = "TIME",
-           .help = "Count from this time on: 2030-01-31 in UTC, 2030-01-31T22:00:00+01:00, or "
-                   "7d for so long ago.",
-           .standard = "the beginning of the record"},
-          {.name = "to",
-           .value = "TIME",
-           .help = "Count until this time.",
-           .standard = "the end of the record"},
-          {.name = "by",
-           .value = "NAME,...",
-           .help =
-               "What the tasks of a row have in common: role, principal or framework (its name).",
-           .standard = kUsageGroups},
-          {.name = "json", .help = "Print the sums as one JSON object."},
-          {.name = "csv", .help = "Print the sums as CSV."}}};
+      .flags = {{.name = "from",
+                 .value = "TIME",
+                 .help = "Count from this time on: 2030-01-31 in UTC, 2030-01-31T22:00:00+01:00, "
+                         "or 7d for seven days ago.",
+                 .standard = "the beginning of the record"},
+                {.name = "to",
+                 .value = "TIME",
+                 .help = "Count until this time.",
+                 .standard = "the end of the record"},
+                {.name = "by",
+                 .value = "NAME,...",
+                 .help = "Group the tasks by role, principal or framework (its name).",
+                 .standard = kUsageGroups},
+                {.name = "json", .help = "Print the sums as one JSON object."},
+                {.name = "csv", .help = "Print the sums as CSV."}}};
   return {Purpose::Inspect, &kLine, print_usage_sums};
 }
 

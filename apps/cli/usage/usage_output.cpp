@@ -61,14 +61,14 @@ Duration length_of_gaps(const UsageSums& sums) {
 std::string usage_gaps_text(const UsageSums& sums) {
   constexpr std::size_t kShownMax = 10;
   if (sums.complete()) return "";
-  std::string text = "\nThe sums can be too low.";
+  std::string text = "\nThe sums may be too low.";
   text += sums.gaps.empty() ? "\n"
                             : " The record has " + counted(sums.gaps.size(), "gap") + ", " +
                                   to_text(length_of_gaps(sums)) + " in all:\n";
   for (const UsageGap& gap : std::span(sums.gaps).first(std::min(sums.gaps.size(), kShownMax))) {
     text += "  " + utc_text(gap.from.ns) + " for " + to_text(gap.to - gap.from) + ": ";
     if (gap.why == "unrecorded") {
-      text += "no master recorded, or its files are missing\n";
+      text += "no master was recording, or its files are missing\n";
     } else {
       text += gap.why == "queue" ? "the master's queue was full" : "the master could not write";
       text += ", " + counted(gap.events, "event") + " lost\n";

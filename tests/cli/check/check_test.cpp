@@ -72,8 +72,8 @@ TEST(Check, JudgesGoalsOnPresentTasksAfterTheFaultsAndNamesTheOthers) {
   EXPECT_EQ(ran.status, 0) << ran.out << ran.err;
   EXPECT_NE(ran.out.find(R"(goals:
   tasks.running == 4 for web: judged after the faults healed
-  tasks.lost == 0: not judged, because faults can change this figure for good
-  tasks.pending == 9 from 1m: not judged, because it is about a part of the run
+  tasks.lost == 0: not judged, because faults can change this figure permanently
+  tasks.pending == 9 from 1m: not judged, because it covers only part of the run
 )"),
             std::string::npos)
       << ran.out;
@@ -152,7 +152,7 @@ TEST(Check, RequiresALeaderInTheEnd) {
       scratch.write("s.yaml", checked_scenario("faults: [{at: 0s, kind: lose, master: all}]\n"));
   const Ran ran = meseta("check " + path + " --seeds 1 --faults none --fail-fast");
   EXPECT_EQ(ran.status, 3);
-  EXPECT_NE(ran.out.find("no master leads"), std::string::npos) << ran.out;
+  EXPECT_NE(ran.out.find("no master is the leader"), std::string::npos) << ran.out;
 }
 
 TEST(Check, StopsAtTheFirstFailureWithFailFast) {

@@ -126,7 +126,7 @@ TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
               ::testing::StartsWith("--firewall_rules: rules for"));
   const Scratch scratch;
   EXPECT_THAT(error(scratch, "firewall_rules: {}"),
-              ::testing::StartsWith(":1:1: firewall_rules: rules for endpoints"));
+              ::testing::StartsWith(":1:1: firewall_rules: endpoint rules"));
 }
 
 // Some programs that read a file of variables leave its quotes and CRLF in the values.

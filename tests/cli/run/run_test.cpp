@@ -112,7 +112,7 @@ TEST(MesetaRun, UnsupportedPartsAreRefusedAtTheirPlace) {
 
   EXPECT_EQ(ran.status, 2);
   EXPECT_EQ(ran.err, error_at(scenario + ":10:1",
-                              "the backend linux uses the real network and clocks; remove this "
+                              "the linux backend uses the real network and clocks; remove this "
                               "part, or add --skip-unsupported"));
   EXPECT_EQ(meseta("run " + scenario + " --skip-unsupported").err,
             "");  // The simulator supports it.

@@ -57,7 +57,8 @@ Result<accounts::Rights> asked_rights(const Flags& flags) {
   for (const Role role : {Role::Admin, Role::Viewer, Role::Metrics}) {
     const std::string name(name_of(role));
     if (!flags.has(name)) continue;
-    if (rights.role != Role::Team) return refuse("--" + name + " goes with no other right");
+    if (rights.role != Role::Team)
+      return refuse("--" + name + " cannot be combined with other rights");
     rights.role = role;
   }
   for (const auto& [flag, names] : {std::pair{"deploy", &Rights::namespaces},
@@ -99,7 +100,8 @@ Result<void> guard_restrictions(const Flags& flags, const accounts::Rights& befo
       {.action = "Let the tasks of " + flags.argument() + " leave the private network",
        .fate = "lifts a restriction of " + flags.argument(),
        .data = {"--private-network"},
-       .way_back = "to have it, run `" + accounts::command_for(flags.argument(), kept) + "`"});
+       .way_back = "to restore the restriction, run `" +
+                   accounts::command_for(flags.argument(), kept) + "`"});
 }
 
 Result<std::string> add_account(MasterQuery& master, const Flags& flags) {
@@ -166,7 +168,7 @@ Result<std::string> make_account_token(MasterQuery& master, const Flags& flags) 
 Result<std::string> remove_account(MasterQuery& master, const Flags& flags) {
   TRY(account_answer(master, master.call("/accounts/remove",
                                          json_object({{"name", json_quoted(flags.argument())}}))));
-  return report_line("Removed the account " + flags.argument() + "; its tasks run on");
+  return report_line("Removed the account " + flags.argument() + "; its tasks keep running");
 }
 
 Result<std::string> revoke_secret(MasterQuery& master, const Flags& flags) {
@@ -183,18 +185,20 @@ std::vector<Flag> rights_flags() {
                 .standard = "none"};
   };
   std::vector<Flag> flags{
-      names("deploy", "NAMESPACES", "Change the services there, read their logs, and enter them."),
-      names("roles", "ROLES", "Run frameworks in these roles, and in those below."),
-      names("users", "USERS", "Run commands without an image, as these users of the machines."),
-      names("host-paths", "PATHS", "Mount exactly these paths of the machines."),
-      names("networks", "NAMES", "Use these networks of Docker or CNI."),
+      names("deploy", "NAMESPACES",
+            "Change the services in these namespaces, read their logs, and run commands in them."),
+      names("roles", "ROLES", "Run frameworks in these roles, and in the roles below them."),
+      names("users", "USERS", "Run commands without an image, as these host users."),
+      names("host-paths", "PATHS", "Mount exactly these host paths."),
+      names("networks", "NAMES", "Use these Docker or CNI networks."),
       names("ports", "PORTS", "Publish these ports."),
       {.name = "private-network",
-       .help = "Refuse all its tasks except services and jobs in the private network."},
+       .help =
+           "Refuse all of the account's tasks except services and jobs in the private network."},
       {.name = "privileged",
-       .help = "Let its tasks ask for anything, and so become root on the agents."},
+       .help = "Let the account's tasks ask for anything, and so become root on the agents."},
       {.name = "admin", .help = "Allow everything."},
-      {.name = "viewer", .help = "Read states, but no logs or files."},
+      {.name = "viewer", .help = "Read state, but not logs or files."},
       {.name = "metrics", .help = "Read only the metrics of masters and agents."}};
   for (Flag& flag : token_flags("1")) flags.push_back(std::move(flag));
   flags.push_back(yes_flag("account add"));
@@ -204,40 +208,39 @@ std::vector<Flag> rights_flags() {
 }  // namespace
 
 std::vector<Command> account_commands() {
-  return {
-      command_of<show_accounts>({.command = "account",
-                                 .summary = "List accounts, their logins, and valid tokens.",
-                                 .flags = {json_flag()}}),
-      command_of<add_account>(
-          {.command = "account add",
-           .argument = "NAME",
-           .summary = "Add an account, and print a token for `meseta login`.",
-           .about =
-               "An account that exists gets these rights in place of its own, and keeps "
-               "its logins and its limit. It cannot gain or lose --admin, --viewer or --metrics.",
-           .flags = rights_flags()}),
-      command_of<limit_account>(
-          {.command = "account limit",
-           .argument = "NAME",
-           .summary = "Limit what a team can run and reserve, in all roles together.",
-           .about = "Resources that are not named keep their limits. No task is ended.",
-           .flags = {{.name = "resources",
-                      .value = "AMOUNTS",
-                      .help = "Limits such as 'cpus:8;mem:16384;gpus:none', or none. mem and "
-                              "disk are in MB."}}}),
-      command_of<make_account_token>({.command = "account token",
+  return {command_of<show_accounts>({.command = "account",
+                                     .summary = "List accounts, their logins, and valid tokens.",
+                                     .flags = {json_flag()}}),
+          command_of<add_account>(
+              {.command = "account add",
+               .argument = "NAME",
+               .summary = "Add an account, and print a token for `meseta login`.",
+               .about =
+                   "If the account exists, these rights replace its current ones, and it keeps its "
+                   "logins and its limit. It cannot gain or lose --admin, --viewer or --metrics.",
+               .flags = rights_flags()}),
+          command_of<limit_account>(
+              {.command = "account limit",
+               .argument = "NAME",
+               .summary = "Limit what a team can run and reserve, in all roles together.",
+               .about = "Resources that are not named keep their limits. No task is ended.",
+               .flags = {{.name = "resources",
+                          .value = "AMOUNTS",
+                          .help = "Limits such as 'cpus:8;mem:16384;gpus:none', or none. mem and "
+                                  "disk are in MB."}}}),
+          command_of<make_account_token>({.command = "account token",
+                                          .argument = "NAME",
+                                          .summary = "Print another token for an account.",
+                                          .flags = token_flags("1")}),
+          command_of<revoke_secret>(
+              {.command = "account revoke",
+               .argument = "ID",
+               .summary = "Revoke a login, or a token and all logins created with it.",
+               .about = "Their connections are closed. `meseta account` lists the ids. Machines "
+                        "that joined with a revoked token stay in the cluster."}),
+          command_of<remove_account>({.command = "account remove",
                                       .argument = "NAME",
-                                      .summary = "Print another token for an account.",
-                                      .flags = token_flags("1")}),
-      command_of<revoke_secret>(
-          {.command = "account revoke",
-           .argument = "ID",
-           .summary = "Revoke a login, or a token with the logins that it has made.",
-           .about = "Their connections end. `meseta account` lists the ids. Machines that have "
-                    "joined with a token stay."}),
-      command_of<remove_account>({.command = "account remove",
-                                  .argument = "NAME",
-                                  .summary = "Remove an account with its logins and tokens."})};
+                                      .summary = "Remove an account with its logins and tokens."})};
 }
 
 }  // namespace meseta::cli

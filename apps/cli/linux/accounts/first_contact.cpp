@@ -26,7 +26,7 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
   simdjson::dom::parser parser;
   Json page;
   if (answer->status != 200 || parser.parse(answer->body).get(page) != simdjson::SUCCESS)
-    return refuse(address + ": it is no master of `meseta init`");
+    return refuse(address + ": it is not a master that was set up with `meseta init`");
   // Keep only the first certificate. The fingerprint covers only that certificate, but any
   // certificate appended to it would be trusted too.
   const auto authority = accounts::first_certificate(text_in(page, "certificate"));
@@ -34,7 +34,7 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
     return refuse(address + ": it belongs to another cluster");
   const auto store = accounts::store_named(text_in(page, "store"));
   const std::int64_t time = integer_in(page, "time").value_or(0);
-  if (!store || time <= 0) return refuse(address + ": it is of a later release");
+  if (!store || time <= 0) return refuse(address + ": it runs a newer release");
   return FirstContact{address,
                       *authority,
                       *store,
@@ -45,19 +45,19 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
 
 Result<void> FirstContact::check_clock(std::int64_t seconds_max) const {
   if (std::abs(clock_lead) <= seconds_max) return {};
-  return refuse("the clock of this machine is " +
+  return refuse("this machine's clock is " +
                 readable_age(static_cast<double>(std::abs(clock_lead))) +
-                (clock_lead > 0 ? " ahead of" : " behind") + " that of the master " + master +
-                "; set both by NTP");
+                (clock_lead > 0 ? " ahead of" : " behind") + " the clock of the master " + master +
+                "; synchronize both with NTP");
 }
 
 Flag token_master_flag() {
   return {.name = "master",
           .value = "HOST:PORT",
           .help =
-              "Address of a master, if those in the token cannot be reached from here, or all have "
-              "changed.",
-          .standard = "those in the token"};
+              "Address of a master, if the addresses in the token cannot be reached from here or "
+              "have all changed.",
+          .standard = "the addresses in the token"};
 }
 
 Result<accounts::Token> token_in(const Flags& flags) {
@@ -82,7 +82,7 @@ Result<FirstContact> contact_cluster(const accounts::Token& token) {
     if (contact) return contact;
     errors.push_back(contact.error().message);
   }
-  return refuse("cannot reach a master of the token: " + separated(errors, "; "));
+  return refuse("cannot reach any master listed in the token: " + separated(errors, "; "));
 }
 
 }  // namespace meseta::cli

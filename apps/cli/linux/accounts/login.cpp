@@ -23,7 +23,7 @@ Result<std::string> login_named(const std::string& name) {
     if (login_name(login).starts_with(name + "@")) found.push_back(login);
   }
   if (found.size() == 1) return found.front();
-  return refuse("expected a token, or the name of one login as `meseta login` lists them");
+  return refuse("expected a token, or the name of one login that `meseta login` lists");
 }
 
 std::string logins_table() {
@@ -106,25 +106,26 @@ Command command_on_logins(CommandLine line) {
 }  // namespace
 
 std::vector<Command> login_commands() {
-  return {command_on_logins<run_login>(
-              {.command = "login",
-               .argument = "TOKEN",
-               .argument_optional = true,
-               .summary = "Log in to a cluster, so that other commands need no flags.",
-               .about = "`meseta account add` prints the token; `-` reads it from the standard "
-                        "input. With the name of an earlier login it takes that one into use, and "
-                        "without an argument it lists them.",
-               .flags = {{.name = "namespace",
-                          .value = "NAME",
-                          .help = "Namespace for commands and files that name none.",
-                          .letter = "n",
-                          .standard = "the first that the account deploys"},
-                         token_master_flag()}}),
-          command_on_logins<run_logout>({.command = "logout",
-                                         .argument = "LOGIN",
-                                         .argument_optional = true,
-                                         .summary = "Revoke a login, and remove its files.",
-                                         .about = "The default is the login in use."})};
+  return {
+      command_on_logins<run_login>(
+          {.command = "login",
+           .argument = "TOKEN",
+           .argument_optional = true,
+           .summary = "Log in to a cluster, so that other commands need no flags.",
+           .about =
+               "`meseta account add` prints the token; `-` reads it from standard input. Give the "
+               "name of an earlier login to switch to it, or no argument to list the logins.",
+           .flags = {{.name = "namespace",
+                      .value = "NAME",
+                      .help = "Namespace for commands and files that do not specify one.",
+                      .letter = "n",
+                      .standard = "the first namespace that the account can deploy to"},
+                     token_master_flag()}}),
+      command_on_logins<run_logout>({.command = "logout",
+                                     .argument = "LOGIN",
+                                     .argument_optional = true,
+                                     .summary = "Revoke a login, and remove its files.",
+                                     .about = "The default is the login in use."})};
 }
 
 }  // namespace meseta::cli

@@ -47,7 +47,7 @@ Result<std::string> redeem_into(const accounts::MachineFolder& draft, const NewL
   TRY(self);
   const std::string account = text_in(*self, "name");
   if (account.empty() || account.find('/') != std::string::npos)
-    return refuse("the master has named no account");
+    return refuse("the master did not return an account name");
   TRY(draft.write("credential.json", credential_text(account, secret)));
   TRY(draft.write("secret", secret));
   TRY(draft.write("masters", separated(asked.token.masters, ",") + "\n"));

@@ -31,7 +31,8 @@ Result<std::string> show_machines(MasterQuery& master, const Flags& flags) {
                                         : "master",
          member.empty() ? "-" : member});
   }
-  if (voters == 2) complain("warning: two masters stop when either one does; add a third");
+  if (voters == 2)
+    complain("warning: with two masters, both stop working if either one fails; add a third");
   return sorted_table({"MACHINE", "ADDRESS", "RUNS", "ETCD"}, rows, 4);
 }
 
@@ -53,7 +54,7 @@ Result<void> guard_machine(MasterQuery& master, const Flags& flags) {
   if (agents.empty()) return {};
   return guard_loss(
       "machine remove", flags,
-      loss_of_agent(master, agents.front(), "Remove the machine " + name + " for good", false));
+      loss_of_agent(master, agents.front(), "Permanently remove the machine " + name, false));
 }
 
 Result<std::string> remove_machine(MasterQuery& master, const Flags& flags) {
@@ -82,8 +83,8 @@ std::vector<Command> machine_commands() {
            .argument = "NAME",
            .summary = "Remove a machine that is dead or must be locked out.",
            .about = "It revokes the machine's secret, marks its agent gone, and removes its etcd "
-                    "member. On a machine that works, use `meseta leave`. It lists the data there "
-                    "first.",
+                    "member. It first lists the data on the machine. If the machine still works, "
+                    "run `meseta leave` on it instead.",
            .flags = {yes_flag("machine remove")}})};
 }
 

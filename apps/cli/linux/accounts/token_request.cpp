@@ -26,12 +26,13 @@ Result<Json> ask_for_token(const TokenRequest& request, MasterQuery& master) {
 std::vector<Flag> token_flags(const std::string& uses) {
   return {{.name = "expires",
            .value = std::string(kDuration),
-           .help = "Time in which the token can be used. What it has let in stays.",
+           .help = "How long the token can be used. Logins and machines that have used it keep "
+                   "their access.",
            .range = "1s to 366d",
            .standard = "1d"},
           {.name = "uses",
            .value = "N",
-           .help = "How often the token can be used.",
+           .help = "Number of times the token can be used.",
            .range = "1 to " + std::to_string(kUsesMax),
            .standard = uses}};
 }
@@ -69,7 +70,7 @@ Result<Json> account_answer(const MasterQuery& master, Result<Json> answer) {
   if (answer || master.status() != 404 ||
       api::classify_error(answer.error().message) != ErrorKind::Unsupported)
     return answer;
-  return refuse("this cluster has no accounts, as `meseta init` has not made it");
+  return refuse("this cluster has no accounts, because it was not created with `meseta init`");
 }
 
 }  // namespace meseta::cli

@@ -110,32 +110,34 @@ Result<std::string> set_whitelist(MasterQuery& master, const Flags& flags) {
 }  // namespace
 
 std::vector<Command> access_commands() {
-  return {command_of<list_acls>({.command = "acls",
-                                 .summary = "Show or change the master's access control lists.",
-                                 .flags = {json_flag()}}),
-          command_of<set_acls>({.command = "acls set",
-                                .argument = "FILE",
-                                .summary = "Replace all ACLs of the masters.",
-                                .about = "FILE has JSON as for --acls of a master, or is the JSON "
-                                         "itself. The ACLs hold until that flag changes. Only a "
-                                         "principal in --acl-admins of the master may do this."}),
-          command_of<list_rate_limits>({.command = "rate-limits",
-                                        .summary = "Show or change the rate limits of frameworks.",
-                                        .flags = {json_flag()}}),
-          command_of<set_rate_limits>(
-              {.command = "rate-limits set",
-               .argument = "FILE",
-               .summary = "Replace all rate limits.",
-               .about = "FILE has JSON as for --rate-limits of a master, or is the JSON itself. "
-                        "The limits are stored, and take precedence over that flag."}),
-          command_of<list_whitelist>({.command = "whitelist",
-                                      .summary = "Show or change which agents are offered.",
-                                      .flags = {json_flag()}}),
-          command_of<set_whitelist>(
-              {.command = "whitelist set",
-               .argument = "HOSTNAME,...",
-               .summary = "Offer only the agents with these hostnames, or all with '*'.",
-               .about = "It holds until the content of the masters' --whitelist changes."})};
+  return {
+      command_of<list_acls>({.command = "acls",
+                             .summary = "Show or change the master's access control lists.",
+                             .flags = {json_flag()}}),
+      command_of<set_acls>({.command = "acls set",
+                            .argument = "FILE",
+                            .summary = "Replace all ACLs of the masters.",
+                            .about = "FILE is a JSON file or JSON text, in the format of the "
+                                     "master's --acls. The new ACLs apply until that flag changes. "
+                                     "Only a principal in the master's --acl-admins may do this."}),
+      command_of<list_rate_limits>({.command = "rate-limits",
+                                    .summary = "Show or change the rate limits of frameworks.",
+                                    .flags = {json_flag()}}),
+      command_of<set_rate_limits>(
+          {.command = "rate-limits set",
+           .argument = "FILE",
+           .summary = "Replace all rate limits.",
+           .about = "FILE is a JSON file or JSON text, in the format of the master's "
+                    "--rate-limits. The limits are stored, and take precedence over that flag."}),
+      command_of<list_whitelist>({.command = "whitelist",
+                                  .summary = "Show or change which agents are offered.",
+                                  .flags = {json_flag()}}),
+      command_of<set_whitelist>(
+          {.command = "whitelist set",
+           .argument = "HOSTNAME,...",
+           .summary = "Offer only the agents with these hostnames, or all with '*'.",
+           .about =
+               "The list applies until the content of the masters' --whitelist file changes."})};
 }
 
 }  // namespace meseta::cli

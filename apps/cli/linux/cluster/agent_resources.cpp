@@ -43,7 +43,7 @@ Result<Resources> unused_on(Json agent) {
 Result<std::string> reserving_role(const Flags& flags) {
   const auto role = flags.get("role");
   if (!role) return refuse("missing role; expected --role ROLE");
-  if (*role == kEverybody) return invalid_value("--role", *role, "another role than the default");
+  if (*role == kEverybody) return invalid_value("--role", *role, "a role other than the default");
   if (const auto valid = validate_role(*role); !valid) {
     return refuse(quoted_value("--role", *role) + ": " + valid.error().message);
   }
@@ -56,7 +56,7 @@ std::string reservation_json(const KnownAgent& agent, const Resources& resources
 
 std::string ChosenAgents::away_text() const {
   return std::to_string(away) +
-         (away == 1 ? " agent is away, and its" : " agents are away, and their") +
+         (away == 1 ? " agent is unavailable, and its" : " agents are unavailable, and their") +
          " volumes are not known";
 }
 
@@ -121,7 +121,7 @@ Result<KnownVolume> find_volume(MasterQuery& master, const Flags& flags, const s
                   "; " + (agents->away > 0 ? agents->away_text() : "see `meseta volumes`"));
   }
   return refuse(std::to_string(found->size()) + " volumes have the name '" + id +
-                "'; choose one of `meseta volumes` with --role and --agent");
+                "'; choose one with --role and --agent; see `meseta volumes`");
 }
 
 }  // namespace meseta::cli

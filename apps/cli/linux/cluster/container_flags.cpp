@@ -96,7 +96,8 @@ Result<void> read_container_flags(const Flags& flags, api::ClientTask& task) {
     container.docker.ports.push_back(*port);
   }
   for (const std::string& text : flags.all("volume")) {
-    auto volume = volume_of("--volume", text, "two paths such as /srv/data:/data, or also :ro");
+    auto volume = volume_of("--volume", text,
+                            "two paths such as /srv/data:/data, optionally followed by :ro");
     TRY(volume);
     container.volumes.push_back(*std::move(volume));
   }
@@ -122,15 +123,16 @@ Result<void> read_place_flags(const Flags& flags, api::ClientTask& task) {
     task.agent = agent->id;
   }
   for (const std::string& text : flags.all("persistent-volume")) {
-    const auto named =
-        volume_of("--persistent-volume", text, "a name and a path such as db:data, or also :ro");
+    const auto named = volume_of("--persistent-volume", text,
+                                 "a name and a path such as db:data, optionally followed by :ro");
     TRY(named);
-    if (!flags.has("role")) return refuse("--persistent-volume needs --role, that of the volume");
+    if (!flags.has("role"))
+      return refuse("--persistent-volume needs --role with the volume's role");
     const auto volume = find_volume(*master, flags, named->path);
     TRY(volume);
     if (!task.agent.empty() && task.agent != volume->agent.id) {
       return refuse("--persistent-volume: the " + volume->title() +
-                    " is on another agent than the one before it");
+                    " is not on the same agent as the previous volume");
     }
     const auto same = [&](const auto& other) { return other.volume == volume->resource; };
     if (std::any_of(task.persistent.begin(), task.persistent.end(), same)) {

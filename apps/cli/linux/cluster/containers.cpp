@@ -32,7 +32,7 @@ const CommandLine kContainersLine{
               request_timeout_flag("Time to wait for the agent."),
               interval_flag(),
               once_flag(),
-              {.name = "json", .help = "Print the answer of the agent as JSON, once."}}};
+              {.name = "json", .help = "Print the agent's response as JSON, once."}}};
 
 struct ContainerQuery {
   HttpClient client;
@@ -51,7 +51,7 @@ struct ContainerQuery {
       return refuse("--agent: there is no page " + path + "; expected the address of an agent");
     }
     if (answer->status != 200) {
-      return refuse("the agent answers with status " + std::to_string(answer->status) + ": " +
+      return refuse("the agent responded with status " + std::to_string(answer->status) + ": " +
                     without_controls(body.substr(0, body.find('\n'))));
     }
     simdjson::dom::parser parser;

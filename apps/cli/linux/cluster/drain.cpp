@@ -85,8 +85,9 @@ Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& age
   if (!failure || !failure->empty()) return failure;
   auto left = volume_left_on(master, agent);
   if (!left || left->empty()) return left;
-  const std::string text =
-      "the volume " + *left + " is of no service that you may see, and stays on " + agent.hostname;
+  const std::string text = "the volume " + *left +
+                           " does not belong to any service that you can see, and stays on " +
+                           agent.hostname;
   if (flags.has("mark-gone")) return text;
   complain(without_controls("warning: " + text));
   return "";
@@ -111,7 +112,7 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
   if (gone) {
     TRY(guard_loss("drain", flags,
                    loss_of_agent(master, *agent,
-                                 "Drain " + agent->hostname + ", and remove its agent for good",
+                                 "Drain " + agent->hostname + ", and permanently remove its agent",
                                  flags.has("move-data"))));
   }
   const auto held_up = see_to_data(master, *agent, flags);
@@ -165,22 +166,22 @@ std::vector<Command> drain_commands() {
            .summary = "Stop offering an agent, and kill its tasks.",
            .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
                     "and their frameworks have acknowledged that. Instances of a namespace first "
-                    "get time to move. The exit status is 1 if the at_least of a service does not "
-                    "let one go. `meseta reactivate` undoes it.",
+                    "get time to move. The exit status is 1 if a service's at_least prevents an "
+                    "instance from stopping. `meseta reactivate` undoes the drain.",
            .flags = {{.name = "max-grace-period",
                       .value = std::string(kDuration),
                       .help = "Longest time for a task to end by itself, and before that for an "
-                              "instance of a namespace to move. 0s kills all at once.",
+                              "instance of a namespace to move. 0s kills all tasks immediately.",
                       .range = "0s to 7d",
                       .standard =
                           "each task's grace period, and the master's --services-drain-timeout"},
-                     {.name = "force", .help = "Also take services below their at_least."},
+                     {.name = "force", .help = "Drain even if services drop below their at_least."},
                      {.name = "move-data",
                       .help = "First move the data of services to other agents, as `meseta data "
-                              "move` does. Neither --detach nor --timeout counts for that."},
+                              "move` does. --detach and --timeout do not apply to this step."},
                      {.name = "mark-gone",
-                      .help = "Remove the agent when it is drained. It lists the data there first. "
-                              "This cannot be undone."},
+                      .help = "Remove the agent when it is drained. The data on the agent is "
+                              "listed first. This cannot be undone."},
                      yes_flag("drain"),
                      {.name = "detach", .help = "Do not wait."},
                      {.name = "timeout",
@@ -190,7 +191,7 @@ std::vector<Command> drain_commands() {
                       .standard = kDrainTimeout}}}),
       command_of<deactivate>({.command = "deactivate",
                               .argument = "AGENT",
-                              .summary = "Stop offering an agent. Its tasks run on.",
+                              .summary = "Stop offering an agent. Its tasks keep running.",
                               .about = "AGENT is an id or a hostname."}),
       command_of<reactivate>({.command = "reactivate",
                               .argument = "AGENT",

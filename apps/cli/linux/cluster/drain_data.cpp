@@ -70,7 +70,7 @@ Result<std::string> await_move(MasterQuery& master, const HeldData& moved) {
     });
     if (!service.transfers && stays) {
       return moved.space + "/" + moved.service + ": " +
-             (service.transfer_failure.empty() ? "the move has failed" : service.transfer_failure);
+             (service.transfer_failure.empty() ? "the move failed" : service.transfer_failure);
     }
     if (service.transfers) copied = watch.elapsed();
     const bool is_over = !service.transfers && (service.settled || service.failed ||

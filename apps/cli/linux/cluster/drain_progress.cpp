@@ -8,9 +8,9 @@
 namespace meseta::cli {
 
 int stuck_drain(const std::string& obstacle) {
-  complain(without_controls("the drain cannot keep at_least: " + obstacle +
-                            ". It goes on as soon as it can; --force ends it now, and `meseta "
-                            "reactivate` undoes it"));
+  complain(without_controls("the drain is blocked by at_least: " + obstacle +
+                            ". It continues as soon as it can; --force completes it now, and "
+                            "`meseta reactivate` undoes it"));
   return Missed;
 }
 

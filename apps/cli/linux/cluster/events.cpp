@@ -119,9 +119,9 @@ Command events_command() {
   static const CommandLine kLine = MasterQuery::line(
       {.command = "events",
        .summary = "Print changes of tasks, agents and frameworks until Ctrl-C.",
-       .about = "Each event is one line. If the leader ends, the command looks for the next one "
-                "for a minute, and begins again with SUBSCRIBED. With --json that event has the "
-                "whole state."});
+       .about = "Each event is one line. If the leader stops, the command looks for a new leader "
+                "for up to a minute, and starts again with a SUBSCRIBED event. With --json, that "
+                "event contains the whole state."});
   return {Purpose::Inspect, &kLine, print_events};
 }
 

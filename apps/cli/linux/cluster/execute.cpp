@@ -41,38 +41,38 @@ const CommandLine kExecuteLine{
     .summary = "Run one task and print its output.",
     .about =
         "Without --master or a login the task runs in a cluster of its own on this machine, which "
-        "ends with the task. Ctrl-C kills the task. Otherwise the exit status is the one of the "
-        "task, or 128 and the number of the signal that ended it, or 75 if it was preempted.",
+        "ends with the task. Ctrl-C kills the task. Otherwise the exit status is the task's exit "
+        "status, or 128 plus the number of the signal that ended it, or 75 if it was preempted.",
     .flags = {
         {.name = "command", .value = "LINE", .help = "Command to run in a shell."},
         {.name = "task",
          .value = std::string(kJson),
-         .help = "Task as a TaskInfo of Mesos, instead of the flags that describe it, such as "
+         .help = "Task as a Mesos TaskInfo, instead of the flags that describe it, such as "
                  "--command and --env. Ids are optional."},
         {.name = "name", .value = "NAME", .help = "Name of the task.", .standard = "task"},
-        {.name = "cpus", .value = "N", .help = "CPUs of the task.", .standard = "0.1"},
-        {.name = "mem", .value = "MB", .help = "Memory of the task in MB.", .standard = "32"},
+        {.name = "cpus", .value = "N", .help = "CPUs for the task.", .standard = "0.1"},
+        {.name = "mem", .value = "MB", .help = "Memory for the task in MB.", .standard = "32"},
         {.name = "gpus",
          .value = "N",
-         .help = "GPUs of the task: whole cards, or a share such as 0.5.",
+         .help = "GPUs for the task: whole cards, or a share such as 0.5.",
          .standard = "0"},
         {.name = "env",
          .value = "NAME=VALUE",
-         .help = "Environment variable of the task.",
+         .help = "Environment variable for the task.",
          .repeatable = true},
         {.name = "secret",
          .value = "VARIABLE=SECRET",
-         .help =
-             "Environment variable with a secret of the role, which the agent finds by its name.",
+         .help = "Environment variable that holds one of the role's secrets. The agent looks up "
+                 "the secret by name.",
          .repeatable = true},
         {.name = "secret-file",
          .value = "SECRET:PATH",
-         .help = "File with such a secret.",
+         .help = "File that holds one of the role's secrets.",
          .repeatable = true},
         {.name = "persistent-volume",
          .value = "NAME:PATH[:ro]",
          .help = "Persistent volume of the role, and its path in the sandbox or in the container. "
-                 "The task runs on its agent.",
+                 "The task runs on the volume's agent.",
          .repeatable = true},
         {.name = "agent",
          .value = "AGENT",
@@ -81,24 +81,25 @@ const CommandLine kExecuteLine{
         {.name = "user",
          .value = "NAME",
          .help = "User that the task runs as.",
-         .standard = "the user of this command"},
+         .standard = "the current user"},
         {.name = "docker-image",
          .value = "NAME",
-         .help = "Docker image to run the task in. Without --command it runs what the image says."},
+         .help = "Docker image to run the task in. Without --command, the image's default command "
+                 "runs."},
         {.name = "image",
          .value = "NAME",
          .help = "Image to run the task in, without a Docker engine."},
         {.name = "volume",
          .value = "HOST:CONTAINER[:ro]",
-         .help = "Folder of the agent that the container sees.",
+         .help = "Folder on the agent to mount in the container.",
          .repeatable = true},
         {.name = "port",
          .value = "HOST:CONTAINER",
-         .help = "Port of the agent that leads to one of the Docker container.",
+         .help = "Port on the agent to forward to a port of the Docker container.",
          .repeatable = true},
         {.name = "network",
          .value = "NAME",
-         .help = "Network of the Docker container: host, bridge, none, or one of the engine's.",
+         .help = "Network of the Docker container: host, bridge, none, or another Docker network.",
          .standard = "host, or bridge with --port"},
         {.name = "role",
          .value = "ROLE",
@@ -109,8 +110,8 @@ const CommandLine kExecuteLine{
          .help = "Priority of the task. A master with --preemption ends tasks of lower priority to "
                  "make room for it.",
          .range = "-1000000000 to 1000000000",
-         .standard = "that of the role"},
-        {.name = "checkpoint", .help = "Let the task run on while its agent restarts."},
+         .standard = "the role's priority"},
+        {.name = "checkpoint", .help = "Keep the task running while its agent restarts."},
         {.name = "failover-timeout",
          .value = std::string(kDuration),
          .help = "Time to reconnect if the connection to the master is lost. Then the task is "
@@ -254,7 +255,7 @@ Result<void> check_no_options(const Flags& flags) {
   for (const std::string& name : names) {
     if (flags.has(name)) {
       return refuse(flags.placed("--master") + " and --" + name +
-                    " cannot be combined; set it for the agents instead");
+                    " cannot be combined; set the latter on the agents instead");
     }
   }
   return {};

@@ -17,7 +17,7 @@ std::string HeldData::line() const {
   if (is_folder()) return owner + "its host folder" + place;
   return owner + (volume.state == "old" ? "an old copy of " : "") + "volume " +
          std::to_string(volume.index) + place + size +
-         (folders.empty() ? "" : ", which has " + folders);
+         (folders.empty() ? "" : ", which contains " + folders);
 }
 
 std::vector<HeldData> volumes_of(const std::string& space, const services::ServiceStatus& service) {

@@ -14,7 +14,7 @@ const CommandLine kKillLine{
     .argument = "TASK",
     .summary = "Kill a task.",
     .about =
-        "The task has the grace period of its kill policy to end. Its framework gets a status "
+        "The task gets the grace period from its kill policy to exit. Its framework gets a status "
         "update. If several frameworks run a task with this id, --framework must name one.",
     .flags = {framework_flag()}};
 

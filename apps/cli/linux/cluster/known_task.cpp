@@ -79,7 +79,7 @@ std::vector<Json> frameworks_named(Json summary, const std::string& name) {
 }
 
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {
-  if (name.empty()) return refuse("empty name of a framework; see `meseta frameworks`");
+  if (name.empty()) return refuse("the framework name is empty; see `meseta frameworks`");
   const auto page = master.summary("frameworks", "/state-summary");
   TRY(page);
   for (const Json framework : list_in(*page, "frameworks")) {

@@ -33,11 +33,12 @@ bool agrees(const std::string& question) {
 }  // namespace
 
 Flag yes_flag(std::string_view command) {
-  return {.name = "yes",
-          .help = guarded_effect(command) == Effect::Destroys
-                      ? "Do not ask. Required when standard input is not a terminal."
-                      : "Do not ask at a terminal.",
-          .letter = "y"};
+  return {
+      .name = "yes",
+      .help = guarded_effect(command) == Effect::Destroys
+                  ? "Do not ask for confirmation. Required when standard input is not a terminal."
+                  : "Do not ask for confirmation at a terminal.",
+      .letter = "y"};
 }
 
 Result<void> guard_loss(std::string_view command, const Flags& flags, const Loss& loss) {

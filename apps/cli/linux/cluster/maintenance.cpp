@@ -251,7 +251,7 @@ Result<MovedInstances> move_instances(MasterQuery& master, const std::set<std::s
       const std::string call = json_object({{"agent_id", found.front().id_json()}});
       if (const auto done = master.change("DRAIN_AGENT", call, Repeat::Harmless); !done) {
         return refuse("cannot drain " + found.front().hostname + ": " + done.error().message +
-                      "; --force ends its instances at once");
+                      "; --force ends its instances immediately");
       }
       if (state == "active") undo.push_back(call);
     }
@@ -309,30 +309,29 @@ std::vector<Command> maintenance_commands() {
       command_of<list_maintenance>({.command = "maintenance",
                                     .summary = "Show or change the maintenance of machines.",
                                     .flags = {json_flag()}}),
-      command_of<schedule_machines>(machines_line(
-          "schedule", "Tell frameworks when machines will be away.",
-          {{.name = "start",
-            .value = "TIME",
-            .help = "Beginning: a time such as 2030-01-31T22:00:00Z, or a duration from now, "
-                    "of at most 3650d.",
-            .standard = "0s"},
-           {.name = "duration",
-            .value = std::string(kDuration),
-            .help = "Expected length of the maintenance.",
-            .range = "1s to 3650d",
-            .standard = "no end"}})),
+      command_of<schedule_machines>(
+          machines_line("schedule", "Tell frameworks when machines will be unavailable.",
+                        {{.name = "start",
+                          .value = "TIME",
+                          .help = "Start of the maintenance: a time such as 2030-01-31T22:00:00Z, "
+                                  "or a duration from now, of at most 3650d.",
+                          .standard = "0s"},
+                         {.name = "duration",
+                          .value = std::string(kDuration),
+                          .help = "Expected length of the maintenance.",
+                          .range = "1s to 3650d",
+                          .standard = "no end"}})),
       command_of<cancel_machines>(machines_line("cancel", "Remove machines from the schedule.")),
       command_with_status<take_down>(machines_line(
           "down", "Shut down the agents of scheduled machines, with their tasks.",
-          {{.name = "force",
-            .help = "Do not drain agents first that have instances of a namespace."},
+          {{.name = "force", .help = "Skip draining the agents that run instances of a namespace."},
            {.name = "timeout",
             .value = std::string(kDuration),
-            .help =
-                "Time to wait for those instances. Then the command fails, but draining continues.",
+            .help = "Time to wait for instances to move. Then the command fails, but draining "
+                    "continues.",
             .range = "1s to 7d",
             .standard = kDrainTimeout}})),
-      command_of<bring_up>(machines_line("up", "Admit agents of these machines again."))};
+      command_of<bring_up>(machines_line("up", "Let agents on these machines register again."))};
 }
 
 }  // namespace meseta::cli

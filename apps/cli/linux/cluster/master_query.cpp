@@ -82,7 +82,7 @@ bool has_accounts(const HttpResponse& answer) {
 
 std::string refusal_in(const HttpResponse& answer) {
   std::string text = first_line_of(answer.body);
-  if (text.empty()) text = "the master answers with status " + std::to_string(answer.status);
+  if (text.empty()) text = "the master responded with status " + std::to_string(answer.status);
   if (api::classify_error(text) == ErrorKind::NeedsTls) {
     return std::string(api::kUsesTlsText) +
            ": log in with `meseta login TOKEN`, or add --ssl-enabled for a master without accounts";
@@ -164,8 +164,8 @@ Result<Duration> request_timeout(const Flags& flags) {
 
 Flag MasterQuery::timeout_flag() {
   return request_timeout_flag(
-      "Time to wait for a silent master, and for an election. It can be set "
-      "wherever --master can.");
+      "Time to wait for an unresponsive master, and for an election. It can be set wherever "
+      "--master can.");
 }
 
 CommandLine MasterQuery::connected(CommandLine line) {
@@ -346,8 +346,7 @@ Result<void> MasterQuery::print(const std::string& path, const std::string& quer
       const std::size_t line_end = held.rfind('\n');
       if (line_end == std::string::npos) {
         if (held.size() < kAnswerBytesMax) return {};
-        return refuse_as(ErrorKind::TooLarge,
-                         "the answer has more bytes than this client can take");
+        return refuse_as(ErrorKind::TooLarge, "the response is too large for this client");
       }
       begun = true;
       TRY(write(held.substr(0, line_end)));

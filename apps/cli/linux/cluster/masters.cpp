@@ -23,7 +23,8 @@ constexpr std::chrono::seconds kOtherMastersPatience(1);
 Result<std::string> masters_known_to(const HttpClient& master, const std::string& address) {
   const auto answer = master.ask({.method = "GET", .path = "/masters"});
   TRY(answer);
-  if (answer->status == 404) return refuse(address + ": it is no master, or of an earlier release");
+  if (answer->status == 404)
+    return refuse(address + ": it is not a master, or it runs an older release");
   if (answer->status != 200) {
     return refuse(address + ": " + answer->body.substr(0, answer->body.find('\n')) +
                   (answer->status == 401 ? "; check --credential" : ""));
@@ -31,7 +32,7 @@ Result<std::string> masters_known_to(const HttpClient& master, const std::string
   simdjson::dom::parser parser;
   Json page;
   if (parser.parse(answer->body).get(page) != simdjson::SUCCESS || !has_list(page, "masters")) {
-    return refuse(address + ": the answer is no list of masters");
+    return refuse(address + ": the response is not a list of masters");
   }
   return answer->body;
 }
@@ -98,7 +99,7 @@ std::string joined_masters(const std::vector<std::string>& pages) {
 
 std::string notes_on_master(Json master) {
   std::vector<std::string> notes;
-  if (is_set(master, "certificate_ended")) notes.emplace_back("its certificate has ended");
+  if (is_set(master, "certificate_ended")) notes.emplace_back("its certificate has expired");
   if (const std::int64_t agents = integer_in(master, "agents_asking").value_or(0); agents > 0) {
     notes.push_back("agents that ask it for the leader: " + std::to_string(agents));
   }
@@ -130,9 +131,9 @@ int list_masters(const Flags& flags) {
 }  // namespace
 
 Command masters_command() {
-  static const CommandLine kLine =
-      MasterQuery::line({.command = "masters",
-                         .summary = "List masters with role and version, or say why none leads."});
+  static const CommandLine kLine = MasterQuery::line(
+      {.command = "masters",
+       .summary = "List masters with role and version, or say why there is no leader."});
   return {Purpose::Inspect, &kLine, list_masters};
 }
 

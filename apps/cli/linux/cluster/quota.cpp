@@ -198,11 +198,11 @@ Result<void> confirm_terms(MasterQuery& master, const std::string& role, const Q
   const auto stored = present_quota(master, role);
   TRY(stored);
   if (*stored ? json_at(**stored, terms.front().first).has_value() : has_amounts) return {};
-  return refuse(*stored ? "the master knows neither lending nor priorities, and has set only the "
-                          "guarantee and the limit; upgrade the masters"
-                        : "the master shows no priorities of the role '" + role +
-                              "': it does not know priorities, or the ACL get_quotas hides them; "
-                              "upgrade the masters, or ask as another principal");
+  return refuse(*stored ? "the master supports neither lending nor priorities, and has set only "
+                          "the guarantee and the limit; upgrade the masters"
+                        : "the master shows no priorities for the role '" + role +
+                              "': it does not support priorities, or the get_quotas ACL hides "
+                              "them; upgrade the masters, or use another principal");
 }
 
 // Changes a quota on a master older than 0.4.0. Such a master can only replace the whole quota, so
@@ -289,22 +289,23 @@ std::vector<Command> quota_commands() {
           {.command = "quota set",
            .argument = "ROLE",
            .summary = "Set the guarantee, the limit or the priorities of a role.",
-           .about =
-               "They include the roles below it. Settings that no flag names stay as they "
-               "are. Tasks are ended for a loan or a priority only by masters with --preemption.",
-           .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
-                     quota_flag("limit", "Most resources that the role may consume"),
-                     {.name = "lend",
-                      .help = "Let other roles use the guarantee until the role asks for it. "
-                              "--no-lend ends that."},
-                     role_priority_flag("priority",
-                                        "Priority of tasks for which the framework gives none."),
-                     role_priority_flag(
-                         "priority-max",
-                         "Highest priority in the role. A higher one counts as this."),
-                     {.name = "force",
-                      .help = "Allow a guarantee above the size of the cluster, and a limit "
-                              "below what the role consumes."}}}),
+           .about = "The settings also cover the roles below this role. Settings that you do not "
+                    "specify are unchanged. Only masters with --preemption end tasks to take back "
+                    "a loan or to enforce a priority.",
+           .flags =
+               {quota_flag("guarantee", "Resources to keep free for the role"),
+                quota_flag("limit", "Maximum resources that the role may consume"),
+                {.name = "lend",
+                 .help = "Let other roles use the guarantee until the role asks for it. --no-lend "
+                         "turns this off."},
+                role_priority_flag("priority",
+                                   "Priority of tasks whose framework does not set one."),
+                role_priority_flag(
+                    "priority-max",
+                    "Highest priority in the role. Higher priorities are capped at this value."),
+                {.name = "force",
+                 .help = "Allow a guarantee above the size of the cluster, and a limit "
+                         "below what the role consumes."}}}),
       command_of<remove_quota>(
           {.command = "quota remove",
            .argument = "ROLE",

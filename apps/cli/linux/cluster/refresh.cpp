@@ -17,7 +17,7 @@ Flag interval_flag() {
           .standard = "1s"};
 }
 
-Flag once_flag() { return {.name = "once", .help = "Print the table once, also on a terminal."}; }
+Flag once_flag() { return {.name = "once", .help = "Print the table once, even on a terminal."}; }
 
 Result<std::chrono::nanoseconds> refresh_interval(const Flags& flags) {
   const auto interval = duration_in(flags, "interval", interval_flag().standard, {"100ms", "1h"});

@@ -114,19 +114,20 @@ std::vector<Command> reservation_commands() {
                                          .summary = "List the reserved resources of all agents.",
                                          .flags = {json_flag()}},
                                         Purpose::Inspect),
-          command_of<reserve>({.command = "reserve",
-                               .argument = "AGENT",
-                               .summary = "Reserve resources of an agent for a role.",
-                               .about = "AGENT is an id or a hostname. The resources must be "
-                                        "unused. They are added to what the role has there.",
-                               .flags = reservation_flags("")}),
+          command_of<reserve>(
+              {.command = "reserve",
+               .argument = "AGENT",
+               .summary = "Reserve resources of an agent for a role.",
+               .about = "AGENT is an id or a hostname. The resources must be unused. They are "
+                        "added to the role's existing reservation on the agent.",
+               .flags = reservation_flags("")}),
           command_of<unreserve>(
               {.command = "unreserve",
                .argument = "AGENT",
                .summary = "Undo a reservation.",
                .about = "AGENT is an id or a hostname. The resources must be unused. Persistent "
                         "volumes and the reservations in the agent's flags stay.",
-               .flags = reservation_flags("all that are reserved for the role")})};
+               .flags = reservation_flags("everything reserved for the role")})};
 }
 
 }  // namespace meseta::cli

@@ -116,10 +116,10 @@ void SingleTask::subscribed(FrameworkId, Time, Calls& calls) {
   if (options_.one_agent || interrupted_ != 0) return;
   const auto& [preempts, highest] = framework_.preemption();
   if (task_.priority && !preempts) {
-    warn_once("the priority has no effect: it needs a master of Meseta with --preemption");
+    warn_once("the priority has no effect: it needs a Meseta master with --preemption");
   } else if (task_.priority && highest && *task_.priority > *highest) {
-    warn_once("the priority " + std::to_string(*task_.priority) + " counts as " +
-              std::to_string(*highest) + ", the highest of the role '" +
+    warn_once("the priority " + std::to_string(*task_.priority) + " is capped at " +
+              std::to_string(*highest) + ", the maximum for the role '" +
               options_.framework.roles.front().str() + "'; see `meseta quota`");
   }
   if (!launched_) {
@@ -159,7 +159,7 @@ void SingleTask::offered(std::span<const Offer> offers, Time, Calls& calls) {
   // The task cannot use the offer that was made for its demand. Withdraw the demand, or the master
   // would preempt more tasks for nothing.
   if (demands_ && !launched_ && interrupted_ == 0) {
-    warn_once(kNoRoomMade + ("it cannot use the room that it was offered, " + offered_));
+    warn_once(kNoRoomMade + ("it cannot use the resources that it was offered, " + offered_));
     ask_for_all(calls);
   }
   calls.decline(std::move(unused));

@@ -77,7 +77,7 @@ Result<std::optional<std::int64_t>> limit_of_tasks(const Flags& flags) {
   std::int32_t limit = 0;
   const auto read = std::from_chars(text->data(), text->data() + text->size(), limit);
   if (read.ec == std::errc{} && read.ptr == text->data() + text->size() && limit > 0) return limit;
-  return invalid_value("--limit", *text, "a number from 1, or 'all'");
+  return invalid_value("--limit", *text, "a number of at least 1, or 'all'");
 }
 
 Result<std::string> table_of_tasks(MasterQuery& master, const Flags& flags,
@@ -121,11 +121,12 @@ Command tasks_command() {
   static const CommandLine kLine = MasterQuery::line(
       {.command = "tasks",
        .summary = "List tasks, the newest first.",
-       .flags = {{.name = "all", .help = "Include ended tasks, as --json always does."},
-                 {.name = "limit",
-                  .value = "N",
-                  .help = "List at most so many tasks, or 'all'.",
-                  .standard = "all, but a table has 1000 if the cluster has more than 50000"}}});
+       .flags = {
+           {.name = "all", .help = "Include ended tasks, as --json always does."},
+           {.name = "limit",
+            .value = "N",
+            .help = "List at most this many tasks, or 'all'.",
+            .standard = "all, but a table shows only 1000 if the cluster has more than 50000"}}});
   return {Purpose::Inspect, &kLine, tasks};
 }
 

@@ -25,7 +25,7 @@ Loss loss_of_framework(MasterQuery master, const std::string& id) {
     if (text_in(space, "framework_id") != id) continue;
     for (const Json service : list_in(space, "services")) {
       loss.evident.push_back(text_in(space, "namespace") + "/" + text_in(service, "name") +
-                             (list_in(service, "volumes").empty() ? "" : ", whose data stay"));
+                             (list_in(service, "volumes").empty() ? "" : ", whose data is kept"));
     }
   }
   return loss;

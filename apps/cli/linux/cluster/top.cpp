@@ -106,12 +106,11 @@ Command top_command() {
       {.command = "top",
        .summary = "Show the busiest frameworks and agents, or services.",
        .about = "The amounts are those allocated to tasks; --services and `meseta containers` show "
-                "measured "
-                "ones. SHARE is the largest part of any resource: of the cluster for a framework, "
-                "and of its own for an agent. On a terminal the tables are refreshed until Ctrl-C.",
+                "measured ones. SHARE is the largest allocated fraction of any resource, relative "
+                "to the cluster's total for a framework and to the agent's total for an agent. On "
+                "a terminal the tables are refreshed until Ctrl-C.",
        .flags = {
-           {.name = "services",
-            .help = "Rank services and jobs by the processors that they use, and then by memory."},
+           {.name = "services", .help = "Rank services and jobs by CPU usage, and then by memory."},
            interval_flag(),
            once_flag()}});
   return {Purpose::Inspect, &kLine, show_top};

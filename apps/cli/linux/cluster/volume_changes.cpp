@@ -144,7 +144,7 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
   TRY(agents);
   const auto same = volumes_named(agents->present, id, *role);
   TRY(same);
-  if (!same->empty()) return refuse("the " + same->front().title() + " exists already");
+  if (!same->empty()) return refuse("the " + same->front().title() + " already exists");
   // Refuse while the volumes of some agents are unknown. One of these agents could hold a volume
   // with this name, and a script would then continue with an empty volume instead of its data.
   if (agents->away > 0)
@@ -194,9 +194,9 @@ Result<void> grow_volume(const DiskCalls& calls, const KnownVolume& volume,
   const bool reserves = is_reserved_for_volume(addition, volume.id());
   if (reserves && unused->contains(more.pop_reservation()))
     return calls.with_reserved(addition, grow);
-  return refuse(volume.agent.hostname + " has not " + volume_size_text(addition.scalar) +
+  return refuse(volume.agent.hostname + " does not have " + volume_size_text(addition.scalar) +
                 " of unused disk" +
-                (reserves ? "" : " in the reservation of the volume; see `meseta reservations`"));
+                (reserves ? "" : " in the volume's reservation; see `meseta reservations`"));
 }
 
 Result<std::string> resize_volume(MasterQuery& master, const Flags& flags) {
@@ -226,7 +226,7 @@ Result<std::string> destroy_volume(MasterQuery& master, const Flags& flags) {
   const auto volume = unused_volume(master, flags);
   TRY(volume);
   Loss loss{.action = "Destroy the " + volume->title() + ", with all its data",
-            .fate = "deletes for good"};
+            .fate = "permanently deletes"};
   for (const HeldData& one : data_on(master, volume->agent).value_or(std::vector<HeldData>())) {
     if (one.volume.id == volume->id())
       (one.service.empty() ? loss.evident : loss.data).push_back(one.line());
@@ -248,21 +248,21 @@ std::vector<Command> volume_change_commands() {
   const auto agent = [](const char* standard) {
     return Flag{.name = "agent",
                 .value = "AGENT",
-                .help = "Id or hostname of its agent.",
+                .help = "Id or hostname of the volume's agent.",
                 .standard = standard};
   };
   const Flag size{.name = "size",
                   .value = std::string(kBytes),
                   .help = "Size of the volume.",
                   .range = "1MB to 512TB"};
-  const char* const only = "that of the only volume with this name";
+  const char* const only = "inferred if only one volume has this name";
   return {
       command_of<create_volume>(
           {.command = "volumes create",
            .argument = "NAME",
            .summary = "Create a persistent volume.",
-           .about = "It takes disk that is reserved for the role, or else reserves some. A volume "
-                    "on a MOUNT disk gets the whole disk.",
+           .about = "It uses disk space that is reserved for the role, or else reserves some. A "
+                    "volume on a MOUNT disk gets the whole disk.",
            .flags = {role(""),
                      size,
                      agent("an active one with enough unused disk"),
@@ -275,13 +275,14 @@ std::vector<Command> volume_change_commands() {
           {.command = "volumes resize",
            .argument = "NAME",
            .summary = "Grow or shrink a persistent volume that no task uses.",
-           .about = "Its data stay as they are. It must not be shared or on a MOUNT disk.",
+           .about = "The data is not changed. The volume must not be shared or on a MOUNT disk.",
            .flags = {size, role(only), agent(only)}}),
       command_of<destroy_volume>(
           {.command = "volumes destroy",
            .argument = "NAME",
            .summary = "Remove a persistent volume that no task uses, with its data.",
-           .about = "It asks first. A reservation that `volumes create` has made for it is undone.",
+           .about = "It asks for confirmation first. A reservation that `volumes create` made for "
+                    "the volume is undone.",
            .flags = {role(only), agent(only), yes_flag("volumes destroy")}})};
 }
 

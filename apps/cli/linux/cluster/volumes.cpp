@@ -72,11 +72,11 @@ Result<void> add_from_disk(const KnownAgent& agent, const Result<HttpResponse>& 
                            VolumeList& list) {
   TRY(answer);
   if (answer->status != 200)
-    return refuse("its page /volumes has the status " + std::to_string(answer->status));
+    return refuse("its /volumes endpoint returned status " + std::to_string(answer->status));
   simdjson::dom::parser parser;
   Json page;
   if (parser.parse(answer->body).get(page) != simdjson::SUCCESS || !has_list(page, "volumes")) {
-    return refuse("its page /volumes is no list of volumes");
+    return refuse("its /volumes endpoint did not return a list of volumes");
   }
   for (const Json entry : list_in(page, "volumes")) {
     const std::string state = text_in(entry, "state");
@@ -170,7 +170,7 @@ Result<void> check_name_on_disks(MasterQuery& master, const std::vector<KnownAge
     if (name.id != wanted.id() || name.role != wanted.resource.role()) continue;
     const std::string title = "volume " + name.id + " of the role " + name.role;
     if (volume.state == "missing") {
-      return refuse(without_controls("the " + title + " exists already on " + name.hostname +
+      return refuse(without_controls("the " + title + " already exists on " + name.hostname +
                                      ", but is missing: " + volume.why));
     }
     if (volume.state == "unknown" && name.agent != wanted.agent.id) {
@@ -185,13 +185,13 @@ Command volumes_command() {
   return command_of<list_volumes>(
       {.command = "volumes",
        .summary = "List or change the persistent volumes.",
-       .about =
-           "It also asks the agents what each volume holds, and for data that belong to no volume.",
+       .about = "It also asks the agents what each volume holds, and for data that belongs to no "
+                "volume.",
        .flags = {
            {.name = "role", .value = "ROLE", .help = "Role of the volumes.", .standard = "all"},
            {.name = "agent",
             .value = "AGENT",
-            .help = "Id or hostname of their agent.",
+            .help = "Id or hostname of the agent that holds the volumes.",
             .standard = "all"},
            {.name = "json", .help = "Print the list as JSON."}}});
 }

@@ -60,17 +60,17 @@ Command convert_command() {
       .argument = "FILE",
       .summary = "Turn a Compose file or Marathon apps into a services file.",
       .about =
-          "Notes on settings that are left out or work otherwise go to stderr. `-` is the standard "
-          "input. Variables of a Compose file are taken from the environment and from .env. "
-          "Override "
-          "files, COMPOSE_FILE, `include` and `extends` need Docker's Compose.",
+          "Notes on settings that are left out or behave differently go to stderr. `-` means "
+          "standard input. Variables in a Compose file are taken from the environment and from "
+          ".env. Override files, COMPOSE_FILE, `include` and `extends` need Docker Compose.",
       .flags = {{.name = "out",
                  .value = "FILE",
                  .help = "Services file to write.",
                  .standard = "the standard output"},
-                {.name = "force", .help = "Replace that file if it exists."},
+                {.name = "force", .help = "Replace the output file if it exists."},
                 {.name = "no-private-network",
-                 .help = "For agents without root: ports of agents and `uses` in place of names."},
+                 .help = "Use agent ports and `uses` instead of service names, for agents that do "
+                         "not run as root."},
                 {.name = "namespace",
                  .value = "NAME",
                  .help = "Namespace of the services.",

@@ -77,8 +77,8 @@ Result<int> wait_for_compose(pid_t process, const std::vector<std::string>& outp
   int status = 0;
   for (; waitpid(process, &status, WNOHANG) == 0; std::this_thread::sleep_for(kComposePoll)) {
     std::string why;
-    if (std::chrono::steady_clock::now() > deadline) why = "it has not ended within 60s";
-    if (std::ranges::any_of(outputs, is_too_large)) why = "it has written more than 16 MB";
+    if (std::chrono::steady_clock::now() > deadline) why = "it did not finish within 60s";
+    if (std::ranges::any_of(outputs, is_too_large)) why = "it wrote more than 16 MB";
     if (HeldInterruptions::is_any_pending()) why = "it was interrupted";
     if (why.empty()) continue;
     ::kill(-process, SIGKILL);
@@ -123,7 +123,7 @@ Result<std::string> compose_output(std::vector<std::string> command,
   TRY(status);
   if (*status == 0) return read_input(out, kComposeOutputBytesMax);
   const std::string last = last_line_of(read_input(errors, kComposeOutputBytesMax).value_or(""));
-  if (last.empty()) return refuse("it has failed without a message");
+  if (last.empty()) return refuse("it failed without a message");
   return refuse(without_folder(last.substr(0, kComposeErrorBytesMax), folder));
 }
 

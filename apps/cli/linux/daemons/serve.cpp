@@ -215,7 +215,7 @@ void warn_of_root(const Flags& flags, const Daemon::Options& options) {
   }
   if (geteuid() != 0) return;
   const std::string why =
-      "each user of this machine can run tasks as root; start it as another user, or add "
+      "any user of this machine can run tasks as root; start it as another user, or add "
       "--authenticate-frameworks";
   EventLog(options.log_level).write(LogLevel::Warning, "open_to_local_users", {{"why", why}});
 }

@@ -46,7 +46,7 @@ class Examination {
       check_store(one);
       check_backup(one);
       note_key_of_backups(one);
-      if (!one.conditions) skip("the conditions of daemons, which a master has not told");
+      if (!one.conditions) skip("daemon conditions, which a master did not report");
       for (const SeenCondition& seen : one.conditions.value_or(std::vector<SeenCondition>()))
         add_condition(seen);
     }
@@ -81,12 +81,12 @@ class Examination {
   void check_masters() {
     if (!cluster_.why_no_leader.empty()) {
       add("leader", "cluster", "no master leads: " + cluster_.why_no_leader,
-          "Start the masters that are down, and their store. If most are lost for good, see "
-          "--recover of `meseta init`.");
+          "Start the masters that are down, and their store. If most are permanently lost, see "
+          "`meseta init --recover`.");
       skip("agents and services, which only a leader knows");
     }
     for (const std::string& name : cluster_.down_members) {
-      add("member", "machine " + name, "its etcd has no vote",
+      add("member", "machine " + name, "its etcd is not a voting member",
           "Run `meseta join` there again, or `meseta machine remove " + name + "`.");
     }
   }
@@ -96,16 +96,16 @@ class Examination {
   bool check_state(const DaemonReadings& one) {
     if (one.is_degraded) {
       add("agent", one.name, one.state,
-          "Stop what fills that disk and free some space, or repair the disk.");
+          "Stop whatever is filling that disk and free some space, or repair the disk.");
     } else if (!one.state.empty()) {
       add(one.is_master ? "master" : "agent", one.name, one.state,
           std::string("Its log has the cause. ") +
               (one.misses_leader ? "If the masters have new addresses, give it one with --master. "
                                  : "") +
-              "If it is lost for good, remove it.");
+              "If it is permanently lost, remove it.");
     } else if (!one.silence.empty()) {
       add("silent", one.name, "it does not answer: " + one.silence,
-          "Check that it runs, and that this computer may reach it.");
+          "Check that it is running, and that this computer can reach it.");
     }
     return one.silence.empty();
   }
@@ -114,7 +114,7 @@ class Examination {
     if (leader_ == nullptr || one.version == leader_->version) return;
     const auto shown = [](const std::string& text) { return text.empty() ? "unknown" : text; };
     add("version", one.name,
-        "its version is " + shown(one.version) + ", and that of " + leader_->name + " is " +
+        "its version is " + shown(one.version) + ", but " + leader_->name + " runs " +
             shown(leader_->version),
         "Finish the upgrade, masters first.");
   }
@@ -131,14 +131,14 @@ class Examination {
   void check_clock(const DaemonReadings& one) {
     const auto own = offset_of(one);
     const auto leaders = leader_ == nullptr ? std::nullopt : offset_of(*leader_);
-    if (!own || !leaders) return skip("the clocks of daemons of earlier releases");
+    if (!own || !leaders) return skip("the clocks of daemons that run older releases");
     const double ahead = own->first - leaders->second;
     const double behind = leaders->first - own->second;
     if (std::max(ahead, behind) <= kClockOffsetSecondsMax) return;
     add("clock", one.name,
         "its clock is " + readable_age(std::max(ahead, behind)) +
-            (ahead > 0 ? " ahead of " : " behind ") + "that of " + leader_->name,
-        "Let both machines follow NTP, as `timedatectl set-ntp true` does.");
+            (ahead > 0 ? " ahead of " : " behind ") + "the clock of " + leader_->name,
+        "Enable NTP on both machines, for example with `timedatectl set-ntp true`.");
   }
 
   void check_certificate(const DaemonReadings& one, const std::string& files) {
@@ -162,13 +162,13 @@ class Examination {
     const std::string key = "master/secrets_key_id";
     const auto own = one.metric(key);
     const auto leaders = leader_->metric(key);
-    if (!own || !leaders) return skip("the keys of masters of earlier releases");
+    if (!own || !leaders) return skip("the keys of masters that run older releases");
     if (*own == *leaders) return;
     const DaemonReadings& lacking = *leaders == 0 ? *leader_ : one;
     const DaemonReadings& other = *leaders == 0 ? one : *leader_;
     add("secrets_key", lacking.name,
-        (*own * *leaders == 0 ? "it lacks the key for secrets of "
-                              : "it has another key for secrets than ") +
+        (*own * *leaders == 0 ? "it lacks the secrets key of "
+                              : "it has a different secrets key from ") +
             other.name + ", so namespaces with secrets are locked while it leads",
         "Give all masters the same file as --secrets-key.");
   }
@@ -192,14 +192,14 @@ class Examination {
     const auto quota = one.metric("master/store_quota_bytes");
     if (!bytes || !quota) {
       return skip(
-          "room for the registry, which is not measured (in a ZooKeeper that needs "
+          "free space for the registry, which is not measured (with ZooKeeper, this needs "
           "4lw.commands.whitelist=dirs)");
     }
     if (*bytes > *quota * EtcdRoom::kShareMax) {
       add("store_room", one.name,
           "etcd has used " + readable_bytes(*bytes) + " of " + readable_bytes(*quota) +
               "; when it is full, no master can lead",
-          "Run `etcdctl compact` and `etcdctl defrag`, or raise --quota-backend-bytes of etcd.");
+          "Run `etcdctl compact` and `etcdctl defrag`, or raise etcd's --quota-backend-bytes.");
     }
     if (&one == leader_ && one.metric("master/uptime_secs") > kBackupAgeSecondsMax &&
         one.metric("master/store_uncompacted_revisions") > kUncompactedRevisionsMax) {
@@ -217,7 +217,7 @@ class Examination {
 
   void check_backup(const DaemonReadings& one) {
     const auto made = one.metric("machine/backup_secs");
-    if (!made) return skip("backups, as these masters make none by themselves");
+    if (!made) return skip("backups, because these masters do not make automatic backups");
     const double age = one.metric("system/time_secs").value_or(one.answered_at) - *made;
     if (age <= kBackupAgeSecondsMax) return;
     if (one.metric("master/uptime_secs") < kFirstBackupSecondsMax)

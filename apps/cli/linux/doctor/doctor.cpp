@@ -34,7 +34,7 @@ Result<Json> page_at(const HttpClient& daemon, const std::string& path,
   if (answer->status != 200) return refuse(answer->body.substr(0, answer->body.find('\n')));
   Json page;
   if (parser.parse(answer->body).get(page) != simdjson::SUCCESS)
-    return refuse(path + " is no JSON");
+    return refuse(path + " did not return JSON");
   return page;
 }
 
@@ -49,7 +49,7 @@ std::optional<std::vector<SeenCondition>> conditions_at(const HttpClient& master
     const std::string agents =
         (count == 1 ? "agent " : "agents ") + first_names(texts_in(one, "names"), count);
     all.push_back({text_in(one, "daemon") == "master" ? name : agents, condition_from(one),
-                   "Its log has more."});
+                   "See its log for details."});
   }
   return all;
 }
@@ -118,7 +118,8 @@ class ClusterSurvey {
       if (std::ranges::count(addresses_, address) > 0) continue;
       add(address, {.name = "master " + address,
                     .is_master = true,
-                    .state = "the master of " + text_in(one, "name") + " is not in the election"});
+                    .state = "the master on " + text_in(one, "name") +
+                             " is not taking part in the election"});
     }
   }
 
@@ -162,13 +163,13 @@ class ClusterSurvey {
       for (const Json service : list_in(space, "services")) {
         if (!has_list(service, "conditions"))
           cluster_.unseen_services.insert(
-              "most conditions of services, as the leader is of an earlier release");
+              "most service conditions, because the leader runs an older release");
         const services::ServiceStatus status = status_from(service);
         const auto* const suspect = find_condition(status, services::ConditionKind::Suspect);
         for (const services::ConditionStatus& one : status.conditions) {
           cluster_.of_services.push_back(
               {"service " + name + "/" + status.name, one,
-               &one == suspect ? "Repair that agent. The service tries it again by itself."
+               &one == suspect ? "Repair that agent. The service retries it automatically."
                                : "See `meseta ps " + status.name + " -n " + name + "`."});
         }
       }
@@ -295,7 +296,7 @@ Result<int> doctor(MasterQuery& master, const Flags& flags) {
 Command doctor_command() {
   return command_with_status<doctor>(
       {.command = "doctor",
-       .summary = "Say what is wrong with the cluster, or will be, and how to repair it.",
+       .summary = "Report current and upcoming cluster problems, and how to fix them.",
        .about = "It asks the masters and the connected agents, and checks the store, keys, "
                 "certificates, clocks, versions and backups. It also lists the conditions of "
                 "daemons and services. The exit status is 1 if it has a finding; warnings and "

@@ -38,8 +38,8 @@ class ChildDaemons final : public MachineDaemons {
   Result<void> check(Part part) override {
     const auto found = children_.find(part);
     if (found == children_.end() || !found->second.has_ended()) return {};
-    return refuse("the " + part_name(part) + " has ended: " +
-                  last_line_of(folder_.read(part_name(part) + ".log").value_or("")));
+    return refuse("the " + part_name(part) +
+                  " exited: " + last_line_of(folder_.read(part_name(part) + ".log").value_or("")));
   }
 
   [[nodiscard]] std::string log_of(Part part) const override {

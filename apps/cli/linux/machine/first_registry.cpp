@@ -46,7 +46,8 @@ Result<void> restore_first_registry(const Flags& flags, const accounts::MachineF
                                     const accounts::MachineRecord& record) {
   if (!flags.has("from") || folder.has("master/first.backup")) return {};
   if (folder.has("master/accounts.json"))
-    return refuse("--from: an earlier run has begun without it; run `meseta leave` first");
+    return refuse(
+        "--from: an earlier run started the setup without this flag; run `meseta leave` first");
   auto content = read_backup(flags.get("from").value_or(""));
   TRY(content);
   std::erase_if(content->entries,

@@ -42,7 +42,7 @@ class MachineSetUp {
     daemons_ = record_.has_units ? unit_daemons(folder_) : child_daemons(folder_);
     const bool runs_elsewhere = *lock == nullptr;
     if (runs_elsewhere && (!record_.complete || flags_.has("recover") || moves() || has_master()))
-      return refuse("another `meseta init` or `join` runs in " + folder_.path() +
+      return refuse("another `meseta init` or `join` is running in " + folder_.path() +
                     "; stop it first");
     if (!runs_elsewhere && !record_.has_units) {
       TRY(check_free_ports(record_));
@@ -83,7 +83,7 @@ class MachineSetUp {
     if (flags_.has("recover")) return refuse("--recover: " + folder_.path() + " has no master");
     if (!is_init_ && !token_) return refuse("missing TOKEN; `meseta machine token` prints one");
     if (folder_.has("master") || folder_.has("ca.pem"))
-      return refuse("--dir: " + folder_.path() + " has other files; choose an empty folder");
+      return refuse("--dir: " + folder_.path() + " contains other files; choose an empty folder");
     if (!flags_.has("store")) TRY(store_access(flags_, {}));
     if (token_) {
       auto contact = contact_cluster(*token_);
@@ -117,17 +117,17 @@ class MachineSetUp {
     const bool misfits =
         record_.complete ? is_init_ && !record_.is_master : is_init_ != record_.is_first;
     if (is_other || misfits) {
-      return refuse(folder_.path() + " is a machine of " + (is_other ? "another" : "a") +
-                    " cluster already; run `meseta leave` first");
+      return refuse(folder_.path() + " already belongs to " + (is_other ? "another" : "a") +
+                    " cluster; run `meseta leave` first");
     }
     if (token_ && token_->kind == accounts::Token::Kind::Master && !record_.is_master)
       return refuse("this machine has joined as an agent; run `meseta leave` first");
     if (flags_.has("from") && record_.complete && !folder_.has("master/first.backup"))
-      return refuse("--from is for a new cluster; this one takes `meseta registry restore`");
+      return refuse("--from is for a new cluster; for this cluster, use `meseta registry restore`");
     if (flags_.has("recover") && (!record_.has_etcd() || !record_.complete))
       return refuse("--recover is for a master with an etcd of its own");
     if (!record_.has_units && !flags_.has("foreground") && !is_locked(folder_.file("lock")))
-      return refuse(folder_.path() + " was set up with --foreground; add that");
+      return refuse(folder_.path() + " was set up with --foreground; add that flag");
     if (is_copy_of_master(folder_, record_)) return refuse(copy_refusal(record_));
     TRY(check_same_machine(flags_, folder_, record_));
     if (own || record_.is_first) return {};
@@ -164,18 +164,21 @@ class MachineSetUp {
     // Do not roll back, because that would kill the tasks that the agent was running before it
     // joined.
     if (has_own_work_folder(folder_))
-      return refuse(text.error().message + "; the tasks in its work_dir run on: run this again");
+      return refuse(text.error().message +
+                    "; the tasks in its work_dir keep running: run this command again");
     // Do not roll back, because that would delete the keys. Nobody could then use the registry in
     // the store, and no other cluster could use its path.
     if (is_init_ && record_.store == accounts::StoreKind::Given && folder_.has("master/work"))
-      return refuse(text.error().message + "; the store has its registry now: run this again");
+      return refuse(text.error().message +
+                    "; the store has its registry now: run this command again");
     // A machine has a certificate only if it has joined, and must then leave the cluster. A voting
     // etcd member has to leave before it stops.
     if (!is_init_ && folder_.has("agent/agent.pem")) {
       auto master = masters_as_machine(folder_, record_);
       if (master && !master->call("/machines/leave") && master->status() != 401) {
-        return refuse(text.error().message +
-                      "; the machine has joined in part: run this again, or `meseta leave`");
+        return refuse(
+            text.error().message +
+            "; the machine has only partly joined: run this command again, or `meseta leave`");
       }
     }
     daemons_->stop();
@@ -254,29 +257,30 @@ int set_up_machine(const Flags& flags) {
 CommandLine init_line() {
   CommandLine line = with_store_flags(
       {.command = "init",
-       .summary = "Make this machine the first of a secure cluster.",
-       .about = "It makes the authority, certificates and secrets, starts a master and an agent, "
-                "logs you in as admin, and prints the commands for other machines. With etcd "
-                "installed, more masters can join. Running it again keeps the cluster, starts "
-                "stopped daemons, and logs you in again if your login is lost.",
+       .summary = "Create a secure cluster with this machine as its first member.",
+       .about = "It creates the certificate authority, certificates and secrets, starts a master "
+                "and an agent, logs you in as admin, and prints the commands for other machines. "
+                "With etcd installed, more masters can join. Running it again keeps the cluster, "
+                "starts stopped daemons, and logs you in again if your login is lost.",
        .flags = machine_plan_flags()});
   std::erase_if(line.flags, [](const Flag& flag) { return flag.name == "store-tls"; });
   line.flags.push_back({.name = "store",
                         .value = "URL",
-                        .help = "ZooKeeper or etcd that exists, as for `meseta master`.",
-                        .standard = "an etcd on each master if that is installed, else SQLite"});
+                        .help = "Existing ZooKeeper or etcd to use, as for `meseta master`.",
+                        .standard = "etcd on each master if it is installed, else SQLite"});
   line.flags.push_back({.name = "from",
                         .value = "BACKUP",
-                        .help = "Begin with the registry in this backup, without its accounts.",
+                        .help = "Start with the registry in this backup, without its accounts.",
                         .standard = "an empty one"});
-  line.flags.push_back({.name = "secrets-key",
-                        .value = "FILE",
-                        .help = "Key for the secrets of services, such as that of the backup.",
-                        .standard = "a new one"});
+  line.flags.push_back(
+      {.name = "secrets-key",
+       .value = "FILE",
+       .help = "Key that encrypts service secrets, such as the key that belongs to the backup.",
+       .standard = "a new one"});
   line.flags.push_back(private_range_flag());
   line.flags.push_back({.name = "recover",
-                        .help = "After most masters are lost for good: go on with this one alone, "
-                                "and remove the machines of the other masters."});
+                        .help = "If most masters are permanently lost, continue with this master "
+                                "alone, and remove the machines of the other masters."});
   return line;
 }
 
@@ -286,9 +290,9 @@ CommandLine join_line() {
                    .argument_optional = true,
                    .summary = "Add this machine to a cluster, as an agent or as a master.",
                    .about =
-                       "The token says which. `meseta init` and `meseta machine token` print "
-                       "one; `-` reads it from the standard input. A machine that has joined "
-                       "needs none to start again.",
+                       "The token determines which. `meseta init` and `meseta machine token` print "
+                       "tokens; `-` reads the token from standard input. A machine that has "
+                       "already joined needs no token to start again.",
                    .flags = machine_plan_flags()};
   line.flags.push_back(token_master_flag());
   return line;

@@ -32,7 +32,7 @@ namespace {
 constexpr std::chrono::milliseconds kStopPoll(20);
 constexpr int kStopPollsMax = 1'500;
 constexpr const char* kLastMasterText = "this is the last master, and other machines need it";
-constexpr const char* kForceAdvice = "; --force leaves all the same";
+constexpr const char* kForceAdvice = "; add --force to leave anyway";
 
 // Removes this machine's member from etcd if it is still listed. The leader removes a machine's
 // account before its etcd member, so the member can outlast the account. It must be removed while
@@ -47,7 +47,7 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
   for (const accounts::EtcdMember::Entry& member : *members) {
     if (member.peer_url != record.place.peer_url()) continue;
     if (const auto removed = etcd->remove(member); !removed) {
-      return refuse("etcd keeps this member: " + removed.error().message +
+      return refuse("cannot remove this member from etcd: " + removed.error().message +
                     "; if another master is down, start or remove that one first");
     }
   }
@@ -102,7 +102,8 @@ Result<void> stop_foreground(const accounts::MachineFolder& folder) {
   const int pid = std::atoi(folder.read("pid").value_or("").c_str());
   for (int polls = 0; is_locked(folder.file("lock")); ++polls) {
     if (pid <= 1 || polls == kStopPollsMax || (polls == 0 && kill(pid, SIGTERM) != 0))
-      return refuse("`meseta init` or `join` still runs in " + folder.path() + "; stop it first");
+      return refuse("`meseta init` or `join` is still running in " + folder.path() +
+                    "; stop it first");
     std::this_thread::sleep_for(kStopPoll);
   }
   return {};
@@ -117,14 +118,16 @@ Result<std::string> leave_cluster(const Flags& flags) {
   const auto folder = machine_folder_in(flags);
   TRY(folder);
   if (!folder->has("machine.json"))
-    return refuse(folder->path() + " is no machine of a cluster; name the right one with --dir");
+    return refuse(folder->path() +
+                  " does not belong to a cluster; specify the right folder with --dir");
   const auto record = folder->record();
   TRY(record);
   Standing standing = standing_of(*folder, *record);
   if (standing == Standing::LastMaster && !flags.has("force"))
     return refuse(std::string(kLastMasterText) + kForceAdvice);
   if (standing == Standing::MaybeCopy && record->is_master && !flags.has("force")) {
-    return refuse(record->place.ip + " is no address of this machine, so it can be a copy of " +
+    return refuse(record->place.ip +
+                  " is not an address of this machine, so the machine may be a copy of " +
                   record->name + "; if it is the original, first run `meseta join --ip ADDRESS`" +
                   kForceAdvice);
   }
@@ -157,7 +160,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   const std::string registry = remove_machine_files(
       *folder, {.master = (ends.value_or(true) || standing == Standing::MaybeCopy) && !deletes});
   std::string text =
-      record->name + (ends.value_or(false) ? " has left, and the cluster has ended.\n"
+      record->name + (ends.value_or(false) ? " has left, and the cluster no longer exists.\n"
                                            : " has left the cluster.\n");
   if (standing == Standing::Copy)
     text = "This copy of " + record->name + " has left. The other machine stays in the cluster.\n";
@@ -166,10 +169,11 @@ Result<std::string> leave_cluster(const Flags& flags) {
            ", as this one may be a copy of it. If it is not, run `meseta machine remove " +
            record->name + "`.\n";
   }
-  if (!ends) text += "If the cluster goes on, run `meseta machine remove " + record->name + "`.\n";
+  if (!ends)
+    text += "If the cluster still exists, run `meseta machine remove " + record->name + "`.\n";
   if (folder->has("agent/work"))
     text += "Volumes and sandboxes stay in " + folder->file("agent/work") + ".\n";
-  if (works_elsewhere) text += "Volumes and sandboxes stay in the work_dir that you had named.\n";
+  if (works_elsewhere) text += "Volumes and sandboxes stay in the work_dir that you configured.\n";
   if (!registry.empty())
     text += "The registry, its backups and the keys stay in " + registry + ".\n";
   return text;
@@ -182,16 +186,18 @@ Command leave_command() {
       .command = "leave",
       .summary = "Take this machine out of its cluster, and end its tasks.",
       .about =
-          "It undoes `meseta init` or `meseta join`, but keeps the volumes. To move services "
-          "away first, use `meseta drain --move-data`. It lists the data of this machine first.",
+          "It undoes `meseta init` or `meseta join`, but keeps the volumes. It first lists the "
+          "data on this machine. To move services away before leaving, use `meseta drain "
+          "--move-data`.",
       .flags = {
           machine_folder_flag(),
           {.name = "delete-data",
-           .help = "Also delete the volumes and sandboxes in --dir, and the registry of a "
-                   "last master."},
+           .help = "Also delete the volumes and sandboxes in --dir, and the registry if this is "
+                   "the last master."},
           {.name = "force",
-           .help = "Leave even if no master answers, or if this is the last one and others need "
-                   "it. In a script, the last master also needs this or --yes for --delete-data."},
+           .help =
+               "Leave even if no master answers, or if this is the last master and other machines "
+               "need it. In a script, the last master also needs this or --yes for --delete-data."},
           yes_flag("leave")}};
   return {Purpose::Start, &kLine, [](const Flags& flags) {
             const auto text = leave_cluster(flags);

@@ -161,8 +161,8 @@ Result<std::string> repair_authorities(const MachineFolder& folder,
     before();
     TRY(folder.write(certificate, made->certificate, true));
     text += folder.file(certificate) +
-            " was not valid at this time, and is replaced. Copy it to the other machines that have "
-            "it.\n";
+            " was not valid at the current time, and has been replaced. Copy it to the other "
+            "machines that have it.\n";
   }
   return text.empty() ? text : text + "Earlier tokens do not work any more.\n";
 }
@@ -180,17 +180,19 @@ Result<void> check_same_files(const Flags& flags, const MachineFolder& folder) {
         settings->find(setting_line(name, *flags.get(name))) != std::string::npos) {
       continue;
     }
-    return refuse("--" + name + ": the agent has others; edit " + folder.file("agent/agent.yaml"));
+    return refuse("--" + name + ": the agent is already set up with different values; edit " +
+                  folder.file("agent/agent.yaml"));
   }
   if (const auto key = folder.read("master/secrets.key");
       key && flags.has("secrets-key") &&
       DiskFiles().read(flags.get("secrets-key").value_or("")).value_or("") != *key) {
-    return refuse("--secrets-key: the master has another; see " +
+    return refuse("--secrets-key: the master already has a different key; see " +
                   folder.file("master/secrets.key"));
   }
   const auto kept = folder.read("master/given-store.url");
   if (!kept || !flags.has("store") || given_store_url(flags).value_or("") == *kept) return {};
-  return refuse("--store: the master has another; see " + folder.file("master/given-store.url"));
+  return refuse("--store: the master already uses a different store; see " +
+                folder.file("master/given-store.url"));
 }
 
 std::string etcd_settings(const MachineFolder& folder, const MachineRecord& record,

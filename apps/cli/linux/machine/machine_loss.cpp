@@ -44,7 +44,7 @@ Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::Mach
   const bool deletes = flags.has("delete-data");
   Loss loss{.action = "Take " + record.name + " out of the cluster" +
                       (deletes ? ", and delete its data" : ""),
-            .fate = deletes ? "deletes for good" : "takes out of the cluster"};
+            .fate = deletes ? "permanently deletes" : "takes out of the cluster"};
   std::vector<HeldData> known = data_of_machine(folder, record);
   for (const auto& role : entries_of_folder(folder.file("agent/work/volumes/roles"))) {
     for (const auto& volume : entries_of_folder(role)) {
@@ -57,16 +57,16 @@ Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::Mach
   for (const HeldData& one : known)
     loss.data.push_back(one.line() + (deletes ? ", which only becomes unavailable" : ""));
   if (has_own_work_folder(folder) && !record.is_master)
-    loss.evident.emplace_back("the use of any volumes in the work_dir that you have named");
+    loss.evident.emplace_back("the use of any volumes in the work_dir that you configured");
   if (!is_last_master) {
     loss.alternative = advice_to_move_data(record.name);
     if (!deletes) loss.way_back = way_back_to_data(true);
   } else if (deletes) {
-    loss.data.emplace_back("the registry of the cluster, its backups, and the key for secrets");
+    loss.data.emplace_back("the cluster's registry, its backups, and the secrets key");
     loss.alternative = "Without --delete-data, these files stay in " + folder.path() + ".";
     if (!flags.has("force")) loss.missing_flag = "--force";
   } else {
-    loss.evident.emplace_back("its last master");
+    loss.evident.emplace_back("the cluster's last master");
   }
   return loss;
 }

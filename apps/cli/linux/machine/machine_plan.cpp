@@ -60,7 +60,7 @@ Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>&
   if (inet_pton(AF_INET, given->c_str(), &address) != 1 || address.s_addr == 0)
     return invalid_value("--ip", *given, "the IPv4 address at which others reach this machine");
   if (is_master && !is_own_ip(*given))
-    return refuse("--ip: " + *given + " is no address of this machine");
+    return refuse("--ip: " + *given + " is not an address of this machine");
   return *given;
 }
 
@@ -91,12 +91,12 @@ std::vector<Flag> machine_plan_flags() {
       machine_folder_flag(),
       {.name = "ip",
        .value = "ADDRESS",
-       .help = "IPv4 address at which the others reach this machine. With 127.0.0.1 none can. To "
-               "change it, run the command again.",
-       .standard = "that of the default route, or of the route to the master"},
+       .help = "IPv4 address at which other machines reach this machine. With 127.0.0.1, no other "
+               "machine can. To change it, run the command again.",
+       .standard = "the source address of the default route, or of the route to the master"},
       {.name = "port",
        .value = "PORT",
-       .help = "Port of the master. The agent has the next one, and etcd the two after that.",
+       .help = "Port of the master. The agent uses the next port, and etcd the two after that.",
        .range = "1 to " + std::to_string(kFirstPortMax),
        .standard = "5050"},
       {.name = "hostname",
@@ -111,7 +111,7 @@ std::vector<Flag> machine_plan_flags() {
       {.name = "resources",
        .value = std::string(kEntries),
        .help = "Resources of the agent.",
-       .standard = "those of the machine"}};
+       .standard = "the machine's resources"}};
 }
 
 Result<accounts::MachineFolder> machine_folder_in(const Flags& flags) {
@@ -170,14 +170,14 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
   if (flags.has("ip")) {
     TRY(planned_ip(flags, std::nullopt, record.is_master));
   } else if (record.is_master && !is_own_ip(record.place.ip)) {
-    return refuse(record.place.ip + " is no address of this machine any more; add --ip " +
+    return refuse(record.place.ip + " is no longer an address of this machine; add --ip " +
                   planned_ip(flags, std::nullopt, true).value_or("ADDRESS") +
-                  ", or another one that it has");
+                  ", or another of its addresses");
   }
   if (flags.has("no-agent") && record.place.has_agent) return differs("with an agent");
   if (flags.has("store") && record.store != accounts::StoreKind::Given)
     return differs("without --store");
-  if (flags.has("foreground") && record.has_units) return differs("with units of systemd");
+  if (flags.has("foreground") && record.has_units) return differs("with systemd units");
   return check_same_files(flags, folder);
 }
 
@@ -207,7 +207,7 @@ Result<void> check_free_ports(const accounts::MachineRecord& record) {
     }
     if (error == 0) continue;
     return refuse(std::string(users.at(offset)) + " needs the port " + std::to_string(port) + ": " +
-                  strerror(error) + "; stop what listens there, or choose another --port");
+                  strerror(error) + "; stop whatever is listening on it, or choose another --port");
   }
   return {};
 }

@@ -107,8 +107,8 @@ bool is_copy_of_master(const accounts::MachineFolder& folder,
 }
 
 std::string copy_refusal(const accounts::MachineRecord& record) {
-  return "this machine counts as a copy of " + record.name + ", because another one has answered " +
-         "under that name; " + accounts::kAdviceToCopy;
+  return "this machine is treated as a copy of " + record.name +
+         ", because another machine answered " + "under that name; " + accounts::kAdviceToCopy;
 }
 
 Result<void> MachineStart::await(Part part, const std::function<Result<void>()>& works) const {
@@ -129,7 +129,8 @@ Result<void> MachineStart::await(Part part, const std::function<Result<void>()>&
           (may_be_removed ? "; if this master was removed, run `meseta leave --force`" : ""));
     }
     if (watch.elapsed() < kStepTimeout) continue;
-    return refuse("the " + part_name(part) + " does not work after 60 s: " + state.error().message +
+    return refuse("the " + part_name(part) +
+                  " is still not working after 60 s: " + state.error().message +
                   (record.complete || record.has_units ? "; see " + daemons.log_of(part) : ""));
   }
 }
@@ -147,7 +148,8 @@ Result<void> MachineStart::await_etcd() const {
     const auto status = etcd->status();
     TRY(status);
     if (status->has_leader) return {};
-    return refuse("most of its members do not run; start them, or see --recover of `meseta init`");
+    return refuse(
+        "most of its members are not running; start them, or see `meseta init --recover`");
   });
 }
 
@@ -200,7 +202,7 @@ Result<void> MachineStart::become_voter() const {
     if (state != "learner") continue;
     if (obstacle.empty()) {
       obstacle = "it has not reached the other members, or they cannot reach " +
-                 record.place.peer_url() + "; open the port of each master + 3";
+                 record.place.peer_url() + "; on each master, open the master's port + 3";
     }
     if (folder.has("master/etcd.yaml")) {
       TRY(daemons.check(Part::Etcd));
@@ -213,7 +215,7 @@ Result<void> MachineStart::become_voter() const {
     TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {separated(members, ",")})));
     TRY(daemons.start(Part::Etcd));
   }
-  return refuse("etcd is no member after 60 s: " + obstacle +
+  return refuse("etcd has not joined the cluster after 60 s: " + obstacle +
                 (obstacle.ends_with("unhealthy cluster")
                      ? "; first start each master that is down, or run `meseta machine remove`"
                      : ""));
@@ -288,7 +290,7 @@ Result<void> MachineStart::move_member() const {
     const auto members = etcd->members();
     if (!members) return refuse(members.error().message);
     const auto own = std::ranges::find(*members, record.name, &accounts::EtcdMember::Entry::name);
-    if (own == members->end()) return refuse("it is no member");
+    if (own == members->end()) return refuse("it is not a member of the etcd cluster");
     const auto moved = etcd->set_peer_url(*own, record.place.peer_url());
     return moved ? Result<void>() : refuse(moved.error().message);
   });
@@ -321,7 +323,7 @@ Result<void> MachineStart::await_agent() const {
     const auto stored = folder.record();
     TRY(stored);
     if (stored->place.ip == record.place.ip)
-      return refuse(record.place.ip + " is no address of this machine any more");
+      return refuse(record.place.ip + " is no longer an address of this machine");
     record = *stored;
     return {};
   }));
@@ -344,7 +346,7 @@ Result<void> MachineStart::await_work() const {
   // only if the leader cannot reach the agent.
   if (!reached && master->status() == 400 && !is_own_ip(record.place.ip)) {
     return refuse("the leader cannot reach this machine at " + record.place.ip +
-                  ", which is none of its addresses; name another --ip");
+                  ", which is not one of its addresses; specify a different --ip");
   }
   TRY(reached);
   return {};
@@ -399,7 +401,7 @@ Result<accounts::Names> MachineStart::recover() const {
   if (!members || members->size() > 1) {
     for (const std::string& address : known_masters(folder, record)) {
       if (check_page(folder, address, "/leaderz"))
-        return refuse("--recover: " + address + " leads, so there is nothing to recover");
+        return refuse("--recover: " + address + " is the leader, so there is nothing to recover");
     }
     TRY(go_on_alone());
   }

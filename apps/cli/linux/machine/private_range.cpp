@@ -21,9 +21,12 @@ std::vector<private_network::UsedRange> ranges_used_by(const accounts::MachineRe
 Flag private_range_flag() {
   return {.name = kRangeFlag,
           .value = "IP/PREFIX",
-          .help = "Addresses of the private network, which no machine may need for anything else.",
+          .help =
+              "Address range of the private network. No machine may use these addresses for "
+              "anything else.",
           .range = "a prefix from 8 to 20",
-          .standard = services::IpRange().text() + ", or another range if this machine uses that"};
+          .standard = services::IpRange().text() +
+                      ", or another range if this machine already uses that one"};
 }
 
 Result<std::string> plan_private_range(const Flags& flags, const accounts::MachineRecord& record) {
@@ -60,7 +63,7 @@ Result<void> check_same_range(const Flags& flags, const accounts::MachineFolder&
   const bool has_default = settings->find("private_network_range") == std::string::npos &&
                            settings->find(kRangeFlag) == std::string::npos;
   if (has_default && *given == services::IpRange().text()) return {};
-  return refuse("--private-network-range: the master has another; edit " +
+  return refuse("--private-network-range: the master already uses a different range; edit " +
                 folder.file("master/master.yaml"));
 }
 

@@ -54,7 +54,7 @@ class UnitDaemons final : public MachineDaemons {
     if (state != "failed" && state != "auto-restart" && state != "dead") return {};
     const auto log = run_program({{installed_program("journalctl"), "--lines=1", "--output=cat",
                                    "_SYSTEMD_UNIT=" + unit_of(part)}});
-    return refuse("the " + part_name(part) + " has ended: " + last_line_of(log.value_or("")) +
+    return refuse("the " + part_name(part) + " exited: " + last_line_of(log.value_or("")) +
                   "; see " + log_of(part));
   }
 
@@ -100,15 +100,16 @@ class UnitDaemons final : public MachineDaemons {
 
 Result<void> check_units(const accounts::MachineFolder& folder) {
   if (access("/run/systemd/system", F_OK) != 0)
-    return refuse("systemd does not run here; add --foreground");
-  if (geteuid() != 0) return refuse("units of systemd need root; use sudo, or add --foreground");
+    return refuse("systemd is not running here; add --foreground");
+  if (geteuid() != 0) return refuse("systemd units need root; use sudo, or add --foreground");
   if (!systemctl({"cat", unit_of(Part::Etcd)}))
     return refuse(
-        "the units of Meseta are not installed; install the package, or add --foreground");
+        "Meseta's systemd units are not installed; install the package, or add --foreground");
   const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || strchr("/._-+", c); };
   if (std::ranges::all_of(folder.path() + own_program(), is_plain)) return {};
   return refuse(
-      "--dir: for units, it and the path of meseta can have only letters, digits and /._-+");
+      "--dir: with systemd units, this path and the path of meseta can contain only letters, "
+      "digits and /._-+");
 }
 
 std::unique_ptr<MachineDaemons> unit_daemons(const accounts::MachineFolder& folder) {

@@ -97,11 +97,11 @@ std::string machine_report(const accounts::MachineFolder& folder,
   std::string text = record.name + " runs " + separated(parts, " and ") + ".\n";
   if (record.is_master && record.store == accounts::StoreKind::Folder) {
     text +=
-        "etcd was not installed, so the registry is in SQLite, and no other master can join. "
-        "Tasks run on while this one is down.\n";
+        "etcd was not installed, so the registry is in SQLite, and no other master can join. Tasks "
+        "keep running while this master is down.\n";
   }
   if (record.has_etcd() && !record.complete && has_two_members(folder, record))
-    text += "Two masters stop when either one does. Add a third.\n";
+    text += "With two masters, both stop working if either one fails. Add a third.\n";
   if (record.place.has_agent && geteuid() != 0)
     text += "Without root, a task without an image runs as you, and can read the keys.\n";
   if (record.place.has_agent && geteuid() == 0) text += missing_programs_text();
@@ -119,7 +119,7 @@ std::string moved_master_report(const accounts::MachineFolder& folder,
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   if (known && known->masters().size() > 1) return "";
   const std::string flag = " --master " + record.place.master_address();
-  return "No other master can tell the new address. Run `meseta join" + flag +
+  return "There is no other master to announce the new address. Run `meseta join" + flag +
          "` on each other machine, and `meseta login" + flag + "` for each other login.\n";
 }
 
@@ -132,7 +132,7 @@ Result<std::string> next_commands(const accounts::MachineFolder& folder,
     return TokenRequest{"role", role}.send(*master).map(
         [&](const std::string& token) { text += "    meseta join " + token + "\n"; });
   };
-  text += "\nTo add agents, run this on each within a day:\n";
+  text += "\nTo add agents, run this on each machine within a day:\n";
   TRY(add_line("agent"));
   if (record.store != accounts::StoreKind::Folder) {
     text += "For three masters, run one of these on each of two machines instead:\n";

@@ -107,7 +107,7 @@ Result<std::string> output_of_script(const std::string& script, const std::strin
   printed.resize(std::fread(printed.data(), 1, printed.size(), pipe));
   const int status = pclose(pipe);
   if (printed.size() > kScriptOutputMax) return refuse("it prints more than 1 MiB");
-  if (status != 0) return refuse("it has failed in bash");
+  if (status != 0) return refuse("it failed in bash");
   return printed;
 }
 

@@ -38,7 +38,7 @@ Result<void> choose_mesos_store(const CommandLine& line,
                                 const std::optional<MesosSetting>& zk_of_only_master,
                                 Flags& flags) {
   if (flags.get("quorum").value_or("1") != "1" && !flags.has("store")) {
-    return refuse(flags.placed("--quorum: it needs --zk; add that, or leave this out"));
+    return refuse(flags.placed("--quorum: it needs --zk; add --zk, or remove --quorum"));
   }
   if (!zk_of_only_master) return {};
   const auto reason = reason_to_ignore_zk(line, flags);

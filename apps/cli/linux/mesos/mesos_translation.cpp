@@ -66,7 +66,7 @@ Result<MesosSetting> converted(const MesosFlag& flag, MesosSetting setting) {
   } else if (flag.name == "ip_discovery_command" || flag.name == "ip6_discovery_command") {
     value =
         output_of_script(setting.value).map([](const auto& ip) { return boost::trim_copy(ip); });
-    if (value && value->empty()) value = refuse("it has printed no address");
+    if (value && value->empty()) value = refuse("it printed no address");
   } else if (flag.name == "docker_registry" && setting.value.starts_with('/')) {
     setting.name = "images-dir";
   }

@@ -119,10 +119,11 @@ OptionFlags general_options_of_agent() {
       duration_flag("registration-backoff-factor",
                     "Time before the agent tries again to register. It doubles with each attempt.",
                     registration_backoff, {milliseconds(1), minutes(1)}),
-      duration_flag("master-silence-timeout",
-                    "Time after which the agent leaves a master that does not answer. It pings "
-                    "three times in this time, and asks the other masters if an answer is late.",
-                    master_silence, {seconds(1), seconds(30)}),
+      duration_flag(
+          "master-silence-timeout",
+          "Time after which the agent disconnects from a master that does not answer. The agent "
+          "sends three pings in this period, and asks the other masters if an answer is late.",
+          master_silence, {seconds(1), seconds(30)}),
       duration_flag("recovery-timeout",
                     "Time after which checkpointed tasks are killed if the agent has not "
                     "recovered.",
@@ -140,7 +141,7 @@ OptionFlags general_options_of_agent() {
 OptionFlags executor_options() {
   return {
       bool_flag("authenticate-http-executors",
-                "Require the token of the executor also from programs on this machine.",
+                "Require the executor's token even from programs on this machine.",
                 executor_tokens),
       duration_flag("executor-registration-timeout",
                     "Time for executors to register after their launch. Then they are killed.",

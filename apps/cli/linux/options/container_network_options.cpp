@@ -44,7 +44,7 @@ OptionFlags container_network_options() {
   return {
       text_flag({.name = "network-cni-config-dir",
                  .value = "DIR",
-                 .help = "Folder with a file for each network of the isolator network/cni.",
+                 .help = "Folder with one file per network, for the network/cni isolator.",
                  .standard = "none"},
                 cni_configs),
       text_flag({.name = "network-cni-plugins-dir",
@@ -55,16 +55,16 @@ OptionFlags container_network_options() {
                     cni_timeout, {milliseconds(1), minutes(10)}),
       parsed_flag({.name = "default-container-dns",
                    .value = std::string(kJson),
-                   .help = "ContainerDNSInfo of Mesos, for containers in CNI and Docker networks "
-                           "that get no other name servers.",
+                   .help = "Mesos ContainerDNSInfo for containers in CNI and Docker networks that "
+                           "get no other name servers.",
                    .standard = "none"},
                   read_default_dns, show_nothing),
       duration_flag("container-ports-watch-interval",
-                    "Interval between checks of the isolator network/ports.", ports_interval,
+                    "Interval between checks by the network/ports isolator.", ports_interval,
                     {milliseconds(1), days(1)}),
       bool_flag(
           "enforce-container-ports",
-          "Kill containers that listen on ports they do not own. Needs the isolator network/ports.",
+          "Kill containers that listen on ports they do not own. Needs the network/ports isolator.",
           ports_enforced),
       bool_flag("check-agent-port-range-only",
                 "Let network/ports check only the ports that the agent offers.", agent_ports_only),

@@ -97,13 +97,13 @@ OptionFlags gpu_flags() {
       text_flag({.name = "gpu-devices",
                  .value = "NAME,...",
                  .help = "GPUs to offer and isolate, by their names in CDI files: '0,1', UUIDs, or "
-                         "'amd.com/gpu=all'. Turns on the isolator gpu/cdi.",
+                         "'amd.com/gpu=all'. Turns on the gpu/cdi isolator.",
                  .standard = "all, with gpu/cdi or gpu/nvidia"},
                 gpu_devices),
       text_flag({.name = "cdi-spec-dirs",
                  .value = "DIR,...",
                  .help = "Folders of the CDI files that describe GPUs. A later one overrides an "
-                         "earlier one. Turns on the isolator gpu/cdi.",
+                         "earlier one. Turns on the gpu/cdi isolator.",
                  .standard = kCdiFolders},
                 cdi_folders),
   };
@@ -137,7 +137,7 @@ OptionFlags image_flags() {
                    .help = "Docker's config.json with the logins for private registries.",
                    .standard = "none"},
                   read_docker_config, show_nothing),
-      duration_flag("docker-timeout", "Time to wait for an answer of the Docker engine.",
+      duration_flag("docker-timeout", "Time to wait for a response from the Docker engine.",
                     docker_timeout, {seconds(1), days(1)}),
       bool_flag("docker-kill-orphans",
                 "Remove this agent's Docker containers of which it has no record.",
@@ -167,8 +167,8 @@ OptionFlags namespace_flags() {
   return {
       bool_flag(
           "disallow-sharing-agent-pid-namespace",
-          "Fail tasks that ask for the agent's PID namespace. Use it with the isolator "
-          "namespaces/pid.",
+          "Fail tasks that ask for the agent's PID namespace. Use it with the namespaces/pid "
+          "isolator.",
           [](Daemon::Options& to) -> bool& { return to.containers.refuses_agent_pid_namespace; }),
   };
 }
@@ -182,61 +182,62 @@ OptionFlags container_flags() {
                 containerizers),
       text_flag({.name = "isolation",
                  .value = "NAME,...",
-                 .help = "Isolators of the containerizer mesos, such as "
+                 .help = "Isolators for the mesos containerizer, such as "
                          "'namespaces/pid,cgroups/mem', or modules.",
                  .standard = "none"},
                 isolation),
       text_flag({.name = "isolation-on-request",
                  .value = "NAME,...",
-                 .help = "Further isolators, for only those tasks that ask for an image, a volume "
-                         "or the like: their names, 'none', or 'all' that the agent can provide."},
+                 .help = "Additional isolators, used only for tasks that ask for a feature such as "
+                         "an image or a volume. Give their names, 'none', or 'all' for every "
+                         "isolator that the agent can provide."},
                 on_request),
       parsed_flag({.name = "effective-capabilities",
                    .value = std::string(kJson),
-                   .help = "CapabilityInfo of Mesos, for tasks of the containerizer mesos that ask "
-                           "for no capabilities. Needs the isolator linux/capabilities.",
+                   .help = "Mesos CapabilityInfo for tasks that use the mesos containerizer and "
+                           "ask for no capabilities. Needs the linux/capabilities isolator.",
                    .standard = "those of the task's user"},
                   read_effective, show_nothing),
       parsed_flag({.name = "bounding-capabilities",
                    .value = std::string(kJson),
-                   .help = "CapabilityInfo of Mesos, with all that a task of the containerizer "
-                           "mesos can get. Needs the isolator linux/capabilities.",
+                   .help = "Mesos CapabilityInfo with all capabilities that a task can get from "
+                           "the mesos containerizer. Needs the linux/capabilities isolator.",
                    .standard = "all"},
                   read_bounding, show_nothing),
       text_flag({.name = "cgroups-root",
                  .value = "NAME",
-                 .help = "Parent cgroup of the cgroups that isolators make."},
+                 .help = "Parent cgroup of the cgroups that isolators create."},
                 cgroups_root),
       bool_flag("cgroups-enable-cfs",
                 "Limit containers to the CPUs they asked for, even if others are idle. Needs the "
-                "isolator cgroups/cpu, or Docker.",
+                "cgroups/cpu isolator, or Docker.",
                 cfs_quota),
       bool_flag("cgroups-limit-swap",
-                "Limit memory and swap of a container together. Needs the isolator cgroups/mem.",
+                "Limit memory and swap of a container together. Needs the cgroups/mem isolator.",
                 swap_limited),
       count_flag("cgroups-pids-max",
-                 "Largest number of processes and threads of a container. Needs the isolator "
-                 "cgroups/pids.",
+                 "Maximum number of processes and threads in a container. Needs the cgroups/pids "
+                 "isolator.",
                  processes_max, {1, 4'194'304}),
       parsed_flag({.name = "default-container-info",
                    .value = std::string(kJson),
-                   .help = "ContainerInfo of Mesos, for tasks without one.",
+                   .help = "Mesos ContainerInfo for tasks without one.",
                    .standard = "none"},
                   read_default_container, show_nothing),
       bool_flag("enforce-container-disk-quota",
-                "Kill tasks that overfill a persistent volume. The containerizer mesos also limits "
-                "the sandbox of a task that asks for disk. Needs the isolator disk/du.",
+                "Kill tasks that overfill a persistent volume. The mesos containerizer also limits "
+                "the sandbox of a task that asks for disk. Needs the disk/du isolator.",
                 disk_enforced),
       duration_flag("container-disk-watch-interval", "Interval between disk usage checks.",
                     disk_interval, {milliseconds(1), days(1)}),
       text_flag({.name = "seccomp-config-dir",
                  .value = "DIR",
-                 .help = "Folder of seccomp profiles, in the format of Docker.",
+                 .help = "Folder of seccomp profiles, in Docker's format.",
                  .standard = "none"},
                 seccomp_folder),
       text_flag({.name = "seccomp-profile-name",
                  .value = "NAME",
-                 .help = "Seccomp profile for tasks that name none. Needs "
+                 .help = "Seccomp profile for tasks that do not specify one. Needs "
                          "--isolation=linux/seccomp, or Docker.",
                  .standard = "none"},
                 seccomp_profile),

@@ -69,11 +69,12 @@ OptionFlags daemon_options() {
                  "Disk space that the daemon keeps for its own records, so that it works on a full "
                  "disk. At most 1/16 of the disk.",
                  disk_reserve, {0, 1U << 30U}),
-      parsed_flag({.name = "domain",
-                   .value = "REGION/ZONE",
-                   .help = "Region and zone of the daemon, also as a DomainInfo of Mesos in JSON.",
-                   .standard = "none"},
-                  read_domain, [](const Daemon::Options& o) { return o.domain.str(); }),
+      parsed_flag(
+          {.name = "domain",
+           .value = "REGION/ZONE",
+           .help = "Region and zone of the daemon. A Mesos DomainInfo in JSON is also accepted.",
+           .standard = "none"},
+          read_domain, [](const Daemon::Options& o) { return o.domain.str(); }),
       parsed_flag({.name = "logging-level",
                    .value = "LEVEL",
                    .help = "Level of the log on stderr: debug, info, warning, error or off.",

@@ -98,7 +98,7 @@ Result<void> add_gpus(bool counted, DaemonOptions& options) {
   Cards found;
   for (const std::uint32_t number : gpus->numbers()) found.set(number, Cards::kMilliMax);
   if (!gpus->problem().empty()) {
-    complain("warning: the agent goes on with " + to_string(found.total()) +
+    complain("warning: the agent continues with " + to_string(found.total()) +
              " of its GPUs: " + gpus->problem());
     if (options.resources.gpus() > found.total())
       options.resources = options.resources.shrink_to(KnownName::Gpus, found.total());

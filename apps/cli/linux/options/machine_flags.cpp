@@ -57,8 +57,8 @@ Flag machine_dir_flag() {
   return {.name = "machine-dir",
           .value = "DIR",
           .help =
-              "Folder that 'meseta init' or 'meseta join' has made. It sets the address, TLS and "
-              "the store, and accounts decide who can do what.",
+              "Folder created by 'meseta init' or 'meseta join'. It sets the address, TLS and the "
+              "store, and accounts decide who can do what.",
           .standard = "none",
           .group = "General"};
 }
@@ -77,7 +77,7 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
   // otherwise join the election under the original's address.
   if (is_master && record->store == accounts::StoreKind::Given && !is_own_ip(record->place.ip)) {
     return refuse("--machine-dir: " + record->place.ip +
-                  " is no address of this machine; run `meseta join` to see what to do");
+                  " is not an address of this machine; run `meseta join` to see what to do");
   }
   if (is_master) {
     const auto renewed = folder.renew_master(*record, accounts::unix_now());
@@ -95,7 +95,8 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
     values[name] = "";
   }
   for (const auto& [name, value] : values) {
-    if (flags.get(name)) return refuse("--" + name + ": --machine-dir decides this; leave it out");
+    if (flags.get(name))
+      return refuse("--" + name + ": --machine-dir already sets this flag; leave it out");
   }
   values.insert({{"ip", record->place.ip.starts_with("127.") ? record->place.ip : "0.0.0.0"},
                  {"work-dir", folder.file(is_master ? "master/work" : "agent/work")}});

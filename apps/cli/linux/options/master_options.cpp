@@ -109,8 +109,8 @@ OptionFlags general_options_of_master() {
                    .standard = "the built-in page"},
                   read_webui_dir, [](const Options& options) { return options.webui_dir; }),
       duration_flag("leader-timeout",
-                    "With --standby, replace a leader that hangs for this long. That takes a "
-                    "little more than twice the time.",
+                    "With --standby, replace a leader that hangs for this long. The replacement "
+                    "takes a little more than twice this time.",
                     leader_timeout, {seconds(1), days(1)}),
       duration_flag("heartbeat-interval",
                     "Interval between heartbeats on the streams of frameworks and operators.",
@@ -155,16 +155,17 @@ OptionFlags agent_health_options() {
                     reregister_timeout, {milliseconds(1), days(365)}),
       parsed_flag({.name = "recovery-agent-removal-limit",
                    .value = "PERCENT",
-                   .help = "Largest share of agents that may be removed after a failover. If more "
+                   .help = "Maximum share of agents that may be removed after a failover. If more "
                            "are missing, none is removed and the master resigns.",
                    .range = "0% to 100%"},
                   read_removal_limit, show_removal_limit),
-      parsed_flag({.name = "agent-removal-rate-limit",
-                   .value = "N/DURATION",
-                   .help = "Largest rate at which agents are marked unreachable, such as 1/10m. At "
-                           "least 1/1h.",
-                   .standard = "no limit"},
-                  read_removal_rate, show_nothing),
+      parsed_flag(
+          {.name = "agent-removal-rate-limit",
+           .value = "N/DURATION",
+           .help =
+               "Maximum rate at which agents are marked unreachable, such as 1/10m. At least 1/1h.",
+           .standard = "no limit"},
+          read_removal_rate, show_nothing),
       count_flag("registry-max-agent-count", "Number of unreachable agents to remember.",
                  agents_kept, {1, kRememberedMax}),
       bool_flag("require-agent-domain", "Refuse agents that have no --domain.", domain_required),
@@ -181,11 +182,11 @@ OptionFlags preemption_options() {
       duration_flag("preemption-grace-max", "Longest grace period of a task that is preempted.",
                     [](Options& to) -> Duration& { return to.policy.preemption.grace_max; },
                     {Duration{}, kMost}),
-      duration_flag(
-          "preemption-hold",
-          "Time for which room is held for a demand after the grace period of its victims.",
-          [](Options& to) -> Duration& { return to.policy.preemption.hold; },
-          {milliseconds(100), kMost}),
+      duration_flag("preemption-hold",
+                    "How long the freed resources are held for a demand after the grace period of "
+                    "its victims.",
+                    [](Options& to) -> Duration& { return to.policy.preemption.hold; },
+                    {milliseconds(100), kMost}),
       duration_flag("preemption-recovery",
                     "Time that a new leader waits for missing agents before it preempts. With "
                     "quotas it can wait longer.",
@@ -220,9 +221,9 @@ OptionFlags namespace_options() {
   return {
       {{.name = "secrets-key",
         .value = "FILE",
-        .help = "File with the key that encrypts the secrets of services in the registry: "
-                "a line of at least 32 random characters. All masters need the same one. "
-                "A single master creates the file.",
+        .help = "File with the key that encrypts the secrets of services in the registry: a line "
+                "of at least 32 random characters. All masters need the same key. A single master "
+                "creates the file.",
         .standard = "secrets.key in --work-dir; with --store, none"},
        read_secrets_key,
        [](const Options& options) { return options.secrets_key; }},
@@ -233,8 +234,8 @@ OptionFlags namespace_options() {
                     {seconds(1), days(1)}),
       {{.name = "private-network-range",
         .value = "IP/PREFIX",
-        .help = "Addresses of the private network, which no machine may need for anything else. "
-                "All masters need the same.",
+        .help = "Address range of the private network. No machine may use these addresses for "
+                "anything else. All masters need the same range.",
         .range = "a prefix from 8 to 20",
         .standard = services::IpRange().text()},
        [](const std::string& value, Options& to) -> Result<void> {
@@ -248,8 +249,8 @@ OptionFlags namespace_options() {
        [](const Options& options) { return options.private_network.range.text(); }},
       {{.name = "private-network-tunnel",
         .value = "KIND",
-        .help = "What carries the private network between machines: wireguard, or vxlan, which "
-                "neither encrypts nor authenticates.",
+        .help = "Tunnel that carries the private network between machines: wireguard, or vxlan, "
+                "which neither encrypts nor authenticates.",
         .standard = "wireguard"},
        [](const std::string& value, Options& to) -> Result<void> {
          if (value != "wireguard" && value != "vxlan")
@@ -271,13 +272,14 @@ OptionFlags usage_options() {
                          "each task, for `meseta usage` and `meseta scenario from`.",
                  .standard = "no record"},
                 [](Options& to) -> std::string& { return to.usage_dir; }),
-      bytes_flag("usage-max-size", "Size of that record at which its oldest files are removed.",
+      bytes_flag("usage-max-size",
+                 "Size of the usage record at which its oldest files are removed.",
                  [](Options& to) -> std::int64_t& { return to.usage_bytes_max; },
                  {16U << 10U, 8ULL << 30U}),
-      count_flag(
-          "usage-max-queue",
-          "Most starts and ends that wait for the disk. Further ones are a gap in the record.",
-          [](Options& to) -> std::uint32_t& { return to.usage_queue_max; }, {1, 10'000'000}),
+      count_flag("usage-max-queue",
+                 "Maximum number of task starts and ends that wait to be written to disk. Any more "
+                 "are dropped, which leaves a gap in the record.",
+                 [](Options& to) -> std::uint32_t& { return to.usage_queue_max; }, {1, 10'000'000}),
   };
 }
 
@@ -287,7 +289,7 @@ OptionFlags master_options() {
   return joined({in_group("Master", general_options_of_master()), offer_options(),
                  in_group("Preemption", preemption_options()),
                  in_group("Services", namespace_options()),
-                 in_group("Record of usage", usage_options()),
+                 in_group("Usage record", usage_options()),
                  in_group("Agent health", agent_health_options()), master_v0_options()});
 }
 

@@ -91,13 +91,13 @@ OptionFlags network_options() {
                        .value = "ADDRESS",
                        .help = "IPv4 address at which others reach this daemon, behind NAT or a "
                                "proxy. It is also the default of --hostname.",
-                       .standard = "that of --ip"},
+                       .standard = "the value of --ip"},
                       read_advertised_ip, [](const Daemon::Options& o) { return o.advertise_ip; }),
           parsed_flag({.name = "advertise-port",
                        .value = "N",
                        .help = "Port at which others reach this daemon, behind NAT or a proxy.",
                        .range = "1 to 65535",
-                       .standard = "that of --port"},
+                       .standard = "the value of --port"},
                       read_advertised_port, show_advertised_port),
           parsed_flag(
               {.name = "hostname",
@@ -112,9 +112,9 @@ OptionFlags network_options() {
                        .standard = "none"},
                       read_socket_file, [](const Daemon::Options& o) { return o.socket_file; }),
           count_flag("max-connections",
-                     "Number of connections to keep open, as far as the limit of open files "
-                     "allows. With more, an idle one is closed. A master with so many agents and "
-                     "frameworks refuses further ones, and still serves operators.",
+                     "Maximum number of open connections, as far as the open file limit allows. "
+                     "Above it, an idle connection is closed. A master with this many agents and "
+                     "frameworks refuses more, but still serves operators.",
                      connections_max, {1, 1'000'000}),
       });
 }

@@ -204,16 +204,16 @@ OptionFlags single_offer_options() {
                 filter_gpus),
       {{.name = "whitelist",
         .value = "FILE",
-        .help = "File with the hostnames of agents to offer, one a line. It is read again every 5 "
-                "seconds.",
+        .help = "File with the hostnames of agents to offer, one per line. It is read again every "
+                "5 seconds.",
         .standard = "offer all agents"},
        read_whitelist,
        show_nothing},
       bytes_flag("offer-constraints-re2-max-mem",
-                 "Largest memory of a regular expression in offer constraints.", regex_memory,
+                 "Maximum memory for a regular expression in offer constraints.", regex_memory,
                  {1, std::uint64_t{1} << 30U}),
       count_flag("offer-constraints-re2-max-program-size",
-                 "Largest number of instructions of a regular expression in offer constraints.",
+                 "Maximum number of instructions in a regular expression in offer constraints.",
                  regex_size, {1, 1'000'000}),
   };
 }

@@ -58,23 +58,25 @@ OptionFlags rate_flags(const std::string& way, const std::string& verb) {
 
 OptionFlags port_mapping_options() {
   const OptionFlags general{
-      text_flag({.name = "eth0-name",
-                 .value = "NAME",
-                 .help = "Link whose address containers share, for the isolator "
-                         "network/port_mapping.",
-                 .standard = "the link of the default route"},
-                public_link),
+      text_flag(
+          {.name = "eth0-name",
+           .value = "NAME",
+           .help = "Link whose address containers share, for the network/port_mapping isolator.",
+           .standard = "the link of the default route"},
+          public_link),
       count_flag("ephemeral-ports-per-container",
                  "Number of ports for the outgoing connections of a container, a power of two. "
-                 "They come from the resource ephemeral_ports.",
+                 "They come from the ephemeral_ports resource.",
                  ephemeral_block, {port_mapping::kEphemeralPortsMin, port_mapping::kPorts / 2}),
       bytes_flag("network-link-speed",
-                 "Bytes per second that auto divides among the CPUs. 0: ask the link.", link_speed,
-                 kRates),
+                 "Bytes per second that auto divides among the CPUs. 0: use the speed that the "
+                 "link reports.",
+                 link_speed, kRates),
       bool_flag("network-enable-rate-statistics", "Report percentiles of traffic rates.",
                 samples_rates),
-      duration_flag("network-rate-statistics-window", "Time that these percentiles cover.",
-                    rate_window, {milliseconds(40), days(1)}),
+      duration_flag("network-rate-statistics-window",
+                    "Time window that the rate percentiles cover.", rate_window,
+                    {milliseconds(40), days(1)}),
       duration_flag("network-rate-statistics-interval", "Interval between rate samples.",
                     rate_interval, {milliseconds(20), hours(1)}),
   };

@@ -76,22 +76,22 @@ OptionFlags sandbox_options() {
   return in_group(
       "Sandboxes",
       {
-          bytes_flag("max-stdout-size",
-                     "Largest size of a task's stdout. When it is reached, the older half is "
-                     "removed.",
-                     stdout_size, {4'096, kSizeMax}),
-          bytes_flag("max-stderr-size",
-                     "Largest size of a task's stderr. When it is reached, the older half is "
-                     "removed.",
-                     stderr_size, {4'096, kSizeMax}),
+          bytes_flag(
+              "max-stdout-size",
+              "Maximum size of a task's stdout. When it is reached, the older half is removed.",
+              stdout_size, {4'096, kSizeMax}),
+          bytes_flag(
+              "max-stderr-size",
+              "Maximum size of a task's stderr. When it is reached, the older half is removed.",
+              stderr_size, {4'096, kSizeMax}),
           count_flag("max-completed-executors-per-framework",
-                     "Number of ended executors of each framework that the page /state lists. It "
-                     "lists at most 1000 in all.",
+                     "Number of ended executors of each framework that the /state endpoint lists. "
+                     "It lists at most 1000 in all.",
                      executors_listed, {0, 1'000'000}),
-          bytes_flag("fetcher-cache-size",
-                     "Largest size of the cache of fetched files, for each user. 0 disables the "
-                     "cache.",
-                     cache_size, {0, kSizeMax}),
+          bytes_flag(
+              "fetcher-cache-size",
+              "Maximum size of the cache of fetched files, for each user. 0 disables the cache.",
+              cache_size, {0, kSizeMax}),
           text_flag({.name = "fetcher-cache-dir",
                      .value = "DIR",
                      .help = "Folder of the cache of fetched files.",
@@ -100,19 +100,20 @@ OptionFlags sandbox_options() {
           text_flag({.name = "hadoop-home",
                      .value = "DIR",
                      .help = "Folder with bin/hadoop, which fetches hdfs:// and s3a:// URIs.",
-                     .standard = "HADOOP_HOME, or else the PATH finds the program"},
+                     .standard = "HADOOP_HOME, or else the hadoop program in PATH"},
                     hadoop_home),
-          parsed_flag({.name = "frameworks-home",
-                       .value = "DIR",
-                       .help = "Absolute path of the folder in which relative URIs start.",
-                       .standard = "none"},
-                      read_frameworks_home,
-                      [](const Daemon::Options& o) { return o.sandboxes.frameworks_home; }),
+          parsed_flag(
+              {.name = "frameworks-home",
+               .value = "DIR",
+               .help = "Absolute path of the folder against which relative URIs are resolved.",
+               .standard = "none"},
+              read_frameworks_home,
+              [](const Daemon::Options& o) { return o.sandboxes.frameworks_home; }),
           delay_flag(),
           parsed_flag({.name = "gc-disk-headroom",
                        .value = "FRACTION",
-                       .help = "Part of the disk to keep free. With less free space, sandboxes of "
-                               "ended tasks are kept for one minute only.",
+                       .help = "Fraction of the disk to keep free. With less free space, sandboxes "
+                               "of ended tasks are kept for one minute only.",
                        .range = "0 to 1"},
                       read_headroom, show_headroom),
           duration_flag(

@@ -29,7 +29,7 @@ List tls_flags() {
               .standard = "none"},
              {.name = "ssl-key-file",
               .value = "FILE",
-              .help = "Private key of that certificate, in PEM. Only its owner may have access."},
+              .help = "Private key for --ssl-cert-file, in PEM. Only its owner may have access."},
              {.name = "ssl-ca-file",
               .value = "FILE",
               .help = "PEM file with the certificate authorities (CA) to trust.",
@@ -209,7 +209,7 @@ CommandLine with_container_access(CommandLine line) {
       {.name = "container-admins",
        .value = "NAMES",
        .help = "Principals that may run programs through the agent's operator API, as 'meseta "
-               "exec' does, separated by commas. '*' is every client. By default they can run "
+               "exec' does, separated by commas. '*' means every client. By default they can run "
                "programs as root.",
        .standard = "none, but '*' for 'meseta local' without authentication and authorization",
        .group = kAccess},
@@ -252,7 +252,7 @@ Result<Caller> caller_of(const Flags& flags) {
   }
   if (flags.has("ssl-require-client-cert") && !flags.get("ssl-ca-file")) {
     return refuse(
-        "--ssl-require-client-cert: any certificate of a public authority would be accepted; add "
+        "--ssl-require-client-cert: any certificate from a public CA would be accepted; add "
         "--ssl-ca-file with the CA of your clients");
   }
   const std::string verify = flags.get("ssl-verify-server-cert").value_or("true");
@@ -308,12 +308,12 @@ std::vector<Flag> exposure_flags() {
       {.name = "allowed-hosts",
        .value = "NAMES",
        .help = "Names that clients may use for this process, besides its hostname, localhost and "
-               "IP addresses. At most 100, separated by commas. '*' is every name.",
+               "IP addresses. At most 100, separated by commas. '*' means every name.",
        .standard = "none on loopback without TLS, else '*'"});
   flags.push_back({.name = "allowed-origins",
                    .value = "URLS",
                    .help = "Web sites that may read pages with jsonp, besides this process and its "
-                           "masters. At most 100, separated by commas. '*' is every site.",
+                           "masters. At most 100, separated by commas. '*' means every site.",
                    .standard = "none"});
   return flags;
 }

@@ -13,7 +13,7 @@ CommandLine with_store_flags(CommandLine line) {
       {.name = "store-tls", .help = "Use TLS with etcd. Each --store-*-file implies it."},
       {.name = "store-ca-file",
        .value = "FILE",
-       .help = "Certificates of the CAs by which to verify etcd, in PEM.",
+       .help = "CA certificates used to verify etcd, in PEM.",
        .standard = "those that this machine trusts"},
       {.name = "store-cert-file",
        .value = "FILE",
@@ -21,7 +21,7 @@ CommandLine with_store_flags(CommandLine line) {
        .standard = "none"},
       {.name = "store-key-file",
        .value = "FILE",
-       .help = "Private key of that certificate, in PEM. Only its owner may have access."}};
+       .help = "Private key for --store-cert-file, in PEM. Only its owner may have access."}};
   for (Flag& flag : flags) {
     flag.group = "TLS";
     line.flags.push_back(std::move(flag));
@@ -40,7 +40,7 @@ Result<StoreAccess> store_access(const Flags& flags, StoreUrl url) {
   std::string flag = *given;
   if (url.servers.empty()) return refuse("--" + flag + " needs a URL that begins with etcd://");
   if (url.kind != StoreUrl::Kind::Etcd) {
-    return refuse("--" + flag + " is only for etcd; the client of ZooKeeper has no TLS");
+    return refuse("--" + flag + " is only for etcd; the ZooKeeper client does not support TLS");
   }
   auto tls = Tls::load({.certificate = flags.get("store-cert-file").value_or(""),
                         .key = flags.get("store-key-file").value_or(""),

@@ -46,8 +46,8 @@ OptionFlags store_options() {
   url.has_secret = true;
   OptionFlag timeout =
       duration_flag("session-timeout",
-                    "With --store, replace a leader that has ended or hangs after this time. The "
-                    "servers can grant another time.",
+                    "With --store, the time after which a leader that has exited or hangs is "
+                    "replaced. The store's servers may grant a different timeout.",
                     session_timeout, {seconds(1), minutes(10)});
   timeout.flag.alias = "zk-session-timeout";
   const OptionFlag quorum =
@@ -74,7 +74,7 @@ Result<void> check_store_choice(const Flags& flags, const Daemon::Options& optio
   // If the value comes from an environment variable, only warn, because the variable may be meant
   // for a Mesos master on this machine.
   if (!flags.source("quorum").ends_with("_QUORUM")) {
-    return refuse("--quorum: it needs --store; add that, or leave this out");
+    return refuse("--quorum: it needs --store; add --store, or remove --quorum");
   }
   warn_if_given(flags, "quorum", "it needs --store");
   return {};

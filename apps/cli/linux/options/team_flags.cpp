@@ -28,7 +28,7 @@ Flag teams_flag() {
   return {.name = "teams",
           .value = "JSON",
           .help = R"(Principals that get the limits of a team, such as {"ann": {"namespaces": )"
-                  R"(["shop"]}}, or file://PATH. Give the same to all masters and agents.)",
+                  R"(["shop"]}}, or file://PATH. Give the same value to all masters and agents.)",
           .standard = "none",
           .group = "Authentication and authorization"};
 }

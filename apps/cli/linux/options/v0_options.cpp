@@ -75,28 +75,29 @@ OptionFlags v0_options() {
       kV0Group,
       {
           bool_flag("v0-api",
-                    "Serve schedulers and executors that use the v0 protocol of Mesos. The daemon "
+                    "Serve schedulers and executors that use the Mesos v0 protocol. The daemon "
                     "then connects to the addresses that they claim.",
                     v0_enabled),
           parsed_flag({.name = "v0-networks",
                        .value = "CIDR,...",
-                       .help = "Networks in which a v0 driver can claim another address than that "
-                               "of its connection, as behind NAT.",
+                       .help = "Networks in which a v0 driver can claim an address other than the "
+                               "one it connects from, as behind NAT.",
                        .standard = "none"},
                       read_v0_networks, show_nothing),
           count_flag("v0-connections-max",
-                     "Number of connections to v0 drivers, at most a quarter of the files that the "
-                     "daemon can open.",
+                     "Maximum number of connections to v0 drivers, at most a quarter of the files "
+                     "that the daemon can open.",
                      v0_connections, {1, 1'000'000}),
           count_flag("v0-address-connections-max",
-                     "Number of connections to the v0 drivers at one IP address.",
+                     "Maximum number of connections to the v0 drivers at one IP address.",
                      v0_address_connections, {1, 1'000'000}),
           bytes_flag("v0-queue-size-max",
-                     "Size of the unsent messages for one v0 driver. With more it is disconnected.",
+                     "Maximum size of the unsent messages for one v0 driver. Above it, the driver "
+                     "is disconnected.",
                      v0_queue, kQueueBytes),
           bytes_flag("v0-queue-total-max",
-                     "Size of the unsent messages for all v0 drivers. With more, the one with the "
-                     "longest queue is disconnected.",
+                     "Maximum size of the unsent messages for all v0 drivers. Above it, the driver "
+                     "with the longest queue is disconnected.",
                      v0_queues, kQueueBytes),
           duration_flag(
               "v0-connect-timeout",
@@ -116,7 +117,7 @@ OptionFlag java_library_option() {
                       .value = "FILE",
                       .help = "The libmesos.so that tasks without an image find in "
                               "MESOS_NATIVE_JAVA_LIBRARY, or none.",
-                      .standard = "that of Meseta, if it is installed"},
+                      .standard = "Meseta's own library, if it is installed"},
                      read_java_library, [](const Daemon::Options& o) { return o.java_library; });
 }
 

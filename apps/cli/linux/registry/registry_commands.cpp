@@ -66,7 +66,7 @@ Result<RegistryContent> source_content(const RegistryPlace& place, const Flags& 
 }
 
 Loss loss_of_place(const RegistryPlace& place, const Result<RegistryContent>& present) {
-  Loss loss{.action = "Overwrite the registry in " + place.name(), .fate = "deletes for good"};
+  Loss loss{.action = "Overwrite the registry in " + place.name(), .fate = "permanently deletes"};
   if (!present)
     loss.evident.push_back("a registry that cannot be read: " + present.error().message);
   if (present && present->identity.epoch != Epoch() && present->moved_to.empty())
@@ -82,7 +82,7 @@ Result<void> fill_target(std::string_view command, RegistryPlace& place, Registr
     if (!present)
       return refuse(present.error().message + "; --replace overwrites a damaged registry");
     if (present->identity.epoch != Epoch()) {
-      return refuse(place.name() + ": it holds " + registry_summary(*present) +
+      return refuse(place.name() + ": already contains " + registry_summary(*present) +
                     (present->moved_to.empty() ? "" : ", which has moved to " + present->moved_to) +
                     "; --replace overwrites it");
     }
@@ -116,17 +116,18 @@ std::string what_waits(const std::set<std::string>& spaces, const HeldMaintenanc
   std::string text;
   if (!spaces.empty()) {
     text += "\nHeld namespaces: " + separated({spaces.begin(), spaces.end()}, ", ") +
-            ". Each starts, stops and deletes nothing, and goes on by itself only if all is as it "
-            "was stored. Otherwise compare in `meseta ps`, and use `meseta resume --with running` "
-            "or `--with stored`. Runs of jobs since the backup are not made up.";
+            ". A held namespace starts, stops and deletes nothing, and resumes by itself only if "
+            "everything matches the backup. Otherwise check the differences in `meseta ps`, and "
+            "use `meseta resume --with running` or `--with stored`. Job runs that were missed "
+            "since the backup are skipped.";
   }
   if (!held.drains.empty()) {
-    text +=
-        "\nOnly deactivated, as their drains may be out of date: " + separated(held.drains, ", ") +
-        ". Use `meseta drain` or `meseta reactivate`.";
+    text += "\nAgents that are only deactivated, because their drains may be out of date: " +
+            separated(held.drains, ", ") + ". Use `meseta drain` or `meseta reactivate`.";
   }
   if (!held.machines.empty()) {
-    text += "\nOnly scheduled, as they may be up again: " + separated(held.machines, ", ") +
+    text += "\nMachines that are only scheduled for maintenance, because they may be up again: " +
+            separated(held.machines, ", ") +
             ". Use `meseta maintenance down` or `meseta maintenance cancel`.";
   }
   return text;
@@ -142,10 +143,10 @@ std::string accounts_of_backup(const RegistryEntries& entries) {
   }
   if (stored.all.empty()) return "";
   return "\nAccounts and machines stay as they are if the next leader still has its accounts.json. "
-         "Otherwise all secrets of the backup work again: those of " +
+         "Otherwise all secrets in the backup become valid again: those of " +
          counted(machines, "machine") + ", and of " + without_controls(separated(people, ", ")) +
-         ". Then revoke again what was revoked since, and run `meseta leave --force` and `meseta "
-         "join` on the machines that have joined since.";
+         ". In that case, repeat the revocations made since the backup, and run `meseta leave "
+         "--force` and `meseta join` on the machines that have joined since.";
 }
 
 Result<std::string> restore_registry(const Flags& flags) {
@@ -158,10 +159,11 @@ Result<std::string> restore_registry(const Flags& flags) {
   TRY(places);
   const bool resumes = flags.has("resume");
   const std::set<std::string> spaces = mark_namespaces_restored(content->entries, resumes);
-  const std::string rest = !resumes         ? what_waits(spaces, hold_maintenance(content->records))
-                           : spaces.empty() ? ""
-                                            : "\nThe namespaces return to what was stored. Runs of "
-                                              "jobs since the backup are not made up.";
+  const std::string rest = !resumes ? what_waits(spaces, hold_maintenance(content->records))
+                           : spaces.empty()
+                               ? ""
+                               : "\nThe namespaces return to their state in the backup. Job runs "
+                                 "that were missed since the backup are skipped.";
   hold_folder_frameworks(content->records);
   TRY(fill_target("registry restore", places->front(), *content, flags));
   return "Restored " + registry_summary(*content) + " to " + places->front().name() + rest +
@@ -183,8 +185,8 @@ std::string pass_key_on(const RegistryPlace& from, const RegistryPlace& to,
   std::string advice = need + "a copy of " + from.key_file() + " as --secrets-key";
   if (!to.is_folder()) return advice;
   const auto copied = to.take_key_of(from);
-  return copied ? "\nCopied the key for the secrets of services to " + to.key_file()
-                : advice + ", as " + copied.error().message;
+  return copied ? "\nCopied the secrets key to " + to.key_file()
+                : advice + ", because " + copied.error().message;
 }
 
 Result<std::string> copy_registry(const Flags& flags) {
@@ -204,8 +206,8 @@ Result<std::string> copy_registry(const Flags& flags) {
   const std::string key = pass_key_on(from, to, content->entries);
   if (const auto marked = from.mark_moved(to.name(), content->identity.epoch); !marked) {
     return refuse(marked.error().message +
-                  "; the registry is copied, but this place is still "
-                  "open to masters. If the two places differ, copy it again with --replace");
+                  "; the registry was copied, but masters can still use this place. If the two "
+                  "places differ, copy it again with --replace");
   }
   return "Copied " + registry_summary(*content) + " to " + to.name() + key +
          "\nMasters now refuse " + from.name();
@@ -215,10 +217,10 @@ template <Result<std::string> (*Act)(const Flags&)>
 Command registry_command(CommandLine line) {
   line.about +=
       " A place is the --work-dir of the masters, or their --store: zk://..., etcd://..., or "
-      "file://PATH of a file with that URL.";
+      "file://PATH for a file that contains such a URL.";
   line.flags.push_back({.name = "request-timeout",
                         .value = std::string(kDuration),
-                        .help = "Try each call of ZooKeeper or etcd for so long.",
+                        .help = "How long to keep trying each ZooKeeper or etcd request.",
                         .range = "1s to 10mins",
                         .standard = "10s"});
   static const CommandLine kLine = with_store_flags(std::move(line));
@@ -238,33 +240,36 @@ std::vector<Command> registry_commands() {
   static const CommandLine kLine{.command = "registry",
                                  .summary = "Back up, restore or move the registry."};
   const Flag replace{.name = "replace",
-                     .help = "Overwrite the registry that is there, also a damaged one."};
+                     .help = "Overwrite an existing registry, even a damaged one."};
   return {
       {Purpose::Operate, &kLine, ask_for_registry_verb},
       registry_command<back_up_registry>(
           {.command = "registry backup",
            .argument = "PLACE FILE",
-           .summary = "Save the registry to a file, also while masters run.",
-           .about = "The file replaces an earlier backup as a whole.",
+           .summary = "Save the registry to a file, even while masters run.",
+           .about = "An earlier backup in FILE is replaced completely.",
            .flags = {{.name = "moved",
-                      .help = "Save what a place held when the registry moved away."}}}),
+                      .help =
+                          "Back up the old copy in a place that the registry has moved from."}}}),
       registry_command<restore_registry>(
           {.command = "registry restore",
            .argument = "FILE PLACE",
-           .summary = "Make a backup the registry of a place.",
-           .about = "Stop all masters first, which ends no task. Drains and maintenance of the "
-                    "backup wait for you. So do changed namespaces.",
+           .summary = "Restore the registry from a backup.",
+           .about =
+               "Stop all masters first; tasks keep running. Drains and maintenance in the backup "
+               "are put on hold until you resume them, and so are namespaces that have changed.",
            .flags = {replace,
                      {.name = "resume",
-                      .help = "Let drains, maintenance and namespaces go on at once, as stored."},
+                      .help = "Resume drains, maintenance and namespaces immediately, as stored in "
+                              "the backup."},
                      yes_flag("registry restore")}}),
       registry_command<copy_registry>(
           {.command = "registry copy",
            .argument = "FROM TO",
            .summary = "Move the registry to another place.",
-           .about =
-               "Stop all masters first, which ends no task. Afterwards masters refuse FROM, "
-               "so that the cluster never has two leaders. The secrets.key of a folder goes along.",
+           .about = "Stop all masters first; tasks keep running. Afterwards masters refuse to use "
+                    "FROM, so that the cluster never has two leaders. Between folders, secrets.key "
+                    "is copied too.",
            .flags = {replace, yes_flag("registry copy")}})};
 }
 

@@ -63,7 +63,7 @@ Result<void> give_to_owner(const std::string& folder, std::uint32_t number) {
     struct stat about {};
     if (fstat(file.get(), &about) != 0 || about.st_uid != 0 || about.st_nlink != 1) continue;
     if (fchown(file.get(), owner.st_uid, owner.st_gid) != 0) {
-      return refuse(path + ": cannot be given to the owner of the folder: " + strerror(errno));
+      return refuse(path + ": cannot change its owner to the folder's owner: " + strerror(errno));
     }
   }
   return {};
@@ -129,9 +129,9 @@ Result<void> RegistryPlace::lock_folder() {
   lock_ = *std::move(lock);
   if (lock_) return give_to_owner(name_, lock_number_);
   const std::string leader = read_file(name_ + "/leader").value_or("");
-  return failure("masters run there" +
+  return failure("masters are running there" +
                  (leader.empty() ? "" : " (" + leader.substr(0, leader.find('\n')) + ")") +
-                 "; stop all of them first, which ends no task");
+                 "; stop all of them first (tasks keep running)");
 }
 
 Result<void> RegistryPlace::exclude_masters() {
@@ -139,9 +139,9 @@ Result<void> RegistryPlace::exclude_masters() {
   const auto election_entries = client_->election_entries();
   if (!election_entries) return failure(election_entries.error().message);
   if (election_entries->empty()) return {};
-  return failure("masters run there (" + running_masters(*election_entries) +
-                 "); stop all of them first, which ends no task. One that was killed counts for "
-                 "its session timeout");
+  return failure("masters are running there (" + running_masters(*election_entries) +
+                 "); stop all of them first (tasks keep running). A master that was killed counts "
+                 "as running until its session times out");
 }
 
 std::unique_ptr<RegistryStore> RegistryPlace::store() const {
@@ -186,7 +186,7 @@ Result<void> RegistryPlace::take_key_of(const RegistryPlace& other) const {
   if (!key_file().empty()) {
     const auto own = read_file(key_file());
     if (own && own == read_file(other.key_file())) return {};
-    return refuse(key_file() + " is another key");
+    return refuse(key_file() + " contains a different key");
   }
   std::error_code error;
   std::filesystem::copy_file(other.key_file(), name_ + kKeyFile, error);

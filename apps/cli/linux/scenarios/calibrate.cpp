@@ -125,13 +125,13 @@ int calibrate(const Flags& flags) {
 Command calibrate_command() {
   static const CommandLine kLine{
       .command = "calibrate",
-      .summary = "Measure what a master spends on messages, for scenarios.",
+      .summary = "Measure a master's CPU time per message, for scenarios.",
       .about =
           "Starts masters on 127.0.0.1, drives them with mock agents and frameworks, and writes a "
-          "profile for the key costs.profile of scenarios. It takes about a minute.",
+          "profile for the scenario key costs.profile. It takes about a minute.",
       .flags = {{.name = "agents",
                  .value = "N,...",
-                 .help = "Sizes of the cluster to measure with, at most 10.",
+                 .help = "Cluster sizes to measure, at most 10.",
                  .range = "40 to 15000",
                  .standard = kCalibrationSizes},
                 {.name = "rounds",

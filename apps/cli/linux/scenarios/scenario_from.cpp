@@ -36,7 +36,7 @@ Result<void> check_import_target(const std::string& path, const Flags& flags) {
   if (const auto prices = flags.get("prices")) sources.push_back(*prices);
   for (const std::string& source : sources) {
     if (!std::filesystem::equivalent(source, path, ignored)) continue;
-    return refuse("--out: '" + path + "' is one of the files to read; expected another name");
+    return refuse("--out: '" + path + "' is one of the input files; expected another name");
   }
   if (flags.has("force")) return {};
   return refuse("--out: '" + path + "' exists; expected another name, or --force to replace it");
@@ -160,17 +160,15 @@ std::vector<Command> scenario_commands() {
        .argument_optional = true,
        .summary = "Write a scenario with the agents, tasks, weights and quotas of a cluster.",
        .about =
-           "Without files it asks a master of Meseta or Mesos. A file has /state or /roles of "
-           "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
-           "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue, and "
-           "`scontrol show node`, `partition`, `reservation` and `config`, and slurm.conf are "
-           "read, "
-           "too. With the output of `sacct`, or a master's --usage-dir, the scenario replays "
-           "the recorded jobs. `sacctmgr -P` and `sshare -P` add the limits and shares of Slurm. "
-           "FILE can also be a folder of Kubernetes objects, such as a dump by `kubectl "
-           "cluster-info dump -A --output-directory`, or an unpacked support bundle of "
-           "troubleshoot.sh. "
-           "`-` is the standard input. Warnings say what was left out.",
+           "Without files, the command queries a Meseta or Mesos master. A file can contain /state "
+           "or /roles from such a master, the output of `kubectl get nodes,pods -A -o json`, or "
+           "the output of Slurm's `sinfo --json` or `squeue --json`. The command also reads sinfo "
+           "and squeue tables, slurm.conf, and the output of `scontrol show node`, `partition`, "
+           "`reservation` and `config`. With the output of `sacct`, or a master's --usage-dir, the "
+           "scenario replays the recorded jobs. `sacctmgr -P` and `sshare -P` add Slurm's limits "
+           "and shares. FILE can also be a folder of Kubernetes objects, such as a dump from "
+           "`kubectl cluster-info dump -A --output-directory`, or an unpacked troubleshoot.sh "
+           "support bundle. `-` is the standard input. Warnings say what was left out.",
        .flags = {
            {.name = "out",
             .value = "FILE",
@@ -178,9 +176,9 @@ std::vector<Command> scenario_commands() {
             .standard = kImportedFile},
            {.name = "force", .help = "Replace these files if they exist."},
            {.name = "anonymous",
-            .help = "Replace the names of agents, frameworks, roles, tasks and domains, and "
-                    "attributes, labels and taints, by numbers. GPU models and some standard names "
-                    "stay."},
+            .help = "Replace the names of agents, frameworks, roles, tasks and domains, as well as "
+                    "attributes, labels and taints, with numbers. GPU models and some standard "
+                    "names are kept."},
            {.name = "all-agents",
             .help = "Let drained, cordoned and deactivated agents take new tasks."},
            {.name = "most-allocated",
@@ -188,16 +186,16 @@ std::vector<Command> scenario_commands() {
                     "fills nodes. Only for Kubernetes."},
            {.name = "prices",
             .value = "FILE",
-            .help = "CSV table with a column of instance types, classes or nodes, and one such as "
-                    "`price per hour` or `price per month`."},
+            .help = "CSV table with a column of instance types, classes or nodes, and a price "
+                    "column such as `price per hour` or `price per month`."},
            {.name = "currency",
             .value = "TEXT",
             .help = "Unit of the prices, such as EUR. At most 16 bytes.",
             .standard = "the currency in the price table"},
            {.name = "domain-from",
             .value = "NAME,...",
-            .help = "Attributes or labels whose values are the domain of an agent, the "
-                    "largest first. At most 8.",
+            .help = "Attributes or labels whose values form an agent's domain, from the largest "
+                    "unit to the smallest. At most 8.",
             .standard = "the region and zone of the agent"}}});
   return {{Purpose::Simulate, &kGroup, scenario_alone}, {Purpose::Simulate, &kFrom, scenario_from}};
 }

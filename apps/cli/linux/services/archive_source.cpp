@@ -43,7 +43,7 @@ std::string text_of_memory_file(int file) {
 
 Result<ArchiveSource> ArchiveSource::open(const std::string& path) {
   if (path.empty() && isatty(STDIN_FILENO) != 0)
-    return refuse("expected --file, or an input that is no terminal");
+    return refuse("standard input is a terminal; use --file, or redirect the input");
   ArchiveSource source;
   source.name_ = path.empty() ? "the input" : path;
   source.file_ =
@@ -71,8 +71,8 @@ Result<void> ArchiveSource::store() {
   const std::string folder = named != nullptr && *named != '\0' ? named : kSpoolFolder;
   const auto failure = [&] {
     const std::string why = strerror(errno);
-    return refuse("cannot keep the archive in " + folder + " to measure it: " + why +
-                  "; name another folder in TMPDIR, or send it at once with --unpacked-size");
+    return refuse("cannot store the archive in " + folder + " to measure it: " + why +
+                  "; set TMPDIR to another folder, or skip measuring with --unpacked-size");
   };
   std::string path = folder + "/meseta-import.XXXXXX";
   Descriptor spool(mkostemp(path.data(), O_CLOEXEC));
@@ -102,7 +102,7 @@ Result<ArchiveContents> ArchiveSource::survey() {
   const auto process = spawn.run({program, "survey"}, {});
   if (!process) {
     return refuse("cannot measure the archive: " + process.error().message +
-                  "; --unpacked-size sends it without that");
+                  "; skip measuring with --unpacked-size");
   }
   int status = -1;
   waitpid(*process, &status, 0);
@@ -110,7 +110,7 @@ Result<ArchiveContents> ArchiveSource::survey() {
   auto contents = ArchiveContents::from_text(text_of_memory_file(output.get()));
   if (status == 0 && contents) return *std::move(contents);
   const std::string why = last_line_of(text_of_memory_file(errors.get()));
-  return refuse(why.empty() ? program + " has failed to measure the archive" : why);
+  return refuse(why.empty() ? program + " failed to measure the archive" : why);
 }
 
 Result<std::string> ArchiveSource::next_part() {

@@ -39,15 +39,15 @@ std::string advice_on_failure(const services::ServiceStatus& failed) {
 std::string advice_on_canaries(const std::set<std::string>& services) {
   if (services.empty()) return "";
   const std::string names = separated({services.begin(), services.end()}, ",");
-  return "the canary runs; go on with `meseta promote " + names +
-         "`, or return with `meseta rollback " + names + "`";
+  return "the canary is running; continue with `meseta promote " + names +
+         "`, or revert with `meseta rollback " + names + "`";
 }
 
 }  // namespace
 
 ChangeEnd ChangeEnd::overtaken(const std::string& service, const std::string& how) {
   return {false,
-          "another change has overtaken this one: " + service + " " + how + "; see `meseta ps`"};
+          "another change has superseded this one: " + service + " " + how + "; see `meseta ps`"};
 }
 
 ChangeGoal::ChangeGoal(const services::Change& change,

@@ -72,7 +72,7 @@ std::string download_archive(const HttpClient& agent, int file) {
 Result<int> export_data(const Flags& flags) {
   std::string path = flags.get("file").value_or("");
   if (path.empty() && isatty(STDOUT_FILENO) != 0)
-    return refuse("expected --file, or an output that is no terminal");
+    return refuse("standard output is a terminal; use --file, or redirect the output");
   const std::string old_copy = flags.get("copy").value_or("");
   if (flags.has("copy") && old_copy.empty())
     return refuse("--copy: expected the id of an old copy, as in `meseta data list`");
@@ -196,41 +196,42 @@ Command data_move_command() {
   return transfer_command<move_data>(
       {.command = "data move",
        .summary = "Move the data of an instance to another agent.",
-       .about = "The instance is stopped, and starts there when the copy is verified. If the move "
-                "fails, it starts where it was. "
-                "The old copy stays until it is deleted.",
-       .flags = {{.name = "to",
-                  .value = "AGENT",
-                  .help = "Hostname or id of the agent. The present one calls a move off.",
-                  .standard = "any other one with room"}}});
+       .about =
+           "The instance is stopped, and starts on the new agent once the copy is verified. If the "
+           "move fails, it starts on the old agent. The old copy stays until it is deleted.",
+       .flags = {
+           {.name = "to",
+            .value = "AGENT",
+            .help = "Hostname or id of the target agent. Naming the current agent cancels a move.",
+            .standard = "any other agent with free capacity"}}});
 }
 
 Command data_export_command() {
   return transfer_command<export_data>(
       {.command = "data export",
        .summary = "Write the data of an instance as a tar archive.",
-       .about = "The instance is stopped meanwhile.",
+       .about = "The instance is stopped during the export.",
        .flags = {{.name = "file",
                   .value = "FILE",
                   .help = "File for the archive.",
                   .standard = "the standard output"},
                  {.name = "live",
-                  .help = "Let the instance run on. Files that it changes meanwhile may not fit "
-                          "together."},
+                  .help = "Keep the instance running. Files that it changes during the export may "
+                          "be inconsistent."},
                  {.name = "copy",
                   .value = "ID",
                   .help = "Export the old copy with this id, as in `meseta data list`. The "
-                          "instance runs on."}}});
+                          "instance keeps running."}}});
 }
 
 Command data_import_command() {
   return transfer_command<import_data>(
       {.command = "data import",
-       .summary = "Replace the data of an instance by a tar archive.",
-       .about = "The archive is checked and measured first, and a pipe is kept in TMPDIR for that. "
-                "Then the instance is stopped, and the archive fills a new volume on its agent, "
-                "which is larger if it must be. The volume before stays as an old copy. In place "
-                "of SERVICE you can name a volume of a Compose file, as with --volume.",
+       .summary = "Replace the data of an instance with a tar archive.",
+       .about = "The archive is checked and measured first, so piped input is stored in TMPDIR. "
+                "Then the instance is stopped, and the archive is unpacked into a new volume on "
+                "its agent, a larger one if necessary. The previous volume is kept as an old copy. "
+                "In place of SERVICE you can name a volume of a Compose file, as with --volume.",
        .flags = {
            {.name = "file",
             .value = "FILE",
@@ -238,13 +239,13 @@ Command data_import_command() {
             .standard = "the standard input"},
            {.name = "volume",
             .value = "NAME",
-            .help = "Replace only this volume of a Compose file, or this one of `data.folders`.",
-            .standard = "all that the archive is for"},
+            .help = "Replace only this volume of a Compose file, or this entry of `data.folders`.",
+            .standard = "everything that the archive covers"},
            {.name = "unpacked-size",
             .value = std::string(kBytes),
             .help = "Space that the files need, such as 20GB. The archive is then sent at once, "
                     "without a check.",
-            .standard = "it is measured"}}});
+            .standard = "measured from the archive"}}});
 }
 
 }  // namespace meseta::cli

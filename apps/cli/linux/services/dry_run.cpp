@@ -73,22 +73,21 @@ std::string previewed_lines(const ChangePreview& preview) {
 constexpr const char* kUsualSimulationTime = "30s";
 
 std::vector<Flag> dry_run_flags() {
-  return {
-      {.name = "require",
-       .value = "NAME,...",
-       .help =
-           "What a dry run must find for the exit status 0: fit (always required), no-preemption, "
-           "survival, full-view. The status is 1 if one does not hold, and 4 if that is unknown.",
-       .standard = "fit"},
-      {.name = "failure-domain",
-       .value = "NAME",
-       .help = "What fails together in a dry run: agent, domain, region, zone or an attribute.",
-       .standard = "domain if there are several, else agent"},
-      {.name = "simulation-timeout",
-       .value = std::string(kDuration),
-       .help = "Longest time for the simulation of a dry run.",
-       .range = "0s to 1h",
-       .standard = kUsualSimulationTime}};
+  return {{.name = "require",
+           .value = "NAME,...",
+           .help = "Conditions that a dry run must meet to exit with status 0: fit (always "
+                   "required), no-preemption, survival, full-view. The status is 1 if one does not "
+                   "hold, and 4 if that is unknown.",
+           .standard = "fit"},
+          {.name = "failure-domain",
+           .value = "NAME",
+           .help = "What fails together in a dry run: agent, domain, region, zone or an attribute.",
+           .standard = "domain if there are several, else agent"},
+          {.name = "simulation-timeout",
+           .value = std::string(kDuration),
+           .help = "Time limit for the simulation in a dry run.",
+           .range = "0s to 1h",
+           .standard = kUsualSimulationTime}};
 }
 
 using RequiredAnswer = DryRunReport::Answer DryRunReport::*;
@@ -110,7 +109,7 @@ Result<std::vector<RequiredAnswer>> required_answers(const Flags& flags) {
 
 Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
                                      const ChangePreview& preview, planning::DryRunChange change) {
-  if (!preview.after) return refuse("the master is of a later version than this program");
+  if (!preview.after) return refuse("the master runs a newer version than this program");
   auto master = flags.has("master") || preview.masters.empty()
                     ? MasterQuery::of(flags)
                     : MasterQuery::of(flags, preview.masters);
@@ -182,7 +181,8 @@ Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& 
   const auto has_paths = [](const services::ServiceSpec& one) { return !one.task.volumes.empty(); };
   if (!asked.change.stack.project.empty() &&
       std::ranges::any_of(asked.change.stack.services, has_paths))
-    report->text += report_line("Not checked: which agents have the absolute paths of the file.");
+    report->text +=
+        report_line("Not checked: which agents have the absolute paths that the file names.");
   auto worst = DryRunReport::Answer::Yes;
   for (const RequiredAnswer answer : *required) worst = std::max(worst, (*report).*answer);
   constexpr std::array kStatuses{Met, Uncovered, Missed};

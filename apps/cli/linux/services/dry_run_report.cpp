@@ -25,7 +25,7 @@ std::string findings_text(const std::string& head, const std::vector<std::string
 }
 
 void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunReport& to) {
-  std::string word = "unknown; the time is over, see --simulation-timeout";
+  std::string word = "unknown; the simulation timed out, see --simulation-timeout";
   if (dry_run.finished && dry_run.misfits.empty()) {
     to.fits = DryRunAnswer::Yes;
     word = dry_run.unchecked.empty() ? "yes" : "if these exist, which was not checked";
@@ -38,7 +38,7 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
   to.text += findings_text("Fits: " + word,
                            to.fits == DryRunAnswer::Yes ? dry_run.unchecked : dry_run.misfits);
   if (dry_run.unrelated.empty()) return;
-  to.text += findings_text("Incomplete already, and not in the file:", dry_run.unrelated);
+  to.text += findings_text("Already incomplete, and not in the file:", dry_run.unrelated);
 }
 
 void report_victims(const std::vector<std::string>& victims, DryRunReport& to) {
@@ -55,7 +55,7 @@ void report_victims(const std::vector<std::string>& victims, DryRunReport& to) {
 void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
   if (to.fits != DryRunAnswer::Yes) {
     to.survives = to.fits;
-    to.text += findings_text("Survives a loss: not simulated, as it must fit first");
+    to.text += findings_text("Survives a loss: not simulated, because the change must fit first");
     return;
   }
   std::vector<std::string> lines;
@@ -66,8 +66,8 @@ void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
   std::string word = "unknown";
   if (!lines.empty()) {
     to.survives = DryRunAnswer::No;
-    word = "no, not that of " + with_separators(losses.harms.size()) + " of " +
-           with_separators(losses.domains);
+    word =
+        "no, in " + with_separators(losses.harms.size()) + " of " + counted(losses.domains, "case");
   } else if (losses.left_out.empty()) {
     to.survives = DryRunAnswer::Yes;
     word = "yes";
@@ -75,10 +75,11 @@ void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
   to.text += findings_text("Survives the loss of any one " + losses.noun + ": " + word, lines);
   if (losses.left_out.empty()) return;
   constexpr std::size_t kNamesMax = 20;
-  to.text += findings_text(
-      "Left out: the recovery from the loss of " +
-      separated(first_findings(losses.left_out, kNamesMax), ", ") + "; " +
-      (losses.failure.empty() ? "the time is over, see --simulation-timeout" : losses.failure));
+  to.text +=
+      findings_text("Left out: the recovery from the loss of " +
+                    separated(first_findings(losses.left_out, kNamesMax), ", ") + "; " +
+                    (losses.failure.empty() ? "the simulation timed out, see --simulation-timeout"
+                                            : losses.failure));
 }
 
 }  // namespace
@@ -95,12 +96,13 @@ DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterI
   for (const std::string& gap : cluster.gaps) made.text += findings_text("Left out: " + gap);
   if (dry_run.lacks_abilities)
     made.text += findings_text(
-        "Left out: whether agents can run these services, which those before 0.4.0 do not report");
+        "Left out: whether agents can run these services, which agents older than 0.4.0 do not "
+        "report");
   if (cluster.gaps.empty() && !dry_run.lacks_abilities) made.sees_all = DryRunAnswer::Yes;
   made.text +=
       "Assumed: programs start and work, jobs finish, canaries are promoted, other frameworks "
       "launch nothing";
-  made.text += dry_run.victims.empty() ? ".\n" : " and set no limit of tasks away.\n";
+  made.text += dry_run.victims.empty() ? ".\n" : " and set no away_max.\n";
   return made;
 }
 

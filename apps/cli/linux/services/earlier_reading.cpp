@@ -81,7 +81,7 @@ Result<void> check_stays_on_data(const Flags& flags, const Result<StackFile>& re
   for (const services::Service& before : preview->before->services) {
     const services::Service* const after = preview->after->find(before.name);
     const std::string path = after == nullptr ? "" : lost_mount(before, *after);
-    if (!path.empty()) return refuse("'" + before.name + "' would have other data at " + path);
+    if (!path.empty()) return refuse("'" + before.name + "' would have different data at " + path);
   }
   return {};
 }
@@ -105,7 +105,7 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
   const std::string inputs = separated((whole ? whole : alone)->further_inputs, ", ");
   const auto stays = check_stays_on_data(flags, whole, space);
   if (stays) {
-    complain(without_controls(file.name + ": an earlier release has left out " + inputs +
+    complain(without_controls(file.name + ": an earlier release left out " + inputs +
                               ", which this update applies"));
   }
   // If the file alone does not match the deployment either, use the merged files. The deployment
@@ -113,7 +113,7 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
   if (stays || !check_stays_on_data(flags, alone, space))
     return without_obstacles(std::move(whole));
   complain(without_controls("warning: " + file.name + " is deployed without " + inputs +
-                            ", as an earlier release did, because: " + stays.error().message));
+                            ", as in an earlier release, because: " + stays.error().message));
   return alone;
 }
 

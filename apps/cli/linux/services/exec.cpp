@@ -49,7 +49,7 @@ CommandLine exec_line() {
                 {.name = "user",
                  .value = "NAME",
                  .help = "User to run the command as.",
-                 .standard = "that of the task"},
+                 .standard = "the task's user"},
                 namespace_flag(),
                 framework_flag()},
       .takes_command = true};
@@ -57,7 +57,7 @@ CommandLine exec_line() {
 
 // Returns an error that quotes the first line of the agent's response.
 tl::unexpected<Refusal> agent_refusal(const std::string& body) {
-  return refuse("the agent of the task: " + without_controls(body.substr(0, body.find('\n'))));
+  return refuse("the task's agent: " + without_controls(body.substr(0, body.find('\n'))));
 }
 
 struct ExecSession {
@@ -127,7 +127,7 @@ Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
     const bool is_meant = one.id == one.instance || name.find('.') != std::string::npos;
     if (one.running && is_meant) running[one.instance] = one.id;
   }
-  if (running.empty()) return refuse("no instance of '" + name + "' runs; see `meseta ps`");
+  if (running.empty()) return refuse("no instance of '" + name + "' is running; see `meseta ps`");
   for (const services::InstanceStatus& one : status.instances) {
     if (one.state != "healthy" || !running.contains(one.task)) continue;
     return find_task(master, running[one.task], service->framework);

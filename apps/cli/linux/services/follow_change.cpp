@@ -21,7 +21,8 @@ constexpr const char* kUsualWait = "10m";
 // again would change nothing. Returns `end` if so, and otherwise a failure.
 ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd end) {
   const auto preview = link.preview(asked);
-  if (!preview) return {false, "cannot confirm that the change holds: " + preview.error().message};
+  if (!preview)
+    return {false, "cannot confirm that the change is still in effect: " + preview.error().message};
   for (const auto& [name, keys] : preview->keys) {
     if (!keys.empty()) return ChangeEnd::overtaken(name, "differs in " + separated(keys, ", "));
   }
@@ -33,8 +34,8 @@ ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd
 CommandLine with_wait(CommandLine line) {
   line.flags.push_back({.name = "wait",
                         .value = std::string(kDuration),
-                        .help = "Time to wait until the change is complete. 0s: only until the "
-                                "scheduler has stored it.",
+                        .help = "Time to wait until the change is complete. With 0s, wait only "
+                                "until the scheduler has stored it.",
                         .range = "0s to 7d",
                         .standard = kUsualWait});
   return line;
@@ -68,7 +69,7 @@ Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duratio
     if (!end && view->abandoned)
       return refuse("the scheduler has ended; continue with `meseta up`");
     if (!end && watch.elapsed() >= wait) {
-      end = {false, "not complete within --wait; the scheduler goes on, see `meseta ps`"};
+      end = {false, "not complete within --wait; the scheduler continues, see `meseta ps`"};
     }
     const std::string news =
         progress.next(goal.subjects_in(*view), watch.elapsed(), end.has_value());

@@ -48,7 +48,8 @@ Result<FollowedTransfer> FollowedTransfer::find(const Flags& flags, TransferKind
   made.link_ = *std::move(link);
   if (made.link_->own_masters() == nullptr)
     return refuse(
-        "only a namespace copies data; name one with --namespace, or see `meseta handover`");
+        "data can be copied only in a namespace; name one with --namespace, or see `meseta "
+        "handover`");
   if (may_name_volume) {
     const auto all = made.link_->look(Detail::Brief, "");
     TRY(all);
@@ -160,9 +161,9 @@ Result<int> FollowedTransfer::await_end(const std::string& broken) {
   if (!broken.empty()) return missed(broken);
   if (kind_ == TransferKind::ExportData) return Met;
   if (has_failed) return missed(failure());
-  if (!replaces_ && is_replaced) return missed("it was too late to call the move off");
+  if (!replaces_ && is_replaced) return missed("it was too late to cancel the move");
   if (!is_over())
-    return missed("not complete within --wait; the scheduler goes on, see `meseta ps`");
+    return missed("not complete within --wait; the scheduler continues, see `meseta ps`");
   if (replaces_)
     complain(without_controls("the old copy stays on " + before_.hostname +
                               " until `meseta data delete " + name_ + " --old`"));
@@ -182,8 +183,9 @@ std::function<void()> FollowedTransfer::call_off(const Flags& flags) const {
 std::string FollowedTransfer::failure() const {
   if (!unreachable_.empty())
     return "cannot reach the agent on " + before_.hostname + ": " + unreachable_;
-  if (status_.transfers) return "not begun on " + before_.hostname + " within --wait";
-  return status_.transfer_failure.empty() ? "it has failed; see `meseta ps " + name_ + "`"
+  if (status_.transfers)
+    return "the transfer did not start on " + before_.hostname + " within --wait";
+  return status_.transfer_failure.empty() ? "the transfer failed; see `meseta ps " + name_ + "`"
                                           : status_.transfer_failure;
 }
 
@@ -232,7 +234,7 @@ Result<void> FollowedTransfer::check_agent_is_there() const {
     }
   }
   return refuse("the volume " + before_.id + " is on " + before_.hostname +
-                ", which is away; try again when `meseta agents` lists it as active");
+                ", which is not registered; try again when `meseta agents` lists it as active");
 }
 
 // Returns the number of bytes that the volume uses, or 0 if it has not been measured.
@@ -273,7 +275,7 @@ Result<void> FollowedTransfer::look(bool waits) {
   TRY(view);
   if (view->silent) return {};
   const services::ServiceStatus* const service = view->find(name_);
-  if (service == nullptr) return refuse("'" + name_ + "' is gone; see `meseta ps`");
+  if (service == nullptr) return refuse("'" + name_ + "' no longer exists; see `meseta ps`");
   status_ = *service;
   say(lines_.next({&status_}, watch_.elapsed(), false));
   return {};

@@ -95,7 +95,7 @@ Result<NamespaceClient> find_namespace(const Flags& flags, const SoughtScheduler
     const auto folder = state_path_in(flags);
     TRY(folder);
     return refuse("there are no services in " + *folder +
-                  ", and no master can be asked: " + master.error().message);
+                  ", and no master can be queried: " + master.error().message);
   }
   const auto space = pick_namespace(search_at(*master, flags, sought));
   TRY(space);

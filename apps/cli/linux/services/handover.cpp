@@ -35,13 +35,13 @@ const CommandLine kHandoverLine{
                .standard = "the name of the framework"},
               {.name = "wait",
                .value = std::string(kDuration),
-               .help = "Time to wait until the folder's schedulers have ended. One that is left "
-                       "can change nothing.",
+               .help = "Time to wait until the folder's schedulers have ended. A scheduler that "
+                       "keeps running cannot change anything.",
                .range = "0s to 7d",
                .standard = kUsualHandoverWait},
               {.name = "undo",
-               .help = "Give an unfinished handover up, so that `meseta up` can use the folder "
-                       "again. Refused if the cluster has the services."}}};
+               .help = "Cancel an unfinished handover, so that `meseta up` can use the folder "
+                       "again. Refused if the cluster has already taken over the services."}}};
 
 // Sends the folder's state to the master, and returns the namespace that has taken over the
 // framework. With `dry_run` the result is empty, unless the framework was already handed over.
@@ -66,7 +66,8 @@ Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std
   // services.
   if (!trial && status != 400 && status != 409) return trial;
   if (trial && !trial->empty()) {
-    return refuse("the namespace '" + *trial + "' has the services; run `meseta handover`");
+    return refuse("the namespace '" + *trial +
+                  "' has already taken over the services; run `meseta handover`");
   }
   TRY(folder.thaw());
   return folder.path() + " has its services again; start its scheduler with `meseta up -d`\n";
@@ -90,7 +91,8 @@ Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient&
     lines += listing.file.name +
              " is not updated until you run `meseta listings FILE --namespace " + *space + "`\n";
   }
-  return lines + "earlier backups of the registry lack them; see `meseta registry backup`\n";
+  return lines +
+         "earlier registry backups do not contain these services; see `meseta registry backup`\n";
 }
 
 Result<std::string> hand_over(Flags flags) {
@@ -101,7 +103,7 @@ Result<std::string> hand_over(Flags flags) {
   if (const auto mark = read_handover_mark(folder->path()).value_or(std::nullopt)) {
     TRY(folder->finish(*mark));
     const std::string done =
-        folder->path() + " was handed over to the namespace '" + mark->space + "' already";
+        folder->path() + " was already handed over to the namespace '" + mark->space + "'";
     const bool same = flags.get("namespace").value_or(mark->space) == mark->space;
     return same && !flags.has("undo") ? Result<std::string>(done + "\n") : refuse(done);
   }
@@ -113,7 +115,7 @@ Result<std::string> hand_over(Flags flags) {
   }
   const std::string space = flags.get("namespace").value_or(stored->framework.name);
   if (const auto valid = check_namespace(space); !valid) {
-    return refuse(valid.error().message + "; choose it with --namespace");
+    return refuse(valid.error().message + "; choose a name with --namespace");
   }
   TRY(flags.add({.name = "master", .value = "HOST:PORT"}, stored->framework.masters,
                 folder->path()));
@@ -125,8 +127,8 @@ Result<std::string> hand_over(Flags flags) {
   auto lines = trial ? move_services(*folder, client, *wait) : trial;
   if (lines || !folder->begun()) return lines;
   return refuse(lines.error().message +
-                "; the instances run on without a scheduler, so run `meseta handover` again, or "
-                "with --undo");
+                "; the instances keep running without a scheduler, so run `meseta handover` again, "
+                "or with --undo");
 }
 
 int handover(const Flags& flags) {

@@ -39,7 +39,8 @@ Result<HandoverFolder> HandoverFolder::lock(StateFolder folder) {
   if (file.get() >= 0 && fcntl(file.get(), F_OFD_SETLK, &lock) == 0) {
     return HandoverFolder(std::move(folder), std::move(file));
   }
-  return refuse(path + ": " + (errno == EAGAIN ? "another handover runs" : strerror(errno)));
+  return refuse(path + ": " +
+                (errno == EAGAIN ? "another handover is in progress" : strerror(errno)));
 }
 
 bool HandoverFolder::has(const std::string& name) const {

@@ -62,7 +62,7 @@ std::map<std::string, Result<std::string>> digests_of(const std::set<std::string
     for (; next != names.end() && lookups.size() < kLookupsAtOnceMax; ++next) {
       const std::string named = registry_named_by(*next);
       if (silent.contains(named) && !answering.contains(named)) {
-        digests.emplace(*next, refuse("its registry has not answered for another image"));
+        digests.emplace(*next, refuse("its registry did not answer the request for another image"));
       } else {
         lookups.try_emplace(*next, *next, registry);
       }
@@ -112,16 +112,16 @@ Result<std::string> default_registry_in(const Flags& flags) {
 }
 
 CommandLine with_image_flags(CommandLine line) {
-  line.flags.push_back(
-      {.name = "pull",
-       .value = "WHEN",
-       .help = "always: a new version runs the present image of its tag. missing: it runs the "
-               "image that an agent has, and only an agent without one pulls.",
-       .standard = "as for the version before, at first always"});
+  line.flags.push_back({.name = "pull",
+                        .value = "WHEN",
+                        .help = "always: a new version runs the image that its tag currently "
+                                "points to. missing: it runs the image that an agent already has, "
+                                "and an agent pulls only if it lacks the image.",
+                        .standard = "as for the previous version, initially always"});
   line.flags.push_back({.name = "docker-registry",
                         .value = "HOST",
-                        .help = "Registry for images whose name has no registry, as in the flag of "
-                                "agents. MESETA_DOCKER_REGISTRY sets it, too.",
+                        .help = "Registry for images whose name has no registry, like the agent "
+                                "flag of the same name. MESETA_DOCKER_REGISTRY sets it, too.",
                         .standard = kDockerHub});
   return line;
 }
@@ -134,8 +134,8 @@ Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange&
   TRY(registry);
   if (!link.takes_digests()) {
     complain(
-        "warning: the scheduler is an older program, which neither resolves tags nor merges "
-        "listings; end it, and run `meseta up -d`");
+        "warning: the scheduler runs an older release, which neither resolves tags nor merges "
+        "listings; stop it, and run `meseta up -d`");
     return {};
   }
   auto present = link.images(asked);

@@ -51,8 +51,8 @@ Result<const FolderStatus*> folder_to_replace(const services::ServiceStatus& ser
     return nullptr;
   if (has_folders && service.folders.empty()) {
     return refuse("the volume of " + name +
-                  " has folders, and this master can import only all of them, from an archive of "
-                  "the form NAME/data/...; upgrade the master");
+                  " has folders, and this master can only import all of them together, from an "
+                  "archive of the form NAME/data/...; upgrade the master");
   }
   if (const auto* const one = folder_called(service, is_named ? facts.volume_name : service.name))
     return one;
@@ -130,11 +130,11 @@ Result<ImportPlan> plan_import(const services::ServiceStatus& service, const Imp
     const std::string& top = facts.contents->top;
     if (!top.empty() && is_only_a_wrapper(top, **folder)) part.from = top;
     if (!part.from.empty()) {
-      plan.notes.push_back("takes the files below " + part.from + "/ of the archive");
+      plan.notes.push_back("importing the files under " + part.from + "/ in the archive");
     } else if (!top.empty()) {
-      plan.notes.push_back("warning: the volume will have only the folder " + top +
-                           "/; if it should have the files in it, pack them with `tar -C " + top +
-                           " -c .`");
+      plan.notes.push_back("warning: the volume will contain only the folder " + top +
+                           "/; to import that folder's files instead, pack them with `tar -C " +
+                           top + " -c .`");
     }
   }
   const std::uint64_t megabytes = (bytes + (1U << 20U) - 1) >> 20U;

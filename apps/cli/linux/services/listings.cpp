@@ -43,7 +43,7 @@ const CommandLine kListingsLine{
                .value = "NAME",
                .help = "Namespace whose instances are listed.",
                .letter = "n",
-               .standard = "that of the file, or else MESETA_NAMESPACE"}}};
+               .standard = "the file's namespace, or else MESETA_NAMESPACE"}}};
 
 std::string listing_client_name() {
   std::string host = machine_hostname();

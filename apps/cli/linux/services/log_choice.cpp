@@ -30,11 +30,11 @@ Result<void> LogChoice::check() const {
   if (!subject_.run && !subject_.index) return {};
   const std::string flag = subject_.run ? "--run: " : "--index: ";
   const std::string name = "'" + without_controls(subject_.name) + "'";
-  if (!subject_.status) return refuse(flag + "no scheduler tells of " + name + "; see `meseta ps`");
+  if (!subject_.status) return refuse(flag + "no scheduler reports " + name + "; see `meseta ps`");
   const services::ServiceStatus& status = *subject_.status;
   if (subject_.run && !status.job) return refuse(flag + name + " is a service, and has no runs");
   if (!has_indexes(status))
-    return refuse(flag + name + " has no indexes; a job or a service with data has");
+    return refuse(flag + name + " has no indexes; only jobs and services with data have them");
   const services::JobRun* const latest = latest_run(status);
   const std::uint32_t runs = latest == nullptr ? 0 : latest->number;
   const std::uint32_t number = subject_.run.value_or(runs);
@@ -58,8 +58,9 @@ Result<void> LogChoice::check() const {
   }
   if (latest == nullptr || has_spans) return {};
   if (number == runs && latest->ended == kTimeMax && status.instances.empty()) return {};
-  return refuse(flag + "no tasks of run " + std::to_string(number) + " of " + name +
-                " are known; it is too old, has launched none, or an earlier release has run it");
+  return refuse(
+      flag + "no tasks of run " + std::to_string(number) + " of " + name +
+      " are known; the run is too old, launched no tasks, or was run by an earlier release");
 }
 
 const services::JobRun* LogChoice::run() const {

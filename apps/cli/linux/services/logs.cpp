@@ -30,20 +30,20 @@ const CommandLine kLogsLine{
     .argument = "TASK",
     .summary = "Print the output of a task, or of a service.",
     .about =
-        "A task's standard error goes to the standard error. "
-        "If several tasks have this id, it is the output of the newest one. If none has, and a "
-        "service or job of `meseta up` has this name, it is the output of its instances, with "
-        "their sidecars and steps, in the order of time. SERVICE.NAME is only that sidecar or "
-        "step. Of a job it is the latest run, and if that has failed, the indexes that have "
-        "failed. TIME is a duration before now such as 10m, seconds since 1970, or a time such as "
-        "2030-01-31T22:00:00Z. That can end after the day, the hour or the minute, and is local "
-        "time unless it has a zone.",
+        "A task's standard error goes to the standard error. If several tasks have this id, the "
+        "newest one is shown. If no task has it, and a service or job from `meseta up` has this "
+        "name, the output of its instances, with their sidecars and steps, is shown in "
+        "chronological order. SERVICE.NAME selects only that sidecar or step. For a job, the "
+        "latest run is shown, or its failed indexes if the run failed. TIME is a duration before "
+        "now such as 10m, seconds since 1970, or a time such as 2030-01-31T22:00:00Z. Such a time "
+        "can end after the day, the hour or the minute, and is local time unless it has a zone.",
     .flags = {
         {.name = "follow",
-         .help = "Print new output until the task or the run of a job ends. A service is followed "
-                 "until Ctrl-C.",
+         .help = "Print new output until the task or the job run ends. A service is followed until "
+                 "Ctrl-C.",
          .letter = "f"},
-        {.name = "stderr", .help = "Print only the standard error, and to the standard output."},
+        {.name = "stderr",
+         .help = "Print only the task's standard error, and write it to standard output."},
         {.name = "tail",
          .value = "N",
          .help = "Begin with the last N lines of each stream of each task.",
@@ -208,7 +208,7 @@ Result<void> print_logs(const Flags& flags) {
     const auto running =
         framework->empty() ? frameworks_running(*master, name) : std::vector<std::string>();
     if (running && running->size() > 1)
-      complain("taking the newest task, as " + several_tasks_text(*master, name, *running));
+      complain("using the newest task, because " + several_tasks_text(*master, name, *running));
     return print_known_task(*master, name, *task, *options);
   }
   const auto service = find_service(*master, flags);

@@ -39,7 +39,7 @@ Result<std::string> pick_namespace(const NamespaceSearch& search) {
   if (!search.visible) {
     std::string why = search.visible.error().message;
     if (why.starts_with(search.masters + ": ")) why.erase(0, search.masters.size() + 2);
-    return refuse(no_services + ", and asking " + master + " has failed: " + why);
+    return refuse(no_services + ", and asking " + master + " failed: " + why);
   }
   const std::vector<std::string> all = namespaces_with(*search.visible, {});
   if (all.empty()) {
@@ -74,7 +74,7 @@ OtherNamespaces other_namespaces(const NamespaceSearch& search) {
 }
 
 std::string missing_name_text(const std::string& masters, const std::vector<std::string>& names) {
-  return "this command needs the name of a namespace of the master " + masters + "; " +
+  return "this command needs the name of a namespace on the master " + masters + "; " +
          namespace_advice(names);
 }
 

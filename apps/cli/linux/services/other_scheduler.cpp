@@ -15,9 +15,8 @@ std::string way_to_framework(Json framework) {
   const std::string who =
       "user " + text_in(framework, "user") + (host.empty() ? "" : " on " + host);
   return "another scheduler runs '" + text_in(framework, "name") + "', as " + who +
-         ". Use its state folder as that user, where `meseta handover` makes it a namespace that "
-         "all "
-         "computers reach" +
+         ". Use its state folder as that user, where `meseta handover` turns it into a namespace "
+         "that you can reach from any computer" +
          (is_set(framework, "connected")
               ? ""
               : ". If that folder is lost, `meseta teardown " + id + "` ends its tasks");

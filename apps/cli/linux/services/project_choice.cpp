@@ -85,8 +85,8 @@ Result<void> convert_for_earlier_master(const Flags& flags, StackFile& file) {
   read->stack.earlier_space = file.stack.earlier_space;
   file = *std::move(read);
   file.notes.emplace_back(
-      "warning: the master is of a release before 0.4.0, which checks neither whose services these "
-      "are nor where their data are");
+      "warning: the master is older than 0.4.0, so it checks neither which project owns these "
+      "services nor where their data is");
   return {};
 }
 
@@ -119,7 +119,7 @@ Result<void> fit_to_cluster(const Flags& flags, StackFile& file) {
   TRY(knows);
   if (!*knows && file.compose_text.empty())
     return refuse(file.file.name +
-                  ": `project` needs masters of 0.4.0; give `up` the Compose file");
+                  ": `project` needs masters that run 0.4.0 or later; give `up` the Compose file");
   if (!*knows) TRY(convert_for_earlier_master(flags, file));
   std::vector<std::string>& overrides = file.file.overrides;
   const auto sets_namespace = [](const std::string& one) { return one.starts_with("namespace="); };
@@ -209,7 +209,7 @@ Result<void> check_own_project(const services::Stack& stack, const ServicesView&
                   " belongs to the project '" + services::shown_name(service->project, view.space) +
                   "', and this file is the project '" +
                   services::shown_name(stack.project, view.space) +
-                  "'; to stop it all the same, use `meseta down " + spec.name + "`");
+                  "'; to stop it anyway, use `meseta down " + spec.name + "`");
   }
   return {};
 }

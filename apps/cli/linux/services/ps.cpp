@@ -107,10 +107,10 @@ std::string unwatched_instances_text(Json framework) {
     return "";
   return "the framework '" + text_in(framework, "name") + "' has instances such as " +
          text_in(tasks.front(), "id") + ", but no scheduler; " +
-         (held ? "they stay, as the registry was lost or restored"
+         (held ? "they keep running, because the registry was lost or restored"
                : "they are killed after 7 days without one") +
-         ". Run `meseta up` in its state folder. If that is lost or was handed over, stop them "
-         "with `meseta teardown " +
+         ". Run `meseta up` in its state folder. If that folder is lost or was handed over, stop "
+         "the instances with `meseta teardown " +
          text_in(framework, "id") + "`, and run `meseta up` with their files";
 }
 
@@ -172,7 +172,7 @@ Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
   if (of_all) return services_table(*views, of_cluster);
   const services::ServiceStatus* const service = views->front().find(flags.argument());
   if (service == nullptr)
-    return refuse("the answer of the master lacks '" + flags.argument() + "'");
+    return refuse("the master's response does not include '" + flags.argument() + "'");
   if (table == ServiceTable::History) return history_table(*service);
   return instances_table(*service) + use_table(views->front(), *service) + past_tables(*service);
 }
@@ -196,14 +196,14 @@ Command ps_command() {
       {.command = "ps",
        .argument = "SERVICE",
        .argument_optional = true,
-       .summary = "List the services and jobs, or the instances, runs and use of one.",
+       .summary = "List the services and jobs, or show one of them in detail.",
        .about = "Without a namespace or a login it lists the state folder. If the default folder "
-                "has no services, it takes the only namespace that you may see. A SERVICE that the "
-                "default folder lacks is sought in the namespaces. With --master or a login it "
+                "has no services, it uses the only namespace that you may see. A SERVICE that the "
+                "default folder lacks is looked up in the namespaces. With --master or a login it "
                 "lists all namespaces that you may see, unless you or the login name one.",
        .flags = {{.name = "advise",
-                  .help = "List the requests of processors and memory that are far above or too "
-                          "near what was used in the last day."}}});
+                  .help = "List the CPU and memory requests that are far above, or too close to, "
+                          "the usage in the last day."}}});
 }
 
 Command history_command() {
@@ -211,8 +211,8 @@ Command history_command() {
       {.command = "history",
        .argument = "SERVICE",
        .summary = "List the latest versions of a service.",
-       .about =
-           "A star marks the present one. `meseta rollback SERVICE --to N` returns to another."});
+       .about = "A star marks the current version. `meseta rollback SERVICE --to N` returns to "
+                "another version."});
 }
 
 Command data_command() {
@@ -220,8 +220,8 @@ Command data_command() {
       {.command = "data",
        .argument = "SERVICE",
        .argument_optional = true,
-       .summary = "List the volumes with the data of services.",
-       .about = "For those of one service: meseta data list SERVICE"});
+       .summary = "List the data volumes of services.",
+       .about = "To list the volumes of one service: meseta data list SERVICE"});
 }
 
 }  // namespace meseta::cli

@@ -72,7 +72,8 @@ Result<StateFolder> folder_at_masters(const Flags& flags) {
 ChosenLink chosen_folder(const Flags& flags, const SoughtScheduler& sought) {
   for (const Flag& flag : MasterQuery::connected({}).flags) {
     if (names_masters(flags) || !is_typed(flags, flag.name)) continue;
-    return refuse("--" + flag.name + " is not for a state folder; add --namespace or --master");
+    return refuse("--" + flag.name +
+                  " does not apply to a state folder; add --namespace or --master");
   }
   auto folder = names_masters(flags) ? folder_at_masters(flags) : state_folder_in(flags);
   TRY(folder);

@@ -35,7 +35,8 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
       continue;
     }
     const std::size_t equals = name.find('=');
-    if (equals == std::string::npos) return refuse("'" + name + "': expected for example web=20");
+    if (equals == std::string::npos)
+      return refuse("'" + name + "': expected SERVICE=N, such as web=20");
     const std::string service = name.substr(0, equals);
     const auto count = parse_number(service, name.substr(equals + 1), 0, services::kInstancesMax);
     TRY(count);
@@ -43,7 +44,7 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
       return other.name == service && other.instances != *count;
     };
     if (std::any_of(change.subjects.begin(), change.subjects.end(), differs)) {
-      return refuse("'" + service + "' has two numbers; expected one");
+      return refuse("'" + service + "' is given two different counts; expected one");
     }
     change.subjects.push_back({.name = service, .instances = static_cast<std::uint32_t>(*count)});
   }
@@ -74,7 +75,7 @@ Result<void> guard_removal_of_all(const Flags& flags, SchedulerLink& link) {
                       ") of " + link.shown(),
             .fate = "ends"};
   for (const services::ServiceStatus& service : view->services)
-    loss.evident.push_back(service.name + (service.volumes.empty() ? "" : ", whose data stay"));
+    loss.evident.push_back(service.name + (service.volumes.empty() ? "" : ", whose data is kept"));
   return guard_loss("down", flags, loss);
 }
 
@@ -87,7 +88,7 @@ Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services:
                       std::string(flags.has("old") ? "the old copies of " : "") +
                       (index ? "volume " + *index : "all volumes") + " of " + flags.argument() +
                       " in " + link.shown() + " for good",
-            .fate = deletes ? "deletes for good" : "gives up"};
+            .fate = deletes ? "permanently deletes" : "gives up"};
   std::vector<HeldData> held;
   for (const services::ServiceStatus& service : view->services)
     std::ranges::move(volumes_of(view->space, service), std::back_inserter(held));
@@ -127,11 +128,11 @@ Result<void> check_old_copies_are_offered(SchedulerLink& link,
     if (one.state != "old" || subject.index.value_or(one.index) != one.index) continue;
     const std::vector<KnownAgent> agents = agents_named(*page, one.hostname);
     if (std::ranges::any_of(agents, is_active)) continue;
-    return refuse(
-        without_controls("an old copy is on " + one.hostname + ", which is " +
-                         (agents.empty() ? "away" : state_of_agent(agents.front().entry)) +
-                         "; make that agent active, or give the copy up with `meseta data forget " +
-                         subject.name + " --old`"));
+    return refuse(without_controls(
+        "an old copy is on " + one.hostname + ", which is " +
+        (agents.empty() ? "not registered" : state_of_agent(agents.front().entry)) +
+        "; make that agent active, or abandon the copy with `meseta data forget " + subject.name +
+        " --old`"));
   }
   return {};
 }
@@ -165,8 +166,8 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
   }
   if (!change.subjects.empty()) return follow_change(**link, {change}, wait);
   for (const std::string& problem : view->problems) complain(without_controls(problem));
-  return print_out(report_line("found nothing of " + flags.argument() + " in " + (*link)->shown()),
-                   Met);
+  return print_out(
+      report_line("found no services from " + flags.argument() + " in " + (*link)->shown()), Met);
 }
 
 Result<int> request_change(const Flags& flags, ChangeKind kind) {
@@ -217,13 +218,13 @@ Result<int> resume_namespace(const Flags& flags) {
 Command resume_command() {
   static const CommandLine kLine = with_scheduler_choice(
       {.command = "resume",
-       .summary = "Let a namespace go on that is held after a restore.",
-       .about = "`meseta ps` shows what differs from the backup. Runs of jobs that lie between the "
-                "backup and now are not made up.",
+       .summary = "Resume a namespace that was put on hold by a restore.",
+       .about = "`meseta ps` shows what differs from the backup. Job runs that were missed since "
+                "the backup are skipped.",
        .flags = {{.name = "with",
                   .value = "WHAT",
-                  .help = "Required. running: keep the instances that run, and their number. "
-                          "stored: return to the versions and numbers of the backup."}}});
+                  .help = "Required. running: keep the running instances and their count. stored: "
+                          "return to the versions and instance counts in the backup."}}});
   return {Purpose::Services, &kLine, [](const Flags& flags) {
             const auto status = resume_namespace(flags);
             return status ? *status : bad_input(without_controls(status.error().message));
@@ -235,7 +236,7 @@ std::vector<Flag> data_change_flags(std::string_view command) {
            .value = "N",
            .help = "Number of the volume, as in `meseta data list`.",
            .standard = "all volumes of the service"},
-          {.name = "old", .help = "Only the old copies that moves and imports have left."},
+          {.name = "old", .help = "Only the old copies left by moves and imports."},
           yes_flag(command)};
 }
 
@@ -256,20 +257,20 @@ std::vector<Command> service_change_commands() {
           {.command = "scale",
            .argument = "SERVICE=N",
            .summary = "Change the number of instances of a service.",
-           .about = "Several are separated by commas. The next `meseta up FILE` sets the "
-                    "number of the file again, if that has `instances`."}),
-      change_command<ChangeKind::Restart>(
-          with_image_flags({.command = "restart",
-                            .argument = "SERVICE",
-                            .summary = "Replace the instances of a service, or run a job now.",
-                            .about = "Several are separated by commas. Instances are replaced as "
-                                     "in an update. --pull decides which image they get."})),
+           .about = "Separate several services with commas. The next `meseta up FILE` restores the "
+                    "file's count, if the file sets `instances`."}),
+      change_command<ChangeKind::Restart>(with_image_flags(
+          {.command = "restart",
+           .argument = "SERVICE",
+           .summary = "Replace the instances of a service, or run a job now.",
+           .about = "Separate several services with commas. Instances are replaced as in an "
+                    "update. --pull decides which image they get."})),
       change_command<ChangeKind::Promote>(
           {.command = "promote",
            .argument = "SERVICE",
            .summary = "Update all instances of a service to the version of its canary.",
-           .about =
-               "Several are separated by commas. `meseta rollback` removes the canary instead."}),
+           .about = "Separate several services with commas. `meseta rollback` removes the canary "
+                    "instead."}),
       history_command(),
       change_command<ChangeKind::Rollback>(
           {.command = "rollback",
@@ -286,14 +287,15 @@ std::vector<Command> service_change_commands() {
            .argument = "SERVICE",
            .argument_optional = true,
            .summary = "Stop and remove services and jobs.",
-           .about = "Their data stay. Several are separated by commas. SERVICE can also be a "
-                    "services file, or an unknown instance of `meseta ps`. Without a name all are "
-                    "removed, after a question if this is a terminal. The scheduler of a folder "
-                    "ends with the last one, unless it has --standby.",
+           .about = "Their data is kept. Separate several services with commas. SERVICE can also "
+                    "be a services file, or an unknown instance that `meseta ps` lists. Without a "
+                    "name, all services and jobs are removed; on a terminal, you are asked to "
+                    "confirm. A state folder's scheduler exits when the last one is removed, "
+                    "unless it runs with --standby.",
            .flags = {yes_flag("down"),
                      {.name = "set",
                       .value = "PATH=VALUE",
-                      .help = "Change a value of the file, as for `meseta up`.",
+                      .help = "Change a value in the file, as for `meseta up`.",
                       .repeatable = true}}}),
       resume_command(),
       data_command(),
@@ -305,7 +307,7 @@ std::vector<Command> service_change_commands() {
            .argument = "SERVICE",
            .summary = "Delete the data of a service for good.",
            .about = "Stop its instances first, with `meseta down` or `meseta scale`. With --old "
-                    "they run on.",
+                    "they can keep running.",
            .flags = data_change_flags("data delete")}),
       change_command<ChangeKind::ForgetData>(
           {.command = "data forget",

@@ -97,7 +97,7 @@ class ServiceLogs {
     for (const std::string& problem : std::exchange(problems_, {})) complain(problem);
     if (is_last && error.empty() && left_out_ > 0)
       error = "the output of " + std::to_string(left_out_) + (left_out_ == 1 ? " task" : " tasks") +
-              " is left out, as it has no times";
+              " is left out, because it has no timestamps";
     return error.empty() ? Result<void>() : refuse(error);
   }
 

@@ -29,7 +29,7 @@ Result<convert::Conversion> convert_if_compose(ServicesFile& file, const Compose
 Result<void> refuse_obstacles(const std::string& file, const std::vector<std::string>& obstacles) {
   if (obstacles.empty()) return {};
   for (const std::string& one : obstacles) complain(one);
-  return refuse(file + ": this file of Compose would not work; repair it as said above, " +
+  return refuse(file + ": this Compose file would not work; fix the problems listed above, " +
                 "or edit the result of `meseta convert`");
 }
 

@@ -180,9 +180,9 @@ bool TaskLines::print_merged(const std::vector<TaskLines*>& all) {
 
 std::string no_times_text(const std::string& task, const LogOptions& options) {
   const std::string flag = options.since ? "--since" : options.until ? "--until" : "--timestamps";
-  return without_controls(flag + ": the output of '" + task + "' has no times" +
+  return without_controls(flag + ": the output of '" + task + "' has no timestamps" +
                           (options.has_window() ? ", and is left out" : "") +
-                          "; an earlier release has started the task, or runs its agent");
+                          "; the task was started by an earlier release, or its agent runs one");
 }
 
 }  // namespace meseta::cli

@@ -45,11 +45,10 @@ const CommandLine kUpLine{
     .about =
         "With a namespace, the cluster keeps the services, and `up` follows the change until it is "
         "complete. The exit status is 1 if that fails. Without a namespace or a login, the first "
-        "`up` is the scheduler, and runs until `meseta down` or Ctrl-C; with --detach in the "
-        "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
-        "watch them. If there are none to watch, it takes the Compose file of the current folder. "
-        "A "
-        "Compose file is merged with its override files and converted first. "
+        "`up` is the scheduler, and runs until `meseta down` or Ctrl-C; with --detach, it runs in "
+        "the background. Services keep running after Ctrl-C, and `meseta up` without a file "
+        "continues to watch them. If there are none to watch, it uses the Compose file in the "
+        "current folder. A Compose file is merged with its override files and converted first. "
         "docs/services/README.md has an example.",
     .flags = {
         {.name = "dry-run",
@@ -63,12 +62,12 @@ const CommandLine kUpLine{
          .help = "Start another scheduler, which takes over when the leading one ends or hangs."},
         {.name = "set",
          .value = "PATH=VALUE",
-         .help = "Change a value of the file, as in services.web.image=nginx:1.27.",
+         .help = "Change a value in the file, as in services.web.image=nginx:1.27.",
          .repeatable = true},
         {.name = "leader-timeout",
          .value = std::string(kDuration),
-         .help = "Lease of the leading scheduler. One that hangs is replaced after a little more "
-                 "than twice this time.",
+         .help = "Lease of the leading scheduler. A scheduler that hangs is replaced after a "
+                 "little more than twice this time.",
          .range = "1s to 20s",
          .standard = kUsualLease}}};
 
@@ -81,7 +80,8 @@ Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegist
       "the services of " + folder.path() + " use the master " + known.masters + ", not " + given;
   const std::string advice = "; choose another --state-dir for another cluster";
   if (!is_store_url(known.masters) && !is_store_url(given)) {
-    return refuse(other + advice + ", or name an old address, too, if the masters have moved");
+    return refuse(other + advice +
+                  ", or also list one of the old addresses if the masters have moved");
   }
   const auto page =
       masters.get("/frameworks", "task_limit=0&framework_id=" + percent_encoded(known.id));
@@ -143,7 +143,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
   const auto ran = scheduler.run();
   const int status = ran ? Met : bad_input(without_controls(ran.error().message));
   if (ran && !folder.report().value_or(ServicesReport()).services.empty()) {
-    complain("the services run on; `meseta up` continues to watch them");
+    complain("the services keep running; `meseta up` continues to watch them");
   }
   std::fflush(nullptr);
   std::_Exit(status);
@@ -234,7 +234,7 @@ Result<void> announce_data(const Flags& flags, SchedulerLink& link, const StackF
 void warn_of_risks(const services::Stack& stack, bool in_namespace) {
   for (const services::ServiceSpec& spec : stack.services) {
     if (spec.terms.at_least > 0 && !in_namespace) {
-      complain("warning: " + spec.name + ": without a namespace, at_least holds only for updates");
+      complain("warning: " + spec.name + ": without a namespace, at_least applies only to updates");
     }
     if (spec.terms.job || spec.terms.everywhere || !spec.task.data.empty() ||
         spec.terms.update.order != services::UpdateTerms::Order::Usual)
@@ -243,15 +243,16 @@ void warn_of_risks(const services::Stack& stack, bool in_namespace) {
     const auto writable = std::find_if(volumes.begin(), volumes.end(),
                                        [](const auto& one) { return !one.read_only; });
     if (writable == volumes.end()) continue;
-    complain(without_controls("warning: " + spec.name + ": in an update two instances write to " +
-                              writable->host + "; set `update: {order: stop_first}`, or " +
-                              "`start_first` if that is safe"));
+    complain(without_controls(
+        "warning: " + spec.name + ": during an update, two instances write to " + writable->host +
+        "; set `update: {order: stop_first}`, or " + "`start_first` if that is safe"));
   }
 }
 
 Result<int> up_with_file(const Flags& flags, const std::string& path) {
   if (flags.has("standby")) {
-    return refuse("--standby takes no file, as the services may have changed when it takes over");
+    return refuse(
+        "--standby takes no file, because the services may have changed by the time it takes over");
   }
   const auto wait = wait_in(flags);
   TRY(wait);
@@ -317,8 +318,8 @@ Result<int> up_without_file(const Flags& flags) {
   auto options = scheduler_options(flags, *folder, false);
   TRY(options);
   if (!options->standby && folder->has_scheduler()) {
-    return refuse("a scheduler runs in " + folder->path() +
-                  " already; give it a file, or add --standby");
+    return refuse("a scheduler is already running in " + folder->path() +
+                  "; give it a file, or add --standby");
   }
   const StoredServices stored = folder->load().value_or(StoredServices());
   if (!options->standby && is_unused(stored)) {

@@ -45,9 +45,9 @@ std::string sidecar_restarts_text(const ServiceUse& use) {
   for (const InstanceUse& one : use.instances) {
     const std::uint64_t kills = one.figures.memory_kills.value_or(0);
     if (one.figures.restarts.value_or(0) == 0) continue;
-    text += without_controls(one.task) + " has had " + counted(*one.figures.restarts, "restart") +
-            " of sidecars" +
-            (kills == 0 ? "" : ", " + std::to_string(kills) + " after a kill for memory") +
+    text += without_controls(one.task) + " has had " +
+            counted(*one.figures.restarts, "sidecar restart") +
+            (kills == 0 ? "" : ", " + std::to_string(kills) + " after an out-of-memory kill") +
             "; see `meseta logs " + without_controls(use.name) + " --stderr`\n";
   }
   return text;
@@ -204,7 +204,7 @@ std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces
                          : shown_table(std::move(rows), columns) + "\n" + balance_text(all.rows);
   if (all.seen_little == 0) return text;
   return text + "This leader has measured " + counted(all.seen_little, "service") +
-         " for less than an hour, which is too little to lower a request.\n";
+         " for less than an hour, which is too short to advise a lower request.\n";
 }
 
 std::string advice_json(const std::vector<ServicesView>& views) {

@@ -80,9 +80,10 @@ std::string docker_config_of_user() {
 }
 
 CommandLine with_login_flags(CommandLine line) {
-  line.flags.push_back({.name = kSendsLogins,
-                        .help = "Store your Docker logins for the registries of the file's images "
-                                "in the namespace, so that agents can pull private images."});
+  line.flags.push_back(
+      {.name = kSendsLogins,
+       .help = "Store your Docker logins in the namespace, for the registries that the file's "
+               "images come from, so that agents can pull private images."});
   line.flags.push_back(
       {.name = kForgetsLogins, .help = "Remove the stored logins of the file's services."});
   return line;

@@ -48,7 +48,7 @@ Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
     if (task.id == task.instance)
       return master.get("/why", framework + "&task_id=" + percent_encoded(task.id));
   }
-  return refuse("it has neither a demand nor a task");
+  return refuse("the service has neither a demand nor a task");
 }
 
 std::string service_reason_json(const services::ServiceStatus& status, const Result<Json>& reason) {

@@ -76,7 +76,7 @@ TEST(NamespaceSearch, ServicesOfDifferentNamespacesAreRefused) {
 
 TEST(NamespaceSearch, ACommandThatRemovesTakesNoneAndListsThoseThatFit) {
   const std::string needs =
-      "refused: this command needs the name of a namespace of the master m:5050; ";
+      "refused: this command needs the name of a namespace on the master m:5050; ";
   EXPECT_EQ(picked({.visible = Visible{{"shop", {"web"}}}, .removes = true}),
             needs + "add --namespace shop");
   EXPECT_EQ(picked({.visible = blog_and_shop(), .services = {"db"}, .removes = true}),
@@ -94,7 +94,7 @@ TEST(NamespaceSearch, WithoutNamespacesBothPlacesAreNamed) {
 }
 
 TEST(NamespaceSearch, TheErrorOfTheMasterIsPassedOnWithItsAddressOnce) {
-  const std::string failed = "asking the master m:5050 has failed: ";
+  const std::string failed = "asking the master m:5050 failed: ";
   EXPECT_EQ(picked({.visible = refuse("m:5050: Connection refused")}),
             refused(failed + "Connection refused"));
   EXPECT_EQ(picked({.visible = refuse("check --credential"), .removes = true}),
