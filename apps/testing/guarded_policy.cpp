@@ -26,7 +26,7 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
         exception_(exception) {}
 
   void started(Time now, Calls& calls) override {
-    if (!exception_) story_.add("the process of the framework starts");
+    if (!exception_) story_.add("the framework's process starts");
     guard("started", [&] { policy_.started(now, calls); });
   }
   void subscribed(FrameworkId id, Time now, Calls& calls) override {
@@ -73,7 +73,8 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
     wakings_ = now == woken_at_ ? wakings_ + 1 : 0;
     woken_at_ = now;
     if (wakings_ == kWakingsMax && !exception_) {
-      exception_ = "woken() asks again and again for the present time, so the clock cannot advance";
+      exception_ =
+          "woken() keeps asking to be woken at the current time, so the clock cannot advance";
       story_.add(*exception_);
     }
     guard("woken", [&] { policy_.woken(now, calls); });

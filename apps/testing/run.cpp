@@ -28,7 +28,7 @@ constexpr const char* kLentPolicy = "lent-by-a-test";
 class NoFiles final : public FileReader {
  public:
   Result<std::string> read(const std::string& path) override {
-    return refuse("a test reads no files, such as " + path);
+    return refuse("a test cannot read files, such as " + path);
   }
 };
 
@@ -204,7 +204,7 @@ class TestRun {
     // afterwards, and the master then refuses it.
     if (story_.has_torn_down()) return outcome;
     for (const Census::Removal& removal : census.removals()) {
-      outcome.untested.push_back("the master has ended the framework: " + removal.reason.str());
+      outcome.untested.push_back("the master removed the framework: " + removal.reason.str());
     }
     return outcome;
   }

@@ -92,7 +92,7 @@ void DriverLife::post(Work callback, std::size_t bytes) {
   const bool overflows = bytes_ >= 2 * kCallbackRoomBytes;
   lock.unlock();
   posted_.notify_one();
-  if (overflows) fail("512 MiB of events wait for their callbacks, which are too slow");
+  if (overflows) fail("512 MiB of events are waiting for their callbacks, which are too slow");
 }
 
 void DriverLife::wait_for_room() {

@@ -72,9 +72,9 @@ Result<void> ExecutorBacklog::add_message(const std::string& data) {
 
 Result<void> ExecutorBacklog::add(Call call) {
   const std::size_t size = backlog_bytes(call);
-  if (size > kCallBytesMax) return refuse("An update or a message has more than 60 MiB");
+  if (size > kCallBytesMax) return refuse("An update or a message is larger than 60 MiB");
   if (bytes_ + size > kBytesMax)
-    return refuse("256 MiB of updates and messages wait for the agent");
+    return refuse("256 MiB of updates and messages are waiting for the agent");
   bytes_ += size;
   unsent_.push_back(std::move(call));
   return {};

@@ -223,7 +223,7 @@ void ExecutorSession::wait_for_room() {
 void ExecutorSession::update(const std::string& task_status) {
   mesos::v1::TaskStatus status;
   if (!status.ParsePartialFromString(task_status) || !status.IsInitialized())
-    return fail("A status update is no valid TaskStatus");
+    return fail("A status update is not a valid TaskStatus");
   const bool last = ends_task(status);
   wait_for_room();
   std::unique_lock lock(mutex_);
@@ -253,7 +253,8 @@ void ExecutorSession::finish() {
   std::unique_lock lock(mutex_);
   const bool in_time =
       changed_.wait_for(lock, wait_of(kAgentPatience), [&] { return over_ || backlog_.empty(); });
-  if (!backlog_.empty()) log_line("The driver ends before the agent has taken all that was sent");
+  if (!backlog_.empty())
+    log_line("The driver is stopping before the agent has accepted everything that was sent");
   over_ = true;
   changed_.notify_all();
   const auto stream = stream_;

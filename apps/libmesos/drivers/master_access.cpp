@@ -18,7 +18,8 @@ namespace {
 
 Result<MasterFinder::Options> masters_in(const std::string& text) {
   if (text == "local") {
-    return refuse("the master 'local' is not offered; start `meseta local`, and use its HOST:PORT");
+    return refuse(
+        "the master 'local' is not supported; start `meseta local`, and use its HOST:PORT");
   }
   if (is_store_url(text)) {
     const auto url = parse_store_url(text);
@@ -28,8 +29,9 @@ Result<MasterFinder::Options> masters_in(const std::string& text) {
   const std::string list = "," + boost::replace_all_copy(text, ", ", ",");
   const auto addresses = parse_addresses(boost::replace_all_copy(list, ",master@", ",").substr(1));
   if (addresses) return MasterFinder::Options{.addresses = *addresses};
-  return refuse("expected up to " + std::to_string(kAddressesMax) +
-                " of HOST:PORT or master@HOST:PORT, or a URL with zk://, etcd:// or file://");
+  return refuse(
+      "expected up to " + std::to_string(kAddressesMax) +
+      " addresses as HOST:PORT or master@HOST:PORT, or a URL with zk://, etcd:// or file://");
 }
 
 Result<MasterFinder::Options> masters_of(const std::string& master) {

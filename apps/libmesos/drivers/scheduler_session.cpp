@@ -126,7 +126,9 @@ void SchedulerSession::finish(bool failover) {
     // The master closes the stream once it has processed the TEARDOWN call. A rate limit can delay
     // that.
     if (!send(teardown) || !stream_ended_.wait_for(lock, kTeardownWait, has_ended) || calls_left_) {
-      log_line("no master has confirmed the teardown; tasks can stay for the failover timeout");
+      log_line(
+          "no master has confirmed the teardown; tasks may keep running until the failover timeout "
+          "expires");
     }
   }
   if (stream) stream->close();

@@ -67,7 +67,7 @@ jobject await_answer(Java java, jlong handle, std::chrono::nanoseconds patience)
     future->wait(std::min(kInterruptPoll, patience - waited));
   }
   if (future->cancelled()) {
-    java.raise("java/util/concurrent/CancellationException", "the operation is cancelled");
+    java.raise("java/util/concurrent/CancellationException", "the operation was cancelled");
   }
   const Result<StateAnswer> answer = future->answer();
   if (!answer) raise_failure(java, answer.error().message);

@@ -33,7 +33,7 @@ void Java::require(jobject object, std::string_view what) const {
 void Java::require(jobject object, jclass type, std::string_view what) const {
   require(object, what);
   if (env_->IsInstanceOf(object, type) == JNI_TRUE) return;
-  raise("java/lang/ClassCastException", std::string(what) + " has a wrong class");
+  raise("java/lang/ClassCastException", std::string(what) + " has the wrong class");
 }
 
 void Java::pass_exception() const noexcept {
@@ -49,7 +49,7 @@ void Java::pass_exception() const noexcept {
   } catch (const std::exception& exception) {
     pass("java/lang/RuntimeException", exception.what());
   } catch (...) {
-    pass("java/lang/RuntimeException", "libmesos has met an unknown C++ exception");
+    pass("java/lang/RuntimeException", "libmesos caught an unknown C++ exception");
   }
 }
 

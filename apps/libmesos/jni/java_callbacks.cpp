@@ -61,7 +61,7 @@ void JavaCallbacks::detach() {
 void JavaCallbacks::run(const std::function<void(Java, const Call&)>& callback) {
   const bool attached = env_ != nullptr;
   if (!attached && !attach()) {
-    log_line("the JVM takes no thread for callbacks, so the driver aborts");
+    log_line("cannot attach the callback thread to the JVM, so the driver aborts");
     return abort_();
   }
   native_method(env_, [&](Java java) {

@@ -16,7 +16,7 @@ constexpr const char* kNoV1Classes =
 void refuse_class(JNIEnv* env, const char* what) {
   native_method(env, [&](Java java) {
     java.raise("java/lang/UnsupportedOperationException",
-               std::string("Meseta's libmesos does not offer ") + what);
+               std::string("Meseta's libmesos does not support ") + what);
   });
 }
 

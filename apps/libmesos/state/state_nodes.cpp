@@ -41,7 +41,7 @@ auto StateNodes::until_answered(const StateFuture& future, const Ask& ask) -> de
     const Result<void> connected = connect();
     if (std::exchange(reachable_, connected.has_value()) != connected.has_value()) {
       log_line("ZooKeeperState at " + access_.url.shown() + ": " +
-               (connected ? "connected" : connected.error().message + "; operations wait"));
+               (connected ? "connected" : connected.error().message + "; operations are waiting"));
     }
     if (connected) {
       // Let the server catch up with ZooKeeper's leader first. A server that lags behind could hide
@@ -70,7 +70,7 @@ Result<StateNodes::Found> StateNodes::read(const std::string& name, const StateF
 }
 
 Result<StateNodes::Outcome::Kind> StateNodes::write(const Step& step, StateFuture& future) {
-  if (!future.begin_write()) return refuse("it is cancelled");
+  if (!future.begin_write()) return refuse("the operation was cancelled");
   const Outcome outcome = session_->apply({step});
   if (outcome.kind == Outcome::Kind::Refused) return refuse(outcome.why);
   return outcome.kind;

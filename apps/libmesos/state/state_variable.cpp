@@ -50,7 +50,7 @@ Result<SharedVariable> variable_of_node(const std::string& name, const std::stri
     found[field.number()] = field.length_delimited();
   }
   for (const int required : {kNodeNameField, kNodeUuidField, kNodeValueField}) {
-    if (!found.contains(required)) return refuse("the node is no variable of ZooKeeperState");
+    if (!found.contains(required)) return refuse("the node is not a ZooKeeperState variable");
   }
   return std::make_shared<const StateVariable>(StateVariable{
       .name = name, .uuid = found[kNodeUuidField], .value = std::move(found[kNodeValueField])});

@@ -42,7 +42,7 @@ Result<StoreUrl> state_url(const ZooKeeperState::Options& options) {
   const auto servers = parse_addresses(list);
   if (!servers) {
     return refuse("servers: expected 1 to " + std::to_string(kAddressesMax) +
-                  " of HOST:PORT, separated by commas");
+                  " addresses as HOST:PORT, separated by commas");
   }
   const auto root = state_path("servers", options.servers.substr(slash));
   TRY(root);

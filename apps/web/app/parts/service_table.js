@@ -34,6 +34,6 @@ export function serviceTable(options) {
 
 export function unknownWaits(app) {
   const names = askingSchedulers(app).map(one => `'${one.name}'`);
-  return names.length > 0 && `More instances may wait: ${names.join(', ')} ${names.length === 1 ? 'asks' : 'ask'} for offers. ` +
-    'Only the scheduler knows for what; see meseta ps.';
+  return names.length > 0 && `More instances may be waiting: ${names.join(', ')} ${names.length === 1 ? 'asks' : 'ask'} for offers. ` +
+    'Only the scheduler knows what they are for; see meseta ps.';
 }

@@ -75,7 +75,7 @@ export function useCharts(signal) {
       const all = charts.map(([, valuesOf]) => points.map(([at, one]) => [new Date(at), ...valuesOf(one).map(value => value ?? NaN)]));
       charts.forEach(([chart], index) => chart.node.hidden = all[index].every(([, ...values]) => values.every(Number.isNaN)));
       charts.forEach(([chart], index) => chart.node.hidden || chart.show(all[index]));
-      fill(note, `All instances together since ${localTime(use.history[0].at)}, as means of five minutes. `,
+      fill(note, `All instances together since ${localTime(use.history[0].at)}, as five-minute averages. `,
         'The leader keeps the last day in memory: after a failover or a restart the charts begin again.');
     },
   };

@@ -45,7 +45,7 @@ export function followedTable(app, choice, {limit, wanted = () => true, ...optio
   list.update = () => {
     if (tasks.all) list.show(tasks.all.filter(wanted));
     note.hidden = !tasks.more || options.filtered === false;
-    fill(note, !note.hidden && `These are the ${number(tasks.limit)} that were launched ${choice.order === 'asc' ? 'first' : 'last'}. ` +
+    fill(note, !note.hidden && `These are the ${number(tasks.limit)} tasks launched ${choice.order === 'asc' ? 'first' : 'last'}. ` +
       'The filter also finds the others, by id, name, state, framework or agent.');
   };
   return list;

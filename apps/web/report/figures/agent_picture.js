@@ -98,6 +98,6 @@ export function agentPicture(title, agents, noun = 'agent') {
   return element('section', {class: 'card chart', id: 'agent-picture'},
     element('div', {class: 'row'}, element('h2', {}, title || 'Agents before and after'),
       keys.map(([fate, name]) => element('span', {}, element('span', {class: fate}, '■ '), name))),
-    element('p', {class: 'muted about'}, `Each ${noun} is a box. It is filled as far as its fullest resource is used.`),
+    element('p', {class: 'muted about'}, `Each ${noun} is a box. Its fill level shows the utilization of its most used resource.`),
     element('div', {class: 'sides'}, sideOf('before', 'Before', groups, noun), sideOf('after', 'After', groups, noun)));
 }

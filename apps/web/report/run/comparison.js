@@ -19,7 +19,7 @@ function courseCharts(axis, runs) {
       ? view('jobsWaiting', 'number', 'Jobs that wait for their start.') : view('waiting', 'number', 'Tasks that wait for their launch.')},
     resources.size > 0 && {
       id: 'utilization', title: 'Utilization', choices: [['resource', [...resources.keys()]]],
-      view: name => view(resources.get(name), 'fraction', `${name}: the part of the cluster that running tasks use.`),
+      view: name => view(resources.get(name), 'fraction', `${name}: the fraction of the cluster that running tasks use.`),
     },
     runs[0].cluster.cards && {
       id: 'gpu-cards', title: 'Fragmented GPU cards',

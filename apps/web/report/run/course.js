@@ -21,14 +21,14 @@ const recordedLevel = (name, recorded, key) => recorded && recorded[key] ? [leve
 function utilization({cluster, recorded}) {
   return {id: 'utilization', title: 'Utilization', view: () => ({
     unit: 'fraction', top: 1,
-    about: `Part of the cluster that running ${cluster.onlyJobs ? 'jobs' : 'tasks'} use. Agents that are down count as capacity.`,
+    about: `Fraction of the cluster that running ${cluster.onlyJobs ? 'jobs' : 'tasks'} use. Agents that are down count as capacity.`,
     lines: resourcesOf(cluster).map(([name, key]) => level(name, cluster[key], cluster)).concat(recordedLevel('CPUs', recorded, 'cpus')),
   })};
 }
 
 function cards({cluster}) {
   return cluster.cards && {id: 'gpu-cards', title: 'GPU cards', view: () => ({
-    unit: 'fraction', top: 1, about: 'Parts of all cards. The free part of a partly used card is fragmented: only small tasks can use it.',
+    unit: 'fraction', top: 1, about: 'Shares of all cards. The free part of a partly used card is fragmented: only small tasks can use it.',
     lines: [
       level('Allocated', cluster.cards, cluster),
       level('Fragmented', cluster.fragmented, cluster),
@@ -73,8 +73,8 @@ function shares(course, remarks, by, member) {
   const view = figure => ({
     unit: 'fraction', lines: course[by].map(line => level(line.name, line[figures.get(figure)], course.cluster)),
     about: sentences(figures.get(figure) === 'dominant'
-      ? `The largest of the parts of all CPUs, memory and GPUs that each ${member} uses.`
-      : `${figure}: the part of the cluster that each ${member} uses.`, remarks[by]),
+      ? `The largest fraction of the cluster's CPUs, memory or GPUs that each ${member} uses.`
+      : `${figure}: the fraction of the cluster that each ${member} uses.`, remarks[by]),
   });
   return {id: `shares-by-${member}`, title: `Shares by ${member}`, choices: [['resource', [...figures.keys()]]], view};
 }

@@ -41,7 +41,7 @@ export function waitingTimes(id, noun, waiting, frameworks, remark, recorded) {
   const line = (name, waits) => ({name, values: waits.sharesWithin(limits), lows: [], highs: []});
   const series = frameworks.length > 1 ? frameworks.map(({name}, index) => line(name, new Waits(waiting, 'frameworks', index))) : [];
   if (recorded) series.push(line('Recorded', new Waits(recorded.waits)));
-  const about = `Part of the ${noun}s that waited at most so long. A ${noun} that was never launched counts with its time until the end.`;
+  const about = `Fraction of ${noun}s that waited at most this long. A ${noun} that was never launched counts as waiting until the end.`;
   return new StepChart(id, {
     kind: 'lines', title: `How long ${noun}s waited`, unit: 'fraction', stepsTitle: 'Waited at most', positions: [], goal: null,
     steps: limits.map(limit => clockText(limit, 1e-3)), series: [...series, line(`All ${noun}s`, all)],
