@@ -347,17 +347,17 @@ class Refusals(Case):
             self.unpack(whole, *flags)
             for size in (*range(256, len(whole), 256), len(whole) - 5, len(whole) - 1):
                 with self.subTest(whole[:4], size=size, flags=flags):
-                    self.refused(whole[:size], "is cut|only its first bytes", *flags)
-        self.refused(export, "the digest of a move does not follow", "--move")
+                    self.refused(whole[:size], "is truncated|only the first bytes", *flags)
+        self.refused(export, "the digest that must follow it in a move is missing", "--move")
 
     def test_what_is_no_whole_archive_is_refused(self) -> None:
         tar = tar_of(entry("a", data=b"text"), entry("b"))
         stored = gzip.compress(tar, compresslevel=0)
         for why, data in [("is empty", b""), ("is empty", gzip.compress(b"")), ("no entries", bytes(10240)),
-                          ("no archive", b"CREATE TABLE t;\n" * 100), ("no archive", gzip.compress(b"CREATE TABLE t;\n" * 100)),
-                          ("a zip file", b"PK\3\4" + bytes(600)), ("data follow its end", tar + tar),
+                          ("not an archive", b"CREATE TABLE t;\n" * 100), ("not an archive", gzip.compress(b"CREATE TABLE t;\n" * 100)),
+                          ("a zip file", b"PK\3\4" + bytes(600)), ("there is data after its end", tar + tar),
                           ("damaged at or after './a'", tar[:1024] + b"c" + tar[1025:]),
-                          ("gzip is invalid", stored.replace(b"text", b"test"))]:
+                          ("gzip stream is invalid", stored.replace(b"text", b"test"))]:
             with self.subTest(why):
                 self.refused(data, why)
 
@@ -369,7 +369,7 @@ class Refusals(Case):
         move = self.pack("--move")
         for old, new in ((b"some text", b"same text"), (b"the end", b"the and"), (b"=value", b"=valve"), (b"uid=3", b"uid=4")):
             with self.subTest(old):
-                self.refused(move.replace(old, new), "the verification has failed", "--move")
+                self.refused(move.replace(old, new), "verification failed", "--move")
 
     def test_an_import_is_bounded_by_blocks_and_entries(self) -> None:
         limit = ("--bytes-max", "40960")
@@ -418,7 +418,7 @@ class Surveys(Case):
         self.assertEqual(self.survey(tar_of(entry("a", tarfile.DIRTYPE), entry("a/b"), entry("ab")))[1:], ["", "", ""])
 
     def test_it_refuses_what_an_import_would_refuse(self) -> None:
-        for why, data in (("is cut", tar_of(entry("a", data=bytes(9000)))[:5000]), ("setuid", tar_of(entry("a", mode=0o4755)))):
+        for why, data in (("is truncated", tar_of(entry("a", data=bytes(9000)))[:5000]), ("setuid", tar_of(entry("a", mode=0o4755)))):
             done = run(ARCHIVE, "survey", data=data)
             self.assertEqual((done.returncode, done.stdout), (1, b""))
             self.assertIn(why, done.stderr.decode())
@@ -442,7 +442,7 @@ class OneFolder(Case):
         tar = tar_of(entry("var/lib/a"), entry("var/lib2/b"), entry("c"))
         self.unpack(tar, "--from", "var/lib")
         self.assertEqual(os.listdir(self.copy), ["a"])
-        self.refused(tar, "'var/li': the archive has no such folder", "--from", "var/li")
+        self.refused(tar, "'var/li': the archive does not contain this folder", "--from", "var/li")
         self.refused(tar_of(entry("c"), entry("a/b", tarfile.LNKTYPE, linkname="c")), "a file outside of 'a'", "--from", "a")
 
 
@@ -491,7 +491,7 @@ class Processes(Case):
 
     def test_a_move_refuses_changes(self) -> None:
         for size in (10, 5_000_000):
-            self.assertEqual(self.pack_during_changes(size, "--move")[:2], (1, b"'a': it has changed while it was read\n"))
+            self.assertEqual(self.pack_during_changes(size, "--move")[:2], (1, b"'a': it changed while it was being read\n"))
 
     def test_the_later_of_two_waits(self) -> None:
         (self.copy / "first").touch()

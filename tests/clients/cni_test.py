@@ -218,7 +218,7 @@ class Networks(CniTest):
         self.network("plain", bridge(1))
         self.start(*self.flags)
         self.assertIn("unknown network 'red'; expected one of blue, plain", self.failure(joining("red")))
-        self.assertIn("'blue' is named twice", self.failure(joining("blue", "blue")))
+        self.assertIn("'blue' is given twice", self.failure(joining("blue", "blue")))
         self.assertIn("does not own port 31000", self.failure(joining("blue", **MAPPED)))
         self.assertIn("capability portMappings", self.failure(joining("plain", **MAPPED), resources=with_port(31000)))
         for port, wrong, why in ((31001, {"container_port": 65536}, "1 to 65535"), (31002, {"protocol": "ip"}, "tcp, udp")):
@@ -250,7 +250,7 @@ class Files(CniTest):
                           '{"name": "a", "plugins": []}': "at least one plugin",
                           '{"name": "a", "cniVersion": "2.0.0"}': "cniVersion: '2.0.0'",
                           '{"name": "a", "type": "none"}': "no executable plugin 'none'",
-                          '{"name": "blue", "type": "bridge"}': "another file has the network 'blue'"}.items():
+                          '{"name": "blue", "type": "bridge"}': "another file already defines the network 'blue'"}.items():
             (self.folder / "x.conf").write_text(text)
             self.assertIn(why, meseta("execute", *self.flags, "--command=true").stderr)
         self.assertIn("missing --network-cni-config-dir", meseta("execute", self.flags[0], "--command=true").stderr)
@@ -277,7 +277,7 @@ class Plugins(CniTest):
         self.start(*self.flags)
         for script, why in {"""echo '{"msg": "full", "details": "ask later"}'; exit 1""": "ADD of bad: full: ask later",
                             "echo oops >&2; exit 3": "exit status 3: oops", "kill $$": "signal 15",
-                            "echo hello; exit": "invalid result of bad", "yes >&2": "more than 1048576 bytes",
+                            "echo hello; exit": "invalid result from bad", "yes >&2": "more than 1048576 bytes",
                             "printf %1048577s {}; exit": "more than 1048576 bytes"}.items():
             self.network("red", bridge(1), self.plugin("bad", ADD=script, DEL="exit 1"))
             self.assertIn(why, self.failure(joining("blue", "red")))

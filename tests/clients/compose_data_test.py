@@ -77,7 +77,7 @@ class ComposeData(ComposeCase):
         said = self.deploy(self.compose("shop", services))
         self.assertEqual(self.inside("app", "cat /wiki/page"), "welcome")
         (_, hostname), = self.instances("one")
-        self.assertIn(f"no agent had {self.srv}/new, so it creates that folder on {hostname}, and stays there", said)
+        self.assertIn(f"no agent had {self.srv}/new, so it creates that folder on {hostname} and stays on that agent", said)
         self.assertEqual(self.instances("two")[0][1], hostname)
 
         before = self.instances("app")

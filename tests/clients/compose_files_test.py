@@ -29,8 +29,8 @@ class ComposeFilesTest(ComposeFolder):
             self.write({"compose.yaml": WEB, **files})
             text, notes = self.convert()
             self.has(text, "name: db image: y")
-            self.assertRegex(notes, f"^meseta: will not work: compose.yaml:1: Docker's Compose is needed to .* {cause}; install")
-            self.has(self.meseta("up", "--master", "127.0.0.1:1", status=2)[1], "Docker's Compose is needed")
+            self.assertRegex(notes, f"^meseta: will not work: compose.yaml:1: Docker Compose is needed to .* {cause}; install")
+            self.has(self.meseta("up", "--master", "127.0.0.1:1", status=2)[1], "Docker Compose is needed")
             for name in files:
                 (self.folder / name).unlink()
 

@@ -48,7 +48,7 @@ WITHOUT_EFFECT = {"attach", "develop", "expose", "credential_spec", "isolation",
                   "healthcheck.disable"}
 USUAL = {("runtime", "runc"), ("cgroup", "private")}
 # These notes are on keys that are converted, so they excuse no missing fact.
-REMARKS = re.compile("an instance that fails it is replaced|values from env files|as in Compose; start a shell|"
+REMARKS = re.compile("an instance that fails it is replaced|values from env files|as in Compose; use a shell|"
                      "so it is a folder in a volume")
 
 

@@ -31,7 +31,7 @@ class ComposeUpgrades(ComposeCase):
         self.run_program(release.program, "up", file, "--pull", "missing")
         self.inside("db", "echo row > /db/f")
         before = self.instances("db") + self.instances("app")
-        self.assertIn("the master is of a release before 0.4.0", self.deploy(file))
+        self.assertIn("the master is older than 0.4.0", self.deploy(file))
 
         self.switch_master(present)
         renamed = {"postgres": SERVICES["db"], "app": SERVICES["app"]}
@@ -59,7 +59,7 @@ class ComposeUpgrades(ComposeCase):
         self.assertIn("db: updates to version 2; changes health, dropped_capabilities", said)
         self.assertIn("CapBnd:\t0000000000000000", self.inside("db", "cat /proc/self/status"))
         self.assertEqual(self.inside("db", "cat /db/f"), "row")
-        self.assertIn("a HEALTHCHECK of its image counts only once the service changes", said)
+        self.assertIn("its image's HEALTHCHECK, if any, takes effect only when the service next changes", said)
         self.assertEqual(self.instances("app"), app)
 
     @for_each_release(having=Has.NAMESPACES, lacking=Has.COMPOSE)

@@ -37,7 +37,7 @@ class InNamespaces(NamespaceCase):
         web = service(**SECRET)
         self.assertIn("Fits: no", self.meseta("up", self.file(web), "--dry-run", status=1))
         self.assertIn("start an agent with --secrets-dir", self.up(web, wait="0s"))
-        self.assert_all_show("no_able_agent", "plain has no secrets", 1)
+        self.assert_all_show("no_able_agent", "plain cannot provide secrets", 1)
         self.assertEqual(self.cluster.page("/tasks")["tasks"], [])
 
         (self.folder / "secrets").mkdir(mode=0o700)

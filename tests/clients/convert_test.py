@@ -113,14 +113,14 @@ class ConvertTest(unittest.TestCase):
           db: {image: x, scale: 2, healthcheck: {test: [CMD, ping, -h, db]}, networks: {a: {ipv4_address: 10.0.0.2}}}"""))
         self.has(text, "depends_on: - db - name: db")
         self.assertNotIn("data", text)
-        self.has(notes, "no server is at 127.0.0.11", "check localhost", "no address is fixed", "the files of the image are there",
-                 "the health check of 'front' needs it", "waits until 'db' is healthy")
+        self.has(notes, "no DNS server at 127.0.0.11", "check localhost", "fixed addresses are not supported", "the image's files are used",
+                 "the health check of 'front' needs this service", "waits until 'db' is healthy")
 
     def test_the_port_variables_of_marathon_are_those_of_the_agent(self) -> None:
         app = '{"id": "a", "cmd": "%s", "networks": [{"mode": "container/bridge"}], "container": {"docker": {"image": "x"}, ' \
               '"portMappings": [{"containerPort": 9092}]}}'
         self.assertRegex(self.meseta("convert", self.write(app % "serve --tell $PORT0"))[1], "^meseta: will not work: .*containerPort 0")
-        self.assertRegex(self.meseta("convert", self.write(app % "serve"))[1], "^meseta: in.yaml.*PORT0 is this port")
+        self.assertRegex(self.meseta("convert", self.write(app % "serve"))[1], "^meseta: in.yaml.*PORT0 holds the container's port")
 
     def test_a_group_of_marathon(self) -> None:
         text, notes = self.sample("marathon.json")

@@ -88,7 +88,7 @@ class Commands(DataCase):
         self.assertIn("cannot shrink", self.up(counter("100MB"), status=2))
         self.assertIn("small has 50 MB free; no other agent has 500 MB", self.up(counter("500MB"), status=2))
         self.add_agent("large")
-        self.assertIn("large has room: `meseta data move db --to large -n shop`", self.up(counter("500MB"), status=2))
+        self.assertIn("large has enough space: `meseta data move db --to large -n shop`", self.up(counter("500MB"), status=2))
         self.assertIn("did you mean 'large'?", self.meseta("data", "move", "db", "--to", "larg", status=2))
         self.meseta("data", "move", "db", "--to", "large")
         self.up(counter("500MB"))
@@ -168,7 +168,7 @@ class Commands(DataCase):
         self.addCleanup(self.agents["far"].process.send_signal, signal.SIGCONT)
         self.until(lambda: not self.master.page("/slaves")["slaves"])
         for words in (("export", "db", "--file", str(archive)), ("import", "db", "--file", str(archive)), ("move", "db")):
-            self.assertIn("shop.db.0 is on far, which is away", self.meseta("data", *words, status=2))
+            self.assertIn("shop.db.0 is on far, which is not registered", self.meseta("data", *words, status=2))
             self.assertFalse(self.ps("db")["transfers"])
 
     def test_volumes_of_all_namespaces_count_for_the_choice_of_an_agent(self) -> None:
@@ -194,10 +194,10 @@ class Commands(DataCase):
                               stderr=subprocess.PIPE, text=True) as export:
             self.until((self.folder_of_data() / "asked").exists)
             export.terminate()
-            self.assertIn("calls off the copy of volume 0", export.communicate()[1])
+            self.assertIn("cancels the copy of volume 0", export.communicate()[1])
         (self.folder_of_data() / "go").touch()
         self.assertEqual((export.returncode, list(self.folder.glob("db.tar*"))), (-signal.SIGTERM, []))
-        self.until(lambda: self.ps("db")["settled"] and "called off" in self.ps("db")["transfer_failure"])
+        self.until(lambda: self.ps("db")["settled"] and "cancelled" in self.ps("db")["transfer_failure"])
 
     def test_a_bad_archive_changes_nothing(self) -> None:
         self.start_cluster("a")

@@ -145,7 +145,7 @@ class ComposeMergeTest(ComposeFolder):
     def test_odd_values_come_back_from_compose_unchanged(self) -> None:
         self.write({"compose.yaml": "services: {a: {image: x, environment: {V: $V, W: $W}}}"})
         (self.folder / ".env").write_bytes(b"V=caf\xe9!\n" + "W='a \u2028 \x85 \t\U0001f600 '".encode())
-        self.has(self.convert()[1], "the value of V in .env loses its letters")
+        self.has(self.convert()[1], "the value of V in .env loses the characters")
         written = (self.folder / "compose.yaml").read_text()
         self.meseta("convert", "compose.yaml", "--out", "before.yaml")
         self.write({"compose.override.yml": written})

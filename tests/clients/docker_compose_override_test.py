@@ -35,7 +35,7 @@ class ComposeOverrides(ComposeCase):
         self.deploy(self.path)
         self.assertEqual(self.inside("db", "echo $V $(cat /db/f)"), "new row")
         self.install_compose(False)
-        self.assertIn("Docker's Compose is needed", self.deploy(self.path, status=2))
+        self.assertIn("Docker Compose is needed", self.deploy(self.path, status=2))
         self.assertIn("copy", self.meseta("down", self.path))
 
     @for_each_release(having=Has.COMPOSE)
@@ -49,7 +49,7 @@ class ComposeOverrides(ComposeCase):
             self.assertEqual(self.inside("db", "echo $V $(cat /db/f)"), "row")
 
         self.install_compose(False)
-        check_left_out("Docker's Compose is needed")
+        check_left_out("Docker Compose is needed")
         self.install_compose(True)
         for volume in ("other:/db", f"{self.srv}:/db"):
             self.override({"db": {"volumes": [volume]}})

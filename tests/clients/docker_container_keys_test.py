@@ -131,7 +131,7 @@ class ContainerKeys(JoinedCase):
                 self.assertEqual(self.said(f"{kind}-reader")[-len(expected):], expected)
                 self.admin.run("down", file)
         whole = ("--role", "keys", "--persistent-volume", "keys.mesos-app.0-meseta-folders:data", "--command", "true")
-        self.assertIn("it has folders", self.admin.refusal("execute", *whole))
+        self.assertIn("it is divided into data folders", self.admin.refusal("execute", *whole))
 
     def test_a_volume_of_the_image_below_a_mount_keeps_its_files_there(self) -> None:
         host = self.admin.home / "host"

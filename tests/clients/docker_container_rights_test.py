@@ -129,7 +129,7 @@ class ContainerRights(JoinedCase):
         ways_out = {f"{name}-{link}": (link, KINDS[name]) for name in ("docker", "mesos") for link in ("absolute", "above")}
         self.up(owner, *(sharer(name, link, **more) for name, (link, more) in ways_out.items()), wait="0s")
         for name in ways_out:
-            wait_until(lambda: "a link leads out of the volume" in self.team.attempt("ps", name).stdout)
+            wait_until(lambda: "a symbolic link points outside the volume" in self.team.attempt("ps", name).stdout)
 
     def test_a_program_of_32_bits_runs_under_the_same_filter(self) -> None:
         program = self.admin.home / "x86"

@@ -66,7 +66,7 @@ class Docker(field_effects.Contained):
         name = self.start("true", {**docker(network="HOST", privileged=False, network_infos=[{"name": "default"}]), "linux_info": {}})
         self.output_of(name)
         self.assertEqual(self.framework.updates[name][0].get("message"),
-                         "Warning: container.network_infos.name is ignored: Docker needs the network USER")
+                         "Warning: container.network_infos.name is ignored: Docker needs docker.network=USER")
 
 
 if __name__ == "__main__":

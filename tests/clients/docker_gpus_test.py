@@ -56,7 +56,7 @@ class InDocker(GpuTest):
                      ("device", "nvidia.com/gpu=all"), ("device-cgroup-rule", f"c {MAJOR}:* rw"), ("device-cgroup-rule", "a *:* r"),
                      ("annotation", "cdi.k8s.io/a=nvidia.com/gpu=1"), ("privileged", "true")):
             self.await_gpus(3)
-            self.assertRegex(self.failure(1, container=docker(parameters=parameters(pair))), pair[0] + ".*the resource gpus")
+            self.assertRegex(self.failure(1, container=docker(parameters=parameters(pair))), pair[0] + ".*the gpus resource")
         self.assertIn("not allocated", self.failure(0, container=docker(parameters=parameters(("gpus", "all")))))
         self.assertIn("not allocated", self.failure(0, container=docker(privileged=True)))
         others = parameters(("device", self.node("part0")["hostPath"] + ":/dev/gpu/part0"), ("device-cgroup-rule", f"c {MAJOR}:11 r"))

@@ -228,7 +228,7 @@ class Teams(unittest.TestCase):
         self.up(self.shop, [service(image=name)], FLAG)
         sidecar = {"name": "side", "image": self.registry.address + "/side", "command": "exec sleep 600"}
         told = self.up(self.shop, [service(image=name, sidecars=[sidecar])], "--dry-run")
-        self.assertIn("with sidecars or steps it leaves Docker", told)
+        self.assertIn("with sidecars or steps it no longer runs in Docker", told)
         self.assertIn(f"web.side: an agent pulls {sidecar['image']} only if it lacks it", told)
 
 
@@ -291,7 +291,7 @@ class OtherSchedulersAndAgents(StackCase):
         with unittest.mock.patch("cluster.MESETA", release.program):
             self.add_agent("old", "--isolation", "filesystem/linux")
         self.deploy("--wait", "0s", status=0)
-        self.until(lambda: f"old cannot keep an image private (its agent is of an earlier release), which `{FLAG}`" in self.ps()["detail"])
+        self.until(lambda: f"old cannot keep an image private (its agent runs an earlier release), which `{FLAG}`" in self.ps()["detail"])
         self.add_agent("new", "--isolation", "filesystem/linux")
         self.says("web", "hello from web")
         self.assertEqual(self.agents["old"].page("/state")["frameworks"], [])

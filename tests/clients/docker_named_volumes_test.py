@@ -32,7 +32,7 @@ class OtherUser(Docker):
 
     def test_it_cannot_make_the_engine_mount(self) -> None:
         volume = named("bound", "/data", device=str(open_folder(self)), type="none", o="bind")
-        self.refused("driver_options: 'device' needs a task of root", container=docker(volumes=[volume]))
+        self.refused("driver_options: 'device' needs a task that runs as root", container=docker(volumes=[volume]))
 
 
 if __name__ == "__main__":

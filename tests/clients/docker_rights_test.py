@@ -226,7 +226,8 @@ class Rights(Docker):
                 ("some", confined(("cap-drop", "kill"), effective=["CHOWN", "KILL", "NET_ADMIN"]), "00000001 00000001"),
                 ("bound", confined(image="named", bounding=["KILL"]), "00000000 00000020")):
             self.assertEqual(self.run_task(CAPABILITIES, container).split(), sets.split())
-        self.refused("effective_capabilities: Docker gives them only to root", container=confined(image="named", effective=["KILL"]))
+        self.refused("effective_capabilities: Docker grants capabilities only to root",
+                     container=confined(image="named", effective=["KILL"]))
         self.refused("privileged: expected no capabilities", container=confined(("privileged", ""), effective=[]))
 
     def test_limits(self) -> None:

@@ -109,7 +109,7 @@ class Images(ServiceCase):
         self.assertEqual(self.said(), ["2", "2"])
         self.assertIn(digest(image("2").manifest), told)
         self.push("3")
-        self.until(lambda: "unchanged; its tag has another image now" in self.up(web(self.name)))
+        self.until(lambda: "unchanged; its tag now points to another image" in self.up(web(self.name)))
         first.kill()
         first.wait()
         self.scheduler()
@@ -155,7 +155,7 @@ class Images(ServiceCase):
         self.scheduler()
         self.assertIn("cannot resolve the tag", self.up(web(self.name)))
         self.assertEqual(self.said(), ["own", "own"])
-        self.assertIn("docker uses the image that it has", self.ps()["detail"])
+        self.assertIn("docker uses its cached image", self.ps()["detail"])
         self.push("other")
         for flags in (("--pull", "missing"), ()):
             self.assertNotIn("image", self.meseta("restart", "web", *flags))
@@ -213,7 +213,7 @@ class Images(ServiceCase):
         self.cluster("--acls", json.dumps({"run_tasks": [{"principals": {"type": "NONE"}, "users": {"values": ["root"]}}]}))
         self.as_nobody()
         self.scheduler()
-        self.assertIn("as user 'root', which the user of an image needs; set `user`", self.up(web(self.name), status=1))
+        self.assertIn("as user 'root', which is required to run as the image's user; set `user`", self.up(web(self.name), status=1))
         self.up(web(self.name, "$(id -u)", user="nobody"))
         self.assertEqual(self.said(), ["65534", "65534"])
 

@@ -37,7 +37,7 @@ class Doubts(unittest.TestCase):
 
     def test_each_command_repeats_the_losses_in_text_json_and_page(self) -> None:
         head = f"losses: [{json.dumps(PORTS)}]"
-        doubts = ["This can be too optimistic: the real cluster can have less room.", "ports are unknown (3 tasks, 1 agent)"]
+        doubts = ["This may be too optimistic: the real cluster may have less free capacity.", "ports are unknown (3 tasks, 1 agent)"]
         for command in (FIT, ["plan", "drain", "--agents=node-0001"], ["plan", "compact"],
                         ["plan", "size", "--setting=cluster.node.count", "--seeds=1..2"],
                         ["plan", "shrink"], ["plan", "buy", "--set=cluster.node.price=1/h"],
@@ -49,7 +49,7 @@ class Doubts(unittest.TestCase):
                 self.assertEqual(page["doubts"], doubts)
                 self.assertNotIn("whatever", json.dumps(page))
                 if "compare_with" not in command[-1]:
-                    self.assertIn("so this can be too optimistic.", page["answer"])
+                    self.assertIn("so this may be too optimistic.", page["answer"])
                 self.assertNotIn("Exact", text + json.dumps(page))
                 answer = json.loads(self.output(head, *command, "--json"))
                 answer = answer["runs"][1]["summary"] if "compare_with" in command[-1] else answer
@@ -65,9 +65,9 @@ class Doubts(unittest.TestCase):
         self.assertEqual((answer["certainty"][:5], answer["exact"], answer["errs"], answer["losses"]), ("Exact", True, None, []))
 
     def test_opposite_losses_can_make_an_answer_wrong_in_either_direction(self) -> None:
-        self.assertIn("too pessimistic: the real cluster can have more room.\n  - b\n",
+        self.assertIn("too pessimistic: the real cluster may have more free capacity.\n  - b\n",
                       self.output("losses: [{what: b, errs: pessimistic}]", *FIT))
-        self.assertIn("more room or less.\n  - a (too optimistic)\n  - b (too pessimistic)\n",
+        self.assertIn("more or less free capacity.\n  - a (too optimistic)\n  - b (too pessimistic)\n",
                       self.output("losses: [{what: a, errs: optimistic}, {what: b, errs: pessimistic}]", *FIT))
 
     def test_a_file_of_an_earlier_import_is_not_exact(self) -> None:

@@ -119,7 +119,7 @@ class Fit(DryRunCase):
         for second, lack in (({**DB, "name": "second"}, "disk"), ({**web, "name": "third"}, "31009")):
             self.assertRegex(self.dry(second, status=1), rf"Fits: no\n  {second['name']}: .*{lack}")
             self.really_waits(second, healthy=0)
-        self.assertIn("Fits: yes\nIncomplete already, and not in the file:\n  second: ", self.dry(web))
+        self.assertIn("Fits: yes\nAlready incomplete, and not in the file:\n  second: ", self.dry(web))
 
     def test_drained_agents_attributes_and_quotas_count(self) -> None:
         self.zones("ab")
@@ -219,8 +219,8 @@ class Doubts(DryRunCase):
 
     def test_hidden_flags_and_a_lack_of_time_are_named(self) -> None:
         self.zones("a", *hiding("view_flags", "flags"))
-        self.assertIn("Left out: the flags of the master", self.dry(service()))
-        self.assertIn("Fits: unknown; the time is over", self.dry(service(), flags="--simulation-timeout 0s", status=4))
+        self.assertIn("Left out: the master's flags", self.dry(service()))
+        self.assertIn("Fits: unknown; the simulation timed out", self.dry(service(), flags="--simulation-timeout 0s", status=4))
         self.assertIn("--require", self.dry(service(), flags="--require luck", status=2))
         self.assertIn("needs --dry-run", self.meseta("up", self.file(service()), "--require", "fit", status=2))
 

@@ -163,7 +163,7 @@ class Targets(WithTask):
             client.stdout.readline()
             self.assertEqual(self.cluster.stop(), 0)
             self.assertEqual(client.wait(60), 2)
-            self.assertIn(b"the agent of the task", client.stderr.read())
+            self.assertIn(b"the task's agent", client.stderr.read())
 
 
 if __name__ == "__main__":

@@ -208,7 +208,8 @@ class WithoutFaults(CheckCase):
 
     def test_a_framework_that_fits_nowhere_is_not_accused(self) -> None:
         ran = self.check(2, "--seeds", "1..2", *QUICKLY, *GOAL, *SHORT_START, "--", *GREEDY)
-        self.assertRegex(ran.stderr, r"(?s)launched no task.* it declined \d+ offers, the largest had cpus:4;.*mem:4096.*too small")
+        self.assertRegex(ran.stderr,
+                         r"(?s)launched no task.* it declined \d+ offers, the largest of which had cpus:4;.*mem:4096.*too small")
         self.assertEqual(ran.stdout, "nothing was tested: the run without faults has no verdict\n")
 
     def test_the_first_launch_has_the_whole_duration(self) -> None:

@@ -102,7 +102,7 @@ class Cache(FetchTest):
         large = self.page("/large", b"12345678901")
         came, told = self.fetched_cached(large, "x", "--cache-bytes-max", "10")
         self.assertEqual(came, b"12345678901")
-        self.assertIn("not kept: larger than 10 bytes", told)
+        self.assertIn("not cached: larger than 10 bytes", told)
         self.assertEqual(self.kept(), ["/a", "/c"])
 
     def test_a_folder_in_which_others_could_write_is_not_used(self):
@@ -115,7 +115,7 @@ class Cache(FetchTest):
         os.chmod(self.cache, 0o770)
         came, told = self.fetched_cached(uri, "a")
         self.assertEqual(came, b"text")
-        self.assertIn("not kept: ", told)
+        self.assertIn("not cached: ", told)
         os.chmod(self.cache, 0o700)
         real, self.cache = self.cache, self.cache + "2"
         os.symlink(real, self.cache)

@@ -62,11 +62,11 @@ class Hadoop(FetchTest):
 
     def test_a_failure_has_its_cause_and_leaves_nothing(self) -> None:
         hadoop = ("--hadoop", str(self.program))
-        self.refused("hadoop has failed: cat: hdfs://site/b: No such file", *hadoop, "--uri", "hdfs://site/b")
+        self.refused("hadoop failed: cat: hdfs://site/b: No such file", *hadoop, "--uri", "hdfs://site/b")
         self.refused("larger than 9 bytes", *hadoop, "--bytes-max", "9", "--uri", "hdfs://site/endless")
         self.refused("nothing for 1 s", *hadoop, "--stall-seconds-max", "1", "--uri", "hdfs://site/silent")
         self.refused("cannot run /none: No such file or directory; see --hadoop-home", "--hadoop", "/none", "--uri", "hdfs://site/a")
-        self.assertNotIn("sesame", self.refused("hadoop has failed", *hadoop, "--uri", "s3a://ann:sesame@site/b"))
+        self.assertNotIn("sesame", self.refused("hadoop failed", *hadoop, "--uri", "s3a://ann:sesame@site/b"))
         self.assertEqual(self.files(), {})
 
     def test_an_agent_gives_it_the_places_of_its_configuration_but_no_key(self) -> None:

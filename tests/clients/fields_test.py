@@ -91,7 +91,7 @@ class Mesos(WarningCase):
 
     def test_gpus_without_their_isolator_are_a_warning(self) -> None:
         self.assert_warned(self.start(resources=[scalar("gpus", 1)]),
-                           "resources: gpus are only counted: cards of its own need --isolation=gpu/cdi")
+                           "resources: gpus are only counted: giving the task its own cards needs --isolation=gpu/cdi")
 
     def test_what_frameworks_always_send_does_not_stop_a_task(self) -> None:
         self.assert_quiet(self.start(labels={}))  # Spark.
@@ -99,7 +99,7 @@ class Mesos(WarningCase):
         self.assert_quiet(self.start_group({"container": pod}, container=pod))  # Marathon.
         self.words("true", {"network_infos": [{"name": "default"}], "hostname": "a", "linux_info": {}})  # mesos-compose.
         self.assert_warned(self.start("true", {"docker": {"image": "", "network": "HOST", "privileged": "true"}}),  # Airflow.
-                           "container.docker.privileged is ignored: needs --containerizers=docker and the type DOCKER")
+                           "container.docker.privileged is ignored: needs --containerizers=docker and a container of type DOCKER")
 
     def test_what_it_cannot_provide_is_refused(self) -> None:
         volume = {"container_path": "a", "mode": "RW"}

@@ -69,7 +69,7 @@ class FoundNamespace(NamespaceCase):
         advice = "several namespaces have 'web.1'; add --namespace blog or shop\n"
         self.assertEqual(self.meseta("exec", "web.1", "--", "true", status=2), "meseta: " + advice)
         self.until(lambda: self.meseta("exec", "web.1", "-n", "shop", "--", "cat", "space", status=None) == "shop\n")
-        self.until(lambda: self.apart("logs", "web.1") == ("blog\n", "meseta: taking the newest task, as " + advice))
+        self.until(lambda: self.apart("logs", "web.1") == ("blog\n", "meseta: using the newest task, because " + advice))
         self.assertIn("unknown service '../web.yaml'", self.meseta("ps", "../web.yaml", "-n", "shop", status=2))
         self.meseta("down", "--yes", "-n", "blog")
         self.assertEqual(self.apart("exec", "web.1", "--", "cat", "space"), ("shop\n", ""))

@@ -117,14 +117,14 @@ class Allocation(GpuTest):
         self.start_cluster()
         self.describe(("card2", "card0"), env=["DRIVER=new"])
         self.assertEqual(self.hold(1, probe(self.nodes) + " $DRIVER"), "card0 control new")
-        self.assertIn("no longer have card 1; restart the agent", self.failure(1))
+        self.assertIn("no longer list card 1; restart the agent", self.failure(1))
 
     def test_a_card_that_has_failed_is_taken_last(self) -> None:
         self.start_cluster()
         (self.nodes / "card0").unlink()
-        self.assertIn("no longer have card 0", self.failure(1))
+        self.assertIn("no longer list card 0", self.failure(1))
         self.assertEqual([self.hold(1, probe(self.nodes)) for _ in range(2)], ["card1 control", "card2 control"])
-        self.assertIn("no longer have card 0", self.failure(1))
+        self.assertIn("no longer list card 0", self.failure(1))
 
     def test_a_card_can_gain_a_node_while_the_agent_runs(self) -> None:
         self.write([self.device("0", "card0")])
@@ -276,15 +276,15 @@ devices:
     def test_an_agent_that_has_had_a_card_goes_on_without_it(self) -> None:
         self.first_line()
         (self.nodes / "card0").unlink()
-        self.assertRegex(self.first_line(), "goes on with 2 of its GPUs: .*card0 is no device")
+        self.assertRegex(self.first_line(), "continues with 2 of its GPUs: .*card0 is not a device")
 
     def test_bad_flags_and_files_stop_the_agent(self) -> None:
-        for flag, why in {"--resources=gpus:4": "has only 3", "--gpu-devices=3": "'3': expected some of all, 0, 1, 2",
-                          "--gpu-devices=amd.com/gpu=0": "has a card of the kind amd.com/gpu", "--agents=2": "the same GPUs",
+        for flag, why in {"--resources=gpus:4": "has only 3", "--gpu-devices=3": "'3': expected one or more of all, 0, 1, 2",
+                          "--gpu-devices=amd.com/gpu=0": "defines a card of the kind amd.com/gpu", "--agents=2": "the same GPUs",
                           "--containerizers=process": "'process' cannot isolate"}.items():
             self.assertIn(why, self.first_line(flag))
         for why, node in {r"cards.json:\d+:\d+: unknown field 'mode'": {"mode": 1}, "expected an absolute path": {"path": "a"},
-                          "/nowhere is no device": {"hostPath": "/nowhere"}, "is c 120:255, not c 121:0": {"major": 121},
+                          "/nowhere is not a device": {"hostPath": "/nowhere"}, "is c 120:255, not c 121:0": {"major": 121},
                           "minor is '-1'": {"minor": -1}, "permissions is 'x'": {"permissions": "x"},
                           "'0' has no device node of its own": self.node("card0")}.items():
             self.describe(deviceNodes=[self.node("control", **node)])

@@ -95,7 +95,7 @@ class Order(GroupCase):
     def test_wrong_labels_are_refused(self) -> None:
         self.start()
         self.group(member("stays"))
-        for name, labels, why in (("a", {"after": "stays"}, "'stays': expected the id of a task of the same group"),
+        for name, labels, why in (("a", {"after": "stays"}, "'stays': expected the id of a task in the same group"),
                                   ("b", {"after": "b"}, "cycle"), ("c", {"shared_sandbox": "yes"}, "expected true or false"),
                                   ("d", {"after": "d", "after_start": "d"}, "only one")):
             self.group(member(name, labels=labels))
@@ -104,7 +104,7 @@ class Order(GroupCase):
         self.assertIn("cycle: 'y' waits for 'x'", self.update("y", "TASK_FAILED")["message"])
         self.update("x", "TASK_KILLED")
         self.launch("alone", "true", labels=member("", labels={"after": "a"})["labels"])
-        self.assertIn("only for tasks of a group", self.update("alone", "TASK_FAILED")["message"])
+        self.assertIn("only for tasks in a group", self.update("alone", "TASK_FAILED")["message"])
 
     @needs_containers
     def test_each_task_has_its_own_limit(self) -> None:
@@ -130,7 +130,7 @@ class Health(GroupCase):
         self.start()
         closed, port = free_port(), self.agent.port
         for name, terms, why in (("http", {"port": port, "path": "/nowhere"}, f"GET /nowhere on port {port} got status 404"),
-                                 ("tcp", {"port": closed}, f"no connection to port {closed}"),
+                                 ("tcp", {"port": closed}, f"cannot connect to port {closed}"),
                                  ("command", {"value": "exit 7"}, "`exit 7` exited with status 7")):
             self.launch(name, "exec sleep 600", health_check=check(name, 1000, **terms))
             self.assertEqual(self.update(name, "TASK_RUNNING", healthy=False).get("message"), "the health check failed: " + why)

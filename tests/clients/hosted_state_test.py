@@ -40,7 +40,7 @@ class OneMaster(HostedCase):
         self.assertIn(words, self.shown("problems")[0])
         self.refused(400, "is locked", "/shop/up", self.stack(service()))
         publishing = json.dumps({"private_network": True, "services": [service(publish=["80"])]})
-        self.refused(400, "which may have it", "/blog/up", self.stack(file=publishing))
+        self.refused(400, "as it may already publish that port", "/blog/up", self.stack(file=publishing))
 
     def test_secrets_are_nowhere_to_read(self) -> None:
         self.call("/shop/up", self.with_secret())
@@ -64,7 +64,7 @@ class OneMaster(HostedCase):
         self.while_stopped(key.unlink)
         self.assert_locked("secrets.key: No such file")
         self.while_stopped(lambda: key.write_text(new))
-        self.assert_locked("secrets.key has another key")
+        self.assert_locked("secrets.key contains a different key")
         self.call("/plain/restart", {"services": ["web"]})
         self.while_stopped(lambda: key.write_text(new + old))
         self.while_stopped(lambda: key.write_text(new))
@@ -88,7 +88,7 @@ class OneMaster(HostedCase):
         entries = self.sql(f"SELECT name, value FROM entry WHERE NOT {is_journal}")
         self.assertEqual(len(entries), 4)
         for name, value in entries:
-            for damaged, words in ((value[:-1], "is damaged"), (value.replace(b" 1 ", b" 2 ", 1), "of a later version")):
+            for damaged, words in ((value[:-1], "is damaged"), (value.replace(b" 1 ", b" 2 ", 1), "written by a later version")):
                 self.sql("UPDATE entry SET value = ? WHERE name = ?", damaged, name)
                 self.assert_locked(words)
             self.sql("DELETE FROM entry WHERE name = ?", name)
@@ -142,7 +142,7 @@ class OneMaster(HostedCase):
         self.assertIn("has lost its services", self.shown("problems")[0])
         self.assertEqual(self.running(), ["db.1"])
         self.call("/shop/down", {"services": ["db.1"]})
-        self.until(lambda: "only volumes are left" in str(self.shown("problems")))
+        self.until(lambda: "only its volumes are left" in str(self.shown("problems")))
         self.call("/shop/up", self.stack(database()))
         self.assertEqual(self.newest_output("db"), "2")
         self.assertEqual(self.unknown(), [])

@@ -93,7 +93,7 @@ class Settings(Case):
 
     def test_an_unknown_stop_signal_is_refused(self) -> None:
         self.image(StopSignal="SIGNONE")
-        self.assertIn("StopSignal of the image: 'SIGNONE'", self.result("true", **IMAGE))
+        self.assertIn("the image's StopSignal: 'SIGNONE'", self.result("true", **IMAGE))
 
     def test_the_stop_signal_is_sent_among_the_processes_of_the_agent(self) -> None:
         self.image(StopSignal="3")

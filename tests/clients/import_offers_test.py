@@ -62,7 +62,7 @@ class Offers(KubernetesTest):
 
     def test_a_guess_of_the_architecture_is_said(self) -> None:
         warnings = self.priced([worker("a")], "type,CPUs,RAM,USD/h\nplain,4,8,0.2\nVM.Standard.A1.Flex,4,8,0.1\nodd,8,16,0.5\n")
-        self.assertRegex(warnings, r"taken to be amd64: 1, 'odd'\n.*taken to be arm64: 1, 'VM.Standard.A1.Flex'")
+        self.assertRegex(warnings, r"assumed to be amd64: 1, 'odd'\n.*assumed to be arm64: 1, 'VM.Standard.A1.Flex'")
 
 
 if __name__ == "__main__":

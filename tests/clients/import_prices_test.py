@@ -39,10 +39,11 @@ class Prices(ImportTest):
 
     def test_what_is_not_clear_is_refused(self) -> None:
         for table, error in (("m5.big,1\n", "no row names the columns"), ("type,price\nm5.big,1\n", "prices.csv:2: .*its period"),
-                             ("type,monthly\nm5.big,1.234\n", "read in one way"), ("type;hourly\nm5.big;1,234\n", "read in one way"),
+                             ("type,monthly\nm5.big,1.234\n", "read in only one way"),
+                             ("type;hourly\nm5.big;1,234\n", "read in only one way"),
                              ("type,monthly\nm5.big,-1\n", "a number such"), ("type,monthly\nm5.big,2k\n", "a number such"),
                              ("type,monthly\nm5.big,10000001\n", "at most 10,000,000"), ("type,hourly\nx,1\n", "such as 'm5-big'"),
-                             ("type,hourly\nm5.big,1\nm5.big,2\n", "another price in row 2"),
+                             ("type,hourly\nm5.big,1\nm5.big,2\n", "a different price in row 2"),
                              ("type,our price,list price\n", "both have prices"), ("node,hourly\na,$1\nb,€1\n", "currencies are")):
             self.refused(error, CLUSTER, flags=self.flags(table))
         self.refused("EUR and USD", CLUSTER, flags=self.flags("node,USD/h\na,1\n", "--currency", "EUR"))

@@ -170,7 +170,7 @@ class PlayedMaster(ImportTest):
 
     def test_what_does_not_reach_the_plan_is_a_loss(self) -> None:
         for placement, status, loss in (
-                (terms(unchecked=["devices"]), {}, "what `devices` of services needs"),
+                (terms(unchecked=["devices"]), {}, "what `devices` in services requires"),
                 (terms(mixed_versions=True), {}, "services in an update"),
                 (terms(needs=["of_a_later_release"]), {}, UNKNOWN_RULES),
                 (terms(), {"waiting": 2}, "instances of services that wait"),
@@ -179,7 +179,7 @@ class PlayedMaster(ImportTest):
             self.play([agent("n1")], ["n1"], placement, **status)
             self.from_master()
             self.assertIn(loss, self.losses())
-        for page, loss in (("/abilities", "the abilities that services need"), ("/services", UNKNOWN_RULES)):
+        for page, loss in (("/abilities", "the abilities that services require"), ("/services", UNKNOWN_RULES)):
             self.play([agent("n1")], ["n1"], terms(needs=["docker"]))
             self.from_master()
             self.assertEqual(self.losses(), "")

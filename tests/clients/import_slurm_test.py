@@ -158,7 +158,7 @@ class Rules(ImportTest):
         self.assertIn("guessed what jobs have", self.losses())
 
     def test_a_row_of_sums_is_no_node(self) -> None:
-        self.assertIn("rows of sums: 1, 'Total'", self.imported(SINFO + "a|4|100\nb|4|100\n--|--|--\nTotal|8|200\n"))
+        self.assertIn("rows of totals: 1, 'Total'", self.imported(SINFO + "a|4|100\nb|4|100\n--|--|--\nTotal|8|200\n"))
         self.assertEqual(list(self.agents("name")), ["a", "b"])
         self.assertIn('without a state take jobs", agents: 2', self.losses())
 

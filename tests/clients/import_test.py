@@ -165,7 +165,7 @@ class SavedState(ImportTest):
         self.imported(state([agent("h", 8, used_resources={"cpus": 7}, reserved_resources={"db": {"cpus": 4}})],
                             framework("f", task("t", "h"), role="db")))
         self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--role", "db")), (0, 1))
-        self.assertIn('without rules on each", agents: 1}', self.losses())
+        self.assertIn('on each agent, the rest becomes one task without rules", agents: 1}', self.losses())
 
     def test_an_agent_that_is_too_small_for_its_tasks_is_a_loss(self) -> None:
         self.imported(state([agent("h")], framework("f", task("t", "h", 3), task("u", "h", 3))))
@@ -295,7 +295,7 @@ class Files(ImportTest):
             self.assertIn(f"'{name}' exists", ran.stderr)
             os.remove(os.path.join(self.folder, name))
         self.write("in.yaml", self.read(source))
-        self.assertIn("is one of the files to read", self.meseta("scenario", "from", "in.yaml", "--out", "in.yaml", "--force").stderr)
+        self.assertIn("is one of the input files", self.meseta("scenario", "from", "in.yaml", "--out", "in.yaml", "--force").stderr)
         os.mkdir(os.path.join(self.folder, "a b"))
         self.assertEqual(self.meseta("scenario", "from", source, "--out", "a b/my: #1.yml").returncode, 0)
         self.assertEqual(self.meseta("run", "a b/my: #1.yml").returncode, 0)
@@ -309,7 +309,7 @@ class Files(ImportTest):
         self.refused("kind is missing", "apiVersion: v1\n")
         self.refused("from Kubernetes, an earlier one from Mesos", good, self.example("kubernetes.json"))
         self.refused("there are no agents", state([]))
-        self.refused("no agent exists and has resources", state([agent("h", 0, 0)]))
+        self.refused("no existing agent has resources", state([agent("h", 0, 0)]))
         for cpus in (-1, "4", 1_000_000_001):
             self.refused("source-0: 'h': cpus is .*; expected a number from 0 to 1000000000", state([agent("h", cpus)]))
         self.refused("--master is given together with files", good, flags=("--master", f"127.0.0.1:{closed_port(self)}"))

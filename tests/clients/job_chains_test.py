@@ -99,7 +99,7 @@ class Order(ChainsCase):
             for cpus in 3, 9:
                 jobs = [job("a", cpus=cpus), job("b", "a", framework="g"), job("c", "b"), job("d", cpus=3, framework="g")]
                 summary = self.summary(self.listed(jobs, start, policy=quotas))
-                self.assertIn("has not ended: 2, such as 'b' after 'a'", summary["warnings"][-1])
+                self.assertIn("did not end: 2, such as 'b' after 'a'", summary["warnings"][-1])
 
     def test_a_removed_framework_does_not_hang_the_run(self) -> None:
         for name in "fg":
@@ -145,12 +145,12 @@ class Order(ChainsCase):
                 self.assertEqual([summary["tasks"][key] for key in ("running_max", "finished")], [10 * scale, 20 * scale])
 
     def test_links_without_effect_are_warned_of(self) -> None:
-        self.assertIn("the trace lacks: 1, such as '1' for '7'", self.complaint(0, self.logged((0, 1, 7, 0))))
+        self.assertIn("not in the trace are ignored: 1, such as '1' for '7'", self.complaint(0, self.logged((0, 1, 7, 0))))
         scenario = self.listed([job("a", framework="g"), job("b", "a")])
         self.assertIn("with use: model, jobs do not wait", self.complaint(0, scenario, "--set=traces.use=model"))
         self.assertIn("scale has no effect", self.complaint(0, scenario, "--set=traces.scale=1.3"))
         del scenario["frameworks"][1]
-        self.assertIn("no framework selects: 1, such as 'b' for 'a'", self.complaint(0, scenario))
+        self.assertIn("no framework selects are ignored: 1, such as 'b' on 'a'", self.complaint(0, scenario))
         self.lasts(100, scenario)
 
     def test_cycles_and_endless_chains_are_refused(self) -> None:

@@ -70,7 +70,7 @@ class Access(DriverCase):
         self.assertEqual({framework["hostname"] for framework in leader.page("/state")["frameworks"]}, {os.uname().nodename})
 
     def test_invalid_masters_are_refused_without_their_passwords(self) -> None:
-        for form, text in {"local": "'local' is not offered", "": "HOST:PORT", "zk:/a:hidden@127.0.0.1:1/x": "HOST:PORT",
+        for form, text in {"local": "'local' is not supported", "": "HOST:PORT", "zk:/a:hidden@127.0.0.1:1/x": "HOST:PORT",
                            "zk://a:hidden@127.0.0.1:1": "the path is missing", f"file://{self.folder}": "readable file"}.items():
             with self.subTest(form):
                 self.assert_fails(self.driver(form), text)

@@ -51,7 +51,7 @@ class Library(JavaCase):
                                       ("state.LevelDBState", ("db",), "LevelDBState"),
                                       ("v1.scheduler.V0Mesos", (listener, {"user": "", "name": "n"}, place[0]), "V0Mesos"),
                                       ("v1.scheduler.V1Mesos", (listener, place[0]), "V0Mesos and V1Mesos")):
-            with self.subTest(name), self.assertRaisesRegex(Thrown, f"UnsupportedOperationException: .* does not offer {text}"):
+            with self.subTest(name), self.assertRaisesRegex(Thrown, f"UnsupportedOperationException: .* does not support {text}"):
                 self.jvm[MESOS + name].new(*arguments)
         self.jvm["java.lang.System"].gc()
         self.jvm["java.lang.System"].runFinalization()

@@ -100,7 +100,7 @@ class State(JavaCase):
         for content in (b"", b"\x0a\x7fcut"):
             self.zk.set(f"{self.path}/job", content)
             for future in (self.state.fetch("job"), self.state.store(variable), self.state.expunge(variable)):
-                self.assertRaisesRegex(Thrown, "ExecutionException: .*'job': the node is no variable", future.get)
+                self.assertRaisesRegex(Thrown, "ExecutionException: .*'job': the node is not a ZooKeeperState variable", future.get)
 
     def test_of_writers_that_have_read_the_same_one_wins(self) -> None:
         states = [self.opened() for _ in range(4)]

@@ -77,7 +77,7 @@ class Preferences(AdmissionTest):
         self.assertNotIn("secret", self.cluster(running(affinity=affinity, topologySpreadConstraints=spread), flags=("--anonymous",)))
 
     def test_the_strategy_and_the_date(self) -> None:
-        self.refused("--most-allocated: .*expected one of Kubernetes", state([agent("a")]), flags=("--most-allocated",))
+        self.refused("--most-allocated: .*expected a Kubernetes cluster", state([agent("a")]), flags=("--most-allocated",))
         pods = [marked(running(f"p{day}"), creationTimestamp=f"2025-03-{day}T10:00:00Z") for day in (11, 14, 12, "xx")]
         self.assertIn('imported_at: "2025-03-14"\nmost_allocated: true', self.cluster(*pods, flags=("--most-allocated",)))
 
@@ -211,7 +211,7 @@ class Controllers(AdmissionTest):
         wanted = self.rules(running(), changed)
         self.assertIn("replacement", wanted)
         os.makedirs(f"{self.folder}/dump/shop")
-        self.assertIn("without objects of Kubernetes", self.meseta("scenario", "from", "dump", "--force").stderr)
+        self.assertIn("without usage-*.jsonl files or Kubernetes objects", self.meseta("scenario", "from", "dump", "--force").stderr)
         self.write("dump/nodes.json", [*WHOLE, node("a"), running()])
         self.write("dump/shop/more.json", [{**marked(one, uid="1"), "kind": None} for one in (changed, thing("Service", "s"))])
         self.write("dump/shop/errors.json", ["forbidden"])
@@ -240,9 +240,9 @@ class Manifests(AdmissionTest):
 
     def test_a_quota_for_pods(self) -> None:
         self.cluster(running("old-0"), quota({"pods": "3"}))
-        for name, count, loss in (("new", 2, []), ("new", 3, ["only in part"]), ("old", 4, ["can lack room"])):
+        for name, count, loss in (("new", 2, []), ("new", 3, ["admits only part"]), ("old", 4, ["may be too small"])):
             answer = self.fit(thing("StatefulSet", name, spec={"replicas": count, "template": pod("")}))
-            self.assertEqual(re.findall("only in part|can lack room", self.losses_in(answer)), loss)
+            self.assertEqual(re.findall("admits only part|may be too small", self.losses_in(answer)), loss)
 
     def test_pods_with_cut_names_are_replaced(self) -> None:
         for name in ("n" * size for size in (46, 47, 54, 57, 63)):

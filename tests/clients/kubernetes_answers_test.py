@@ -58,7 +58,7 @@ class Forecasts(unittest.TestCase):
 class Benchmark(unittest.TestCase):
     def test_it_answers_each_question(self) -> None:
         out = subprocess.check_output([sys.executable, "bench/planning/kubernetes.py", "--tiny"], text=True)
-        self.assertRegex(out, r"(?s)60 nodes, .* 1,?800 running pods.*import, fit.*import, drain.*import, shrink .* can go")
+        self.assertRegex(out, r"(?s)60 nodes, .* 1,?800 running pods.*import, fit.*import, drain.*import, shrink .* can be removed")
 
 
 if __name__ == "__main__":

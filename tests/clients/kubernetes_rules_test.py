@@ -201,7 +201,7 @@ class Rules(KubernetesTest):
             "optimistic 3 daemon sets report": [thing("DaemonSet", "d", status={"currentNumberScheduled": 3})],
             "either 1 the labels of namespaces": [pod("p", "a", affinity={"podAntiAffinity": {REQUIRED: [term]}})],
             "optimistic 0 .* scopes": [thing("ResourceQuota", "q", spec={"hard": {"cpu": "1"}, "scopes": ["Terminating"]})],
-            "either 0 .* cut off": [{"apiVersion": "v1", "items": []}],
+            "either 0 .* may be truncated": [{"apiVersion": "v1", "items": []}],
             "either 0 .* last page": [{"kind": "PodList", "metadata": {"continue": "x"}, "items": []}]}
         for loss, objects in cases.items():
             self.imported([*WHOLE, node("a"), pod("plain", "a"), *objects])
@@ -228,11 +228,11 @@ class Forms(KubernetesTest):
         for cut in (1, 2, 30):
             self.refused("source-0: invalid JSON .the text is cut off", text[:-cut])
         self.refused("gzip file is cut off", gzip.compress(text.encode())[:-9])
-        self.refused("more than 64 MiB", gzip.compress(b'{"items": [{"' + b"\\" * (66 << 20), 1))  # Escapes are read fastest.
+        self.refused("larger than 64 MiB", gzip.compress(b'{"items": [{"' + b"\\" * (66 << 20), 1))  # Escapes are read fastest.
         self.refused("'p': tolerations is a map; expected a list", pod("p", tolerations={"key": "k"}))
         self.refused("'p': operator is 'in'; expected one of In, NotIn", pod("p", affinity=on_nodes(expression("k", "in", "v"))))
         self.refused("source-0:4:1: a Node: name is missing", "kind: List\nitems: []\n---\nkind: Node\n")
-        self.refused("the next value has more than 4 MiB", "kind: List\nitems:\n- [" + ("x" * 9999 + ",") * 500 + "]")
+        self.refused("the next value is larger than 4 MiB", "kind: List\nitems:\n- [" + ("x" * 9999 + ",") * 500 + "]")
         self.refused("kind is 'pod'; expected Pod", thing("pod", "p"))
         self.refused("unexpected character", "kind: List\n---\n,\n")
         self.refused("'forbidden'; expected objects", {"kind": "Status", "message": "forbidden"})

@@ -27,7 +27,7 @@ class LargeTasks(WornAgentCase):
     def test_one_task_has_limits(self) -> None:
         self.start()
         self.assertRegex(self.launch("large", "true", labels=labels(4 * MB))["message"],
-                         r"its description has \d+ bytes; expected at most 4194304")
+                         r"the serialized description is \d+ bytes; expected at most 4194304")
         self.assertIn("16385 variables; expected at most 16384", self.launch("many", with_variables(16_385))["message"])
         self.assertEqual(self.launch("most", with_variables(16_384))["state"], "TASK_FINISHED")
         self.assertIn("Argument list too long", self.launch("long", "true " + "x" * MB)["message"])

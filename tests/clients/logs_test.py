@@ -117,9 +117,11 @@ class Times(LogsCase):
         self.up(jobs=[job("echo $INDEX", instances=2, at_once=1)])
         index_of(self.cluster, "j.1").unlink()
         self.assertEqual(self.logs("j"), ["j.1 | 0", "j.2 | 1"])
-        self.assertRegex(self.meseta("logs", "j", "-t"), rf"^j.1 \| 0\nj.2 \| {STAMP} 1\n.*--timestamps: the output of 'j.1' has no times")
-        self.assertRegex(self.meseta("logs", "j", "--since", "1h", status=2), r"^j.2 \| 1\n.*--since: the output of 'j.1' has no times")
-        self.assertRegex(self.meseta("logs", "j.1", "--until", "0s", status=2), "^meseta: --until: the output of 'j.1' has no times")
+        self.assertRegex(self.meseta("logs", "j", "-t"),
+                         rf"^j.1 \| 0\nj.2 \| {STAMP} 1\n.*--timestamps: the output of 'j.1' has no timestamps")
+        self.assertRegex(self.meseta("logs", "j", "--since", "1h", status=2),
+                         r"^j.2 \| 1\n.*--since: the output of 'j.1' has no timestamps")
+        self.assertRegex(self.meseta("logs", "j.1", "--until", "0s", status=2), "^meseta: --until: the output of 'j.1' has no timestamps")
 
     @for_each_release(Has.NAMESPACES)
     def test_an_agent_of_an_earlier_release_and_its_tasks(self, release: Release) -> None:
@@ -138,8 +140,8 @@ class Times(LogsCase):
                 self.assertEqual(self.logs("web", "--since", "1h", "--tail", "1"), ["web.1 | 30000"])
                 self.assertRegex(self.meseta("logs", "web.1", "-t", "--tail", "1"), f"^{STAMP} 30000\n$")
             else:
-                self.assertIn("the output of 'web.1' has no times", self.meseta("logs", "web", "--since", "1h", status=2))
-                self.assertRegex(self.meseta("logs", "web.1", "-t", "--tail", "1"), "^30000\n.*has no times")
+                self.assertIn("the output of 'web.1' has no timestamps", self.meseta("logs", "web", "--since", "1h", status=2))
+                self.assertRegex(self.meseta("logs", "web.1", "-t", "--tail", "1"), "^30000\n.*has no timestamps")
 
     def test_an_index_stays_as_long_as_its_sandbox(self) -> None:
         self.local("--gc-delay", "1mins", "--disk-watch-interval", "100ms")
@@ -168,10 +170,10 @@ class Times(LogsCase):
             index.write_bytes(damage)
             numbers = [line.split()[-1] for line in self.logs("t", "-t") if not line.startswith("meseta: ")]
             self.assertTrue(numbers == [str(number + 1) for number in range(30_000)], damage[:32])
-            self.assertRegex(self.meseta("logs", "t", "--since", "1h", status=None), r"^[\d\n]*$|has no times")
+            self.assertRegex(self.meseta("logs", "t", "--since", "1h", status=None), r"^[\d\n]*$|has no timestamps")
         index.rename(self.folder / "other")
         index.symlink_to(self.folder / "other")
-        self.assertIn("has no times", self.meseta("logs", "t", "-t", "--tail", "1"))
+        self.assertIn("has no timestamps", self.meseta("logs", "t", "-t", "--tail", "1"))
 
 
 class Updates(LogsCase):

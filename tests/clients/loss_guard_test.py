@@ -45,8 +45,8 @@ class WithAccounts(JoinedCase):
         host.run("account", "add", "ann", "--deploy", "blog", "--private-network")
         volume = "shop/db: volume 0 on first (5MB)"
         tried = {"data delete": ("db -n shop", volume), "data forget": ("db -n shop", volume),
-                 "volumes destroy": ("spare", "the volume spare on first"), "down": ("-n shop", "db, whose data stay"),
-                 "teardown": ("shop", "shop/db, whose data stay"), "drain": ("first --mark-gone", volume),
+                 "volumes destroy": ("spare", "the volume spare on first"), "down": ("-n shop", "db, whose data is kept"),
+                 "teardown": ("shop", "shop/db, whose data is kept"), "drain": ("first --mark-gone", volume),
                  "machine remove": ("first", volume), "leave": (f"--dir {host.folder} --force --delete-data", volume),
                  "registry restore": (f"{backup} {other} --replace", "(1 agent, 1 framework)"),
                  "registry copy": (f"{host.home}/source {other} --replace", "(1 agent, 1 framework)"), "up": (str(renamed), "db"),
@@ -57,7 +57,8 @@ class WithAccounts(JoinedCase):
                 status, shown = at_a_terminal(b"n\n", [program_for_all(), *command.split(), *arguments.split()], host.variables)
                 self.assertRegex(shown, rf"(?s){re.escape(listed)}.*\[y/N\] .*nothing was changed")
                 self.assertEqual(status, 2)
-        self.assertRegex(host.refusal("leave", "--dir", host.folder, "--delete-data"), r"(?s)shop/db.*the registry.*add --force or --yes")
+        self.assertRegex(host.refusal("leave", "--dir", host.folder, "--delete-data"),
+                         r"(?s)shop/db.*the cluster's registry.*add --force or --yes")
         for line in ("down db", "scale db=0", "data delete db --yes", "data forget db --yes"):
             self.assertIn("add --namespace shop", host.refusal(*line.split()), line)
         self.assertRegex(host.run("ps"), r"DETAIL\nshop +db +ready +1 +1/1\s*\n\n")

@@ -82,7 +82,7 @@ class Manifests(KubernetesTest):
 
     def test_mistakes(self) -> None:
         for error, manifests in (("Pod 'p': cpus is '1'; expected cpu, memory", pod("p", containers=asking({"cpus": 1}))),
-                                 ("nodeSelector is a map; expected it in the spec", pod("p", containers=[{"nodeSelector": {}}])),
+                                 ("nodeSelector is a map; expected this key in the pod spec", pod("p", containers=[{"nodeSelector": {}}])),
                                  ("replicas is '-1'", CHART.replace("replicas: 2", "replicas: -1")),
                                  ("wanted:16:.*helm template", CHART.replace("replicas: 2", "replicas: {{ .Values.count }}")),
                                  ("'apiVersion' is given twice", CHART.replace("---\n", "")),

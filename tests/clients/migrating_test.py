@@ -148,10 +148,10 @@ class Flags(ModuleCase):
     def test_errors_name_the_flag(self) -> None:
         self.refused("--prot: unknown flag; did you mean --port?", "mesos-master", "--prot=1")
         self.refused("unexpected argument '5050'; expected --NAME=VALUE", "mesos-master", "--port", "5050")
-        self.refused("--ip_discovery_command: it has failed", "mesos-agent", "--ip_discovery_command=false")
+        self.refused("--ip_discovery_command: it failed", "mesos-agent", "--ip_discovery_command=false")
         self.refused("expected master or slave", "mesos-init-wrapper", "leader")
         self.refused("expected the folder mesos-master", "mesos-init-wrapper", "master", f"--etc={self.folder}")
-        self.refused("--launcher: the containerizer mesos always uses meseta-init", "agent", "--launcher=linux")
+        self.refused("--launcher: the mesos containerizer always uses meseta-init", "agent", "--launcher=linux")
         self.assertIn("MESOS_PORT: --port: 'many'", meseta("mesos-master", MESOS_PORT="many").stderr)
 
     def test_the_files_of_the_packages_count_in_order(self) -> None:
@@ -171,7 +171,7 @@ class Flags(ModuleCase):
         self.write("mesos-master/quorum", "2")
         self.refused(f"{self.folder}/mesos-master/quorum: --quorum: it needs --zk", *wrapper)
         self.write("default/mesos-master", "ZK=`cat /no/zk`")
-        self.refused(f"{self.folder}/default/mesos-master: it has failed in bash", *wrapper)
+        self.refused(f"{self.folder}/default/mesos-master: it failed in bash", *wrapper)
 
     def test_a_link_has_the_name_and_the_printed_file_starts_a_daemon(self) -> None:
         link = self.folder / "mesos-master"

@@ -133,8 +133,8 @@ class Tokens(ModuleCase):
         now = int(time.time())
         for claims, expected in (
                 ({}, ""), ({"aud": ["other", "meseta"], "exp": now - 30, "nbf": now + 90}, ""),
-                ({"exp": now - 100}, "has expired"), ({"exp": None}, "has no time of expiry; expected the claim exp"),
-                ({"exp": "never"}, "has no time of expiry; expected the claim exp"), ({"nbf": now + 500}, "is not valid yet"),
+                ({"exp": now - 100}, "has expired"), ({"exp": None}, "has no expiry time; expected the claim exp"),
+                ({"exp": "never"}, "has no expiry time; expected the claim exp"), ({"nbf": now + 500}, "is not valid yet"),
                 ({"iss": "other"}, "is from another issuer"), ({"iss": None}, "is from another issuer"),
                 ({"aud": ["other"]}, "is for another audience"), ({"aud": None}, "is for another audience"),
                 ({"sub": 7}, "has no principal; expected the claim sub")):
@@ -143,7 +143,7 @@ class Tokens(ModuleCase):
     def test_the_signature_is_checked(self) -> None:
         cluster = self.logging(*self.flags(), kind="master")
         for wrong in (token("x" * 32), unsigned("none") + ".", token()[:-4], "ey.!.!", token(header={"typ": "at+jwt"})):
-            self.assertEqual(self.why_not(cluster, wrong), "has no valid signature of HS256, or a typ other than JWT", wrong)
+            self.assertEqual(self.why_not(cluster, wrong), "is not validly signed with HS256, or its typ is not JWT", wrong)
         self.assertEqual(self.why_not(cluster, token(header={"crit": ["x"], "x": 1})), "needs extensions that are not supported: crit")
         self.assertEqual(self.why_not(cluster, token(aud="another service")), "is for another audience")
 
@@ -158,8 +158,8 @@ class Tokens(ModuleCase):
         signature = openssl("dgst", "-sha256", "-sign", private, given=text.encode())
         self.assertEqual(self.why_not(cluster, f"{text}.{encoded(signature)}"), "")
         self.assertEqual(self.why_not(cluster, token(public.rstrip(), email="ann@example.org")),
-                         "has no valid signature of RS256, or a typ other than JWT")
-        self.refused_start("it has a key in PEM, but HS256 needs a secret", *self.flags(public))
+                         "is not validly signed with RS256, or its typ is not JWT")
+        self.refused_start("it contains a PEM key, but HS256 needs a secret", *self.flags(public))
 
     def test_frameworks_agents_and_commands_send_it_as_their_secret(self) -> None:
         master = self.logging(*self.flags(), "--authenticate-frameworks", "--authenticate-agents", kind="master")

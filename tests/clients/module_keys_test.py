@@ -62,7 +62,7 @@ class KeySets(ModuleCase):
             self.assertEqual([self.why_not(one.token(header)) for header in (None, {}, {"kid": "other"})], ["", "", UNKNOWN], one.name)
         signers[0].algorithm = "RS512"
         for wrong in (signers[0].token(), signers[1].token({"kid": "RS512"}), Signer("ES256").token(), Signer("RS256", "HS256").token()):
-            self.assertIn("has no valid signature", self.why_not(wrong))
+            self.assertIn("is not validly signed", self.why_not(wrong))
 
     def test_a_token_cannot_choose_a_weaker_algorithm(self) -> None:
         one = Signer("one", "RS512")
@@ -71,7 +71,7 @@ class KeySets(ModuleCase):
         for algorithm, key in (("RS256", one.key), ("none", None)):
             one.algorithm, one.key = algorithm, key
             for header in (None, {}):
-                self.assertIn("has no valid signature of RS512", self.why_not(one.token(header)))
+                self.assertIn("is not validly signed with RS512", self.why_not(one.token(header)))
 
     def test_keys_are_rotated_without_a_restart(self) -> None:
         old, new = Signer("old"), Signer("new")
@@ -80,13 +80,13 @@ class KeySets(ModuleCase):
                                ("\ufeff" + key_set(new.jwk()), [UNKNOWN, ""]), ('{"keys": [', [UNKNOWN, ""]), (key_set(), [UNKNOWN] * 2)):
             self.write("keys", text)
             self.assertEqual([self.why_not(one.token()) for one in (old, new)], expected, text)
-        self.assertEqual(self.log().count("the earlier keys stay"), 1)
+        self.assertEqual(self.log().count("the previous keys remain in use"), 1)
 
     def test_a_single_key_is_read_again_too(self) -> None:
         old, new = Signer("a", "HS256"), Signer("b", "HS256")
         self.start(old.key, "key_file")
         self.write("keys", new.key)
-        self.assertIn("has no valid signature", self.why_not(old.token()))
+        self.assertIn("is not validly signed", self.why_not(old.token()))
         (self.folder / "keys").unlink()
         self.assertEqual(self.why_not(new.token()), "")
 
@@ -98,11 +98,12 @@ class KeySets(ModuleCase):
     def test_a_set_without_a_usable_key_is_refused(self) -> None:
         one = Signer("one")
         for text, why in (("\n<html>", "line 2: expected"), (json.dumps(one.jwk()), "expected a set"), (key_set(), "no usable key"),
-                          (key_set(one.jwk(use="enc")), "keys[0]: expected use sig"), (key_set(one.jwk(x="AQ")), "no public key"),
+                          (key_set(one.jwk(use="enc")), "keys[0]: expected 'use' to be sig"),
+                          (key_set(one.jwk(x="AQ")), "do not form a valid public key"),
                           (key_set(Signer("weak", "RS256", 1024).jwk()), "2048 to"), (key_set(*[one.jwk()] * 101), "at most 100 keys"),
                           (key_set(Signer("s", "HS256").jwk()), "needs the parameter algorithm"), (" " * 1048577, "at most 1048576")):
             self.refused_start(why, *self.flags(text))
-        self.refused_start("name it in the parameter jwks_file", *self.flags(key_set(one.jwk()), "key_file"))
+        self.refused_start("pass it in the parameter jwks_file", *self.flags(key_set(one.jwk()), "key_file"))
         self.refused_start("exactly one of", *self.flags("", key_file="other"))
 
 

@@ -161,7 +161,7 @@ class Containers(ModuleCase):
         MasterClient(cluster).agent()
         framework.call("KILL", kill={"task_id": {"value": "stays"}})
         self.assertEqual(framework.state_of("stays", *ENDS)["state"], "TASK_KILLED")
-        wait_until(lambda: "wrapper: the agent no longer uses it, so what it made stays" in self.log())
+        wait_until(lambda: "wrapper: the agent no longer uses this isolator, so it cannot clean up what the isolator created" in self.log())
 
     def test_a_containerizer_passes_on_what_it_cannot_run(self) -> None:
         cluster = self.logging(*FAST, *self.modules, "--containerizers", "wrapper,mesos", "--isolation-on-request=none")
@@ -232,7 +232,7 @@ class Oversubscription(ModuleCase):
         self.assertEqual(agent.page("/metrics/snapshot")["slave/executors_preempted"], 1)
         self.await_lent(master, 1)
         self.assertEqual([task["id"] for task in master.page("/tasks")["tasks"] if task["state"] == "TASK_RUNNING"], ["owner"])
-        self.assertIn("is no container with revocable resources", self.log())
+        self.assertIn("is not a container with revocable resources", self.log())
 
     def test_only_a_framework_with_the_capability_is_offered_what_is_lent(self) -> None:
         cluster = self.logging(*self.flags)

@@ -62,7 +62,7 @@ class Flags(WithFolder):
         self.refused("missing KIND NAME", "module", "new", "allocator")
         self.refused("expected allocator, anonymous, authenticator, ", "module", "new", "sorter", "a")
         self.refused("expected letters, digits", "module", "new", "allocator", "../a")
-        self.refused("'docs' exists already", "module", "new", "allocator", "docs")
+        self.refused("'docs' already exists", "module", "new", "allocator", "docs")
 
 
 class Simulations(WithFolder):
@@ -140,7 +140,7 @@ class Daemons(WithFolder):
         api.agent_id()
         framework = subscribed(self, cluster, role="eng")
         wait_until(lambda: api.page("/why?role=eng")["reason"] == "allocation_policy")
-        self.assertIn("the allocation policy does not admit it to the only agent", api.page("/why?role=eng")["sentence"])
+        self.assertIn("the allocation policy does not allow it to use the only agent", api.page("/why?role=eng")["sentence"])
         subscribed(self, cluster, role="odd")
         offer_to(framework)
         self.assertRegex(self.log(), rf'error policy_failed policy=\S*few.lua"? why="{script}:2: assertion failed!"\n')

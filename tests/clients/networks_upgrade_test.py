@@ -37,7 +37,7 @@ class OlderAgent(unittest.TestCase):
             return json.loads(new.run("ps", "-n", "shop", "--json"))["services"]
 
         def warned() -> list[str]:
-            return [one["name"] for one in statuses() if "old does not keep networks apart" in json.dumps(one.get("conditions"))]
+            return [one["name"] for one in statuses() if "old does not isolate networks" in json.dumps(one.get("conditions"))]
 
         def ask(name: str, address: str) -> str:
             request = f"busybox timeout 5 busybox wget -q -O- http://{address}/"

@@ -49,7 +49,7 @@ class MixedVersions(VolumeLife):
             tasks.start(field, **{"command": "true", **more})
             state, message, _ = tasks.end(field)
             self.assertEqual(state, "TASK_ERROR", field)
-            self.assertIn(f": {field}: needs an agent of 0.2.0", message)
+            self.assertIn(f": {field}: needs agent version 0.2.0", message)
         tasks.start("plain", {**READS_SECRET, "environment": {"variables": [{"name": "A", "type": "SECRET", "value": "sesame"}]}})
         self.assertEqual(tasks.end("plain")[0], "TASK_FINISHED")
         tasks.start("docker", "true", container=docker(volumes=[NAMED]))
@@ -59,7 +59,7 @@ class MixedVersions(VolumeLife):
 
         group = operation("launch_group", task_group={"tasks": self.launch(space(1), "true")["launch"]["task_infos"]},
                           executor={"type": "DEFAULT", "executor_id": {"value": "e"}, "resources": [*SMALL, VOLUME]})
-        self.assertIn("executor.resources.disk.persistence: needs an agent of 0.2.0", self.end_of(group).get("message", ""))
+        self.assertIn("executor.resources.disk.persistence: needs agent version 0.2.0", self.end_of(group).get("message", ""))
         self.agent.program = MESETA
         self.restart()
         self.assert_applied()

@@ -111,7 +111,7 @@ class OnRequest(Case):
         self.start("--isolation-on-request=none")
         self.assertIn("container.volumes: needs --isolation=filesystem/shared", self.result("true", volumes=[volume("a", "/srv")]))
         self.assertIn("container.rlimit_info: needs --isolation=posix/rlimits", self.result("true", rlimit_info=open_files(9)))
-        self.assertIn("--isolation-on-request: 'cgroups/mem': expected all, none, or some of",
+        self.assertIn("--isolation-on-request: 'cgroups/mem': expected all, none, or one or more of",
                       meseta("execute", "--isolation-on-request=cgroups/mem", "--command", "true").stderr)
 
     def test_an_agent_that_cannot_mount_refuses_only_what_matters(self) -> None:

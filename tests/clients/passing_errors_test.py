@@ -40,7 +40,7 @@ class Fetches(FetchTest):
 
     def test_a_final_error_is_not_repeated(self) -> None:
         self.refused("404", "--uri", self.url + "/a")
-        self.refused("429; expected 200 (it asks to wait 61 s)", "--uri", self.page("/b", b"", 429, **{"Retry-After": "61"}))
+        self.refused("429; expected 200 (the server asks to retry after 61 s)", "--uri", self.page("/b", b"", 429, **{"Retry-After": "61"}))
         self.assertEqual(self.server.asked, ["/a", "/b"])
 
     def test_it_waits_as_long_as_the_server_asks(self) -> None:

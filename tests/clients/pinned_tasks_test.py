@@ -73,7 +73,7 @@ class Pinned(RunTest):
         places = self.places("cluster.rack.count=2")
         self.assertEqual((places["first"][0], places["second"][0], len(places)), ("a", "b", 4))
         self.assertLess(max(places["second"][1], places["third"][1]), 3)
-        for warning in ("has no room: 1, such as 'second' on 'a'", "no such agent: 1", "submitted after the start: 1"):
+        for warning in ("lacks free capacity: 1, such as 'second' on 'a'", "no such agent: 1", "submitted after the start: 1"):
             self.assertIn(warning, " ".join(self.warnings.split()))
 
     def test_an_agent_that_is_never_offered_is_given_up(self) -> None:

@@ -128,7 +128,7 @@ class Buy(PlanCase):
         text = self.meseta("plan", "buy", self.shop(), "--growth", "50%", *FEW_SEEDS).stdout
         self.assertEqual(text.splitlines()[0], "Buy 3 new for 1,500 EUR: one each in a, b and c.")
         first_screen = " ".join(" ".join(text.splitlines()[:24]).split())
-        for words in (r"24 instances of web \(today 16\)", "each domain is assumed to have room", r"The worst loss is \w, with 3 of 9",
+        for words in (r"24 instances of web \(today 16\)", "each domain is assumed to have space", r"The worst loss is \w, with 3 of 9",
                       r"Next cheaper: It is not enough to buy 2 new for 1,000 EUR \(one each .* after the loss of \w",
                       "3 of 3 seeds meet the goals",
                       "Every cheaper purchase was simulated", "goal today, no loss after the purchase and without"):

@@ -100,7 +100,7 @@ class Shrink(MixCase):
             answer = self.plan("shrink", path, *flags, "--out", self.folder)
             self.assertEqual((answer["remaining"], answer["bound"], answer["proven"]), (remaining, 100 * remaining, True))
             self.assertEqual({one["reason"] for one in answer["stays"]}, {"room"})
-        self.assertEqual(answer["answer"], "80 of 120 agents can go, and that saves 8,000 EUR a month.")
+        self.assertEqual(answer["answer"], "80 of 120 agents can be removed, and that saves 8,000 EUR a month.")
         self.assertFalse(answer["exact"])
         self.assertIn("step 80", (self.folder / "report.html").read_text())
 
@@ -122,7 +122,7 @@ class Shrink(MixCase):
 
     def test_says_that_the_cluster_does_not_survive_today(self) -> None:
         answer = self.plan("shrink", self.state(self.zones("ab", 2), one_each("a", 2, 5) + one_each("b", 2, 5)))
-        self.assertEqual(answer["answer"], "No agent can go; already today, the loss of domain eu/a leaves 2 tasks without a place.")
+        self.assertEqual(answer["answer"], "No agent can be removed; even today, the loss of domain eu/a leaves 2 tasks without a place.")
 
     def test_says_that_spread_waits_for_the_removal_of_lost_agents(self) -> None:
         answer = self.plan("shrink", self.state(self.zones("ab", 3), one_each("a", 3, 1, "spread") + one_each("b", 3, 1, "spread")))
@@ -161,7 +161,7 @@ class Buy(MixCase):
                         "    spec: {containers: [{name: logs, resources: {requests: {cpu: 5}}}]}\n")
         answer = self.plan("buy", self.shop(), "--file", file, *NO_LOSS)
         self.assertEqual(answer["classes"], {"n": 0, "large": 4})
-        self.assertIn("the class n are no choice", " ".join(answer["notes"]))
+        self.assertIn("the class n are not an option", " ".join(answer["notes"]))
 
     def test_only_chosen_agents_use_the_quota_of_their_tasks(self) -> None:
         cluster = [machines("n", 10, 4, 50), machines("large", 0, 16, 170)]

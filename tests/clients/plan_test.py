@@ -128,7 +128,7 @@ class Fit(PlanCase):
         lines = self.meseta("plan", "fit", path, "--task", "cpus:2").stdout
         self.assertTrue(lines.startswith("11 more tasks fit now, limited by cpus; after the loss of the worst domain, eu/b, "
                                          "none fits, and there is no room for 1 running task.\n\nExact for the recorded state"), lines)
-        self.assertIn("No room is kept for 1 waiting task.", lines)
+        self.assertIn("No capacity is kept for 1 waiting task.", lines)
 
     def test_an_overcommitted_resource_is_full(self):
         path = self.recorded([agents("a", 2, "cpus:16;mem:100")], [task("a-0000", 10), task("a-0000", 8)])

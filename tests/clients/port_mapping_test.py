@@ -235,13 +235,13 @@ class Requirements(unittest.TestCase):
                 "--ephemeral-ports-per-container=1000": "expected a power of two",
                 "--ephemeral-ports-per-container=8": "16 to 32768",
                 "--ephemeral-ports-per-container=65536": "16 to 32768",
-                "--eth0-name=none": "there is no link 'none'",
-                "--eth0-name=lo": "lo is not an Ethernet link",
+                "--eth0-name=none": "there is no network interface 'none'",
+                "--eth0-name=lo": "lo is not an Ethernet interface",
                 "--eth0-name=bare": "bare has no IPv4 address",
-                "--egress_rate_limit_per_container=1250000001": "the link public carries only 1250000000",
+                "--egress_rate_limit_per_container=1250000001": "the network interface public carries only 1250000000",
                 "--ingress-rate-limit-per-container=1023": "expected 0, or at least 1KB",
                 "--ingress-rate-per-cpu=101GB": "to 100GB",
-                "--egress-rate-per-cpu=1MB --egress-rate-limit-per-container=1MB": "exclude each other",
+                "--egress-rate-per-cpu=1MB --egress-rate-limit-per-container=1MB": "are mutually exclusive",
                 "--maximum-ingress-rate-limit=1MB": "needs --ingress-rate-per-cpu",
                 "--egress-rate-per-cpu=1MB --minimum-egress-rate-limit=2MB --maximum-egress-rate-limit=1MB": "is larger than"}.items():
             self.assertIn(why, self.refusal(*flags.split()))

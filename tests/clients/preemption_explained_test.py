@@ -33,13 +33,13 @@ class Explained(CommandTest, reference.MetricsCase):
         self.says("It has sent no demand, so nothing is preempted for it")
         for _ in range(2):
             ask(urgent, priority=50)
-        self.says("no task has a lower priority; wait, or raise its priority. Its priority 50 counts as 0")
+        self.says("no task has a lower priority; wait, or raise its priority. Its priority 50 is capped at 0")
         stream = Subscription(self, cluster.api)
         cluster.quota("urgent", priority_max=10)
-        answer = self.says("Room for 1 task of 'report' (priority 10) is held on agent 'node-1', where 1 task ('job') must end within")
+        answer = self.says("Capacity for 1 task of 'report' (priority 10) is held on agent 'node-1', where 1 task ('job') must end within")
         self.assertEqual((answer["reason"], answer["shapes"][0]["victims"][0]["task_id"]), ("preempting", "job"))
         self.assertIn("Task 'report' is not launched yet", self.ok("why", "report"))
-        self.assertIn("It is preempted for a higher priority of role 'urgent', and must end within", self.ok("why", "job"))
+        self.assertIn("It is being preempted for a higher-priority demand in role 'urgent', and must end within", self.ok("why", "job"))
         self.assertEqual(self.rows("tasks")[0][-2:], ["0", "urgent"])
         self.assertEqual(cluster.api.page("/metrics/snapshot")["allocator/holds"], 1)
         cluster.let_job_end()
@@ -50,7 +50,7 @@ class Explained(CommandTest, reference.MetricsCase):
             self.assertEqual((status["state"], status.get("reason")), (state, "REASON_CONTAINER_PREEMPTED"), status)
             self.assertIn("'urgent'", status["message"])
         urgent.next("OFFERS")
-        self.assertIn("It was preempted for a higher priority", self.ok("why", "job"))
+        self.assertIn("It was preempted for a higher-priority demand", self.ok("why", "job"))
         metrics = cluster.api.page("/metrics/snapshot")
         self.assertEqual([metrics[key] for key in ("master/preemptions/priority", "master/preemptions/loan", "allocator/holds/granted",
                                                    "master/tasks_gone", "master/tasks_lost")], [1, 0, 1, 1, 0])
@@ -72,7 +72,7 @@ class Explained(CommandTest, reference.MetricsCase):
         self.says("role 'urgent' would exceed its limit")
         cluster.quota("urgent", priority=10)
         ask(urgent, 5)
-        self.says("would not leave enough room on any agent")
+        self.says("would not free enough capacity on any agent")
 
     def test_a_limit_of_tasks_away_is_named(self) -> None:
         cluster = self.start()
@@ -83,7 +83,7 @@ class Explained(CommandTest, reference.MetricsCase):
         cluster.quota("urgent", priority=10)
         urgent = cluster.urgent()
         ask(urgent, 4)
-        self.says("too many tasks of group 'db' would be away")
+        self.says("too many tasks of group 'db' would be down at once")
 
     def test_hidden_tasks_and_quotas_are_not_named(self) -> None:
         hidden = {action: [{"principals": {"type": "ANY"}, field: {"type": "NONE"}}]
@@ -122,7 +122,7 @@ class Explained(CommandTest, reference.MetricsCase):
                            reference.metrics("Preemption"))
         self.assertLessEqual(reference.families("Preemption"), self.families_of(cluster.master))
         ask(urgent, 4)
-        self.says("loans return only for what lies within the guarantee")
+        self.says("loans are taken back only for demand within the guarantee")
         ask(urgent)
         self.says("is held on agent")
         self.assertEqual(self.rows("quota"), table)

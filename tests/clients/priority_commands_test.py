@@ -37,7 +37,7 @@ class Execute(PriorityCase):
 
     def test_it_tells_that_a_priority_is_capped(self) -> None:
         self.quota("web", priority_max=3)
-        self.assertIn("the priority 9 counts as 3, the highest of the role 'web'", self.execute("--role", "web", "--priority", "9"))
+        self.assertIn("the priority 9 is capped at 3, the maximum for the role 'web'", self.execute("--role", "web", "--priority", "9"))
 
     def test_it_tells_that_a_master_does_not_preempt(self) -> None:
         self.masters = f"127.0.0.1:{started(self, Daemon('local')).port}"

@@ -347,14 +347,14 @@ class Registries(ImageTest):
         self.server.pages["/v2/team/app/manifests/1"] = (401, headers, b"")
         token = "/token?service=a%20b&scope=repository%3Ateam%2Fapp%3Apull"
         name = self.address + "/team/app:1"
-        for body, why in (b"{}", "has none"), (b'{"token": "a\\nb: c"}', "has none"):
+        for body, why in (b"{}", "contains no valid token"), (b'{"token": "a\\nb: c"}', "contains no valid token"):
             self.server.pages[token] = (200, {}, body)
             self.refused("token: the answer " + why, name)
         self.server.pages[token] = (200, {}, b'{"access_token": "t"}')
         self.refused("access denied", name)
         self.assertEqual(self.server.asked.count(token), 3)
         headers["WWW-Authenticate"] = 'Bearer realm="file:///etc/passwd"'
-        self.refused("tokens come from 'file:///etc/passwd'", name)
+        self.refused("the token server 'file:///etc/passwd' does not use HTTPS", name)
 
     def test_a_login_is_for_its_registry_only(self):
         secret = base64.b64encode(b"me:secret").decode()

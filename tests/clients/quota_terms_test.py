@@ -57,7 +57,7 @@ class Released(CommandTest):
     def test_a_master_that_does_not_know_them_is_noticed(self, release: Release) -> None:
         master = identity_test.Program(self, "master", program=release.program)
         self.masters = f"127.0.0.1:{master.port}"
-        self.fails("does not know priorities", "quota", "set", "eng", "--priority=1")
+        self.fails("does not support priorities", "quota", "set", "eng", "--priority=1")
         self.fails("has set only the guarantee and the limit", "quota", "set", "eng", "--limit=cpus:1", "--priority=1")
 
 

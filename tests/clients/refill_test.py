@@ -49,7 +49,7 @@ class Refills(unittest.TestCase):
         self.served(5, "a")
         self.prints("a")
         self.served(5, "b")
-        self.refused("a later refill", 4, "list", "HUP", "c")
+        self.refused("a newer refill", 4, "list", "HUP", "c")
         self.assertEqual((self.sandbox / "list").read_text(), "a")
         self.served(6, "d")
         self.prints("ad")
@@ -91,7 +91,7 @@ class Refills(unittest.TestCase):
 
     def test_a_program_gets_no_signal_before_it_handles_it(self) -> None:
         self.launch("pwd; until [ -e go ]; do sleep 0.1; done; trap 'cat list' HUP; printf ready; while :; do sleep 0.1; done")
-        self.refused("no process of the task handles it", 1, "list", "HUP", "a")
+        self.refused("none of the task's processes handles the signal", 1, "list", "HUP", "a")
         (self.sandbox / "go").touch()
         self.prints("ready")
         self.served(1, "a")

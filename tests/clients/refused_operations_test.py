@@ -28,7 +28,7 @@ class WithoutId(VolumeLife):
         volume = volume_on(space(10))
         (self.folder(volume) / "theirs").mkdir(parents=True)
         self.accept(operation("create", volumes=[volume]))
-        wait_until(lambda: self.lines("has data that belong to no known volume"))
+        wait_until(lambda: self.lines("contains data that belongs to no known volume"))
 
     def test_the_lines_of_a_call_are_limited(self) -> None:
         self.accept(*[operation("destroy_disk", source=space(1))] * 101, operation("create", volumes=[volume_on(space(500))]))

@@ -32,7 +32,7 @@ class Backups(RegistryCase):
         self.assertEqual(ran.returncode, 0, ran.stderr)
         master.stop()
         old, new, third = (Path(folder) / "secrets.key" for folder in (master.folder.name, self.folder / "new", self.folder / "third"))
-        self.assertIn(f"Copied the key for the secrets of services to {new}", self.registry("copy", old.parent, new.parent))
+        self.assertIn(f"Copied the secrets key to {new}", self.registry("copy", old.parent, new.parent))
         self.assertEqual((new.read_bytes(), new.stat().st_mode & 0o777), (old.read_bytes(), 0o600))
         third.parent.mkdir()
         third.write_text("x" * 32)
@@ -46,7 +46,7 @@ class Backups(RegistryCase):
         framework = self.running(master)
         self.deny(master, "second")
         self.refused(f":{master.port}); stop all", "restore", self.file, work, "--replace")
-        self.refused("masters run there", "copy", work, self.folder / "new")
+        self.refused("masters are running there", "copy", work, self.folder / "new")
         master.stop()
         self.refused("(1 agent, 1 framework); --replace", "restore", self.file, work)
         Path(work, "registry.db").write_text("damaged" * 1000)
@@ -63,7 +63,7 @@ class Backups(RegistryCase):
         before = files_of(master)
         self.file.chmod(0o644)
         self.registry("backup", master.folder.name, self.file)
-        self.refused("is no backup", "backup", master.folder.name, f"{master.folder.name}/registry.db")
+        self.refused("is not a registry backup", "backup", master.folder.name, f"{master.folder.name}/registry.db")
         self.assertEqual(files_of(master), before)
         self.assertEqual((self.file.stat().st_mode & 0o777, list(self.folder.iterdir())), (0o600, [self.file]))
 
@@ -108,7 +108,7 @@ class Backups(RegistryCase):
         wait_until(lambda: leads(master))
         self.deny(master, "second")
         master.lose("*.lock")
-        first, second = (f"registry-2.db: masters do not use it, as they cannot open {lock}" for lock in locks)
+        first, second = (f"registry-2.db: masters do not use this database because they cannot open {lock}" for lock in locks)
         self.refused(first, "backup", work, self.file)
         self.refused(first, "restore", self.file, work, "--replace")
         self.does_not_start(first, *master.command)
@@ -142,7 +142,7 @@ class Backups(RegistryCase):
         whole = self.file.read_bytes()
         for why, changed in (("checksum", whole[:-1]), ("checksum", whole[:20]), ("checksum", whole.replace(b"first", b"frost")),
                              ("as text", whole.replace(b"\n", b"\r\n")), ("later version", whole.replace(b"backup 1", b"backup 2")),
-                             ("is empty", b""), ("expected a file of", b"SQLite format 3")):
+                             ("is empty", b""), ("expected a file written by", b"SQLite format 3")):
             self.file.write_bytes(changed)
             self.refused(why, "restore", self.file, self.folder / "new")
         self.assertEqual(list(self.folder.iterdir()), [self.file])

@@ -50,7 +50,7 @@ class Renewal(RenewalCase):
         self.assertNotIn("agent_disconnected", log_of(master))
 
     def test_bad_files_leave_the_old_ones_in_force(self) -> None:
-        errors = {"half": "not the key of", "rsa": "not the key of", "ended": "has expired at", "early": "is not valid before",
+        errors = {"half": "not the key of", "rsa": "not the key of", "ended": "expired at", "early": "is not valid before",
                   "open": "other users can access", "empty": "empty/ca: ", "missing": "No such file", "pipe": "not a regular file",
                   "locked": "locked/key: "}
         files = {name: self.authority.issue(name) for name in errors}
@@ -104,10 +104,10 @@ class Renewal(RenewalCase):
         short = self.daemon("master", *tls_flags(live))
         soon = self.daemon("master", *tls_flags(self.authority.issue("soon", begins=-80 * DAY, ends=10 * DAY)))
         fresh = self.daemon("master", *tls_flags(self.authority.issue("fresh", begins=-60, ends=DAY)))
-        await_line(short, "error certificate_invalid", "has expired at")
+        await_line(short, "error certificate_invalid", "expired at")
         self.assertEqual([log_of(master).count("warning certificate_expires") for master in (soon, fresh)], [1, 0])
         ran = meseta("state", "--master", f"127.0.0.1:{fresh.port}", *tls_flags(live))
-        self.assertIn(f"warning: --ssl-cert-file: {live}/cert: the certificate has expired at", ran.stderr)
+        self.assertIn(f"warning: --ssl-cert-file: {live}/cert: the certificate expired at", ran.stderr)
 
     def test_an_agent_with_an_expired_certificate_recovers_its_tasks(self) -> None:
         own, live = self.authority.issue("master"), self.authority.issue("agent")

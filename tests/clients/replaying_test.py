@@ -51,7 +51,7 @@ class Sacct(UsageTest):
         summary = self.summary()
         self.assertEqual((len(jobs), summary["recorded"]["jobs"], summary["tasks"]["pending"]), (11, 11, 0))
         self.assertAlmostEqual(summary["recorded"]["waiting_ms"]["mean"], 97_000 / 11, places=3)
-        self.assertIn("jobs that still run", json.dumps(summary["losses"]))
+        self.assertIn("jobs that are still running", json.dumps(summary["losses"]))
 
     def test_jobs_that_never_ran_are_left_out_and_counted(self) -> None:
         head = "JobID|Submit|Eligible|Start|End|State|ReqTRES|AllocTRES\n1|T0|T0|T0|T9|FAILED|cpu=1|cpu=1\n"
@@ -180,7 +180,7 @@ class Records(UsageTest):
                          {"before": ("node", "0", "", "3600"), "plain": ("", "10800", "", "3600")})
         summary: Json = self.summary()
         self.assertEqual((summary["agents"], summary["tasks"]["finished"], "recorded" in summary), (1, 2, False))
-        for loss in ("1 gap of 1", "wait is unknown", "end is unknown", "still run", "came or went", "no weights"):
+        for loss in ("1 gap of 1", "wait is unknown", "end is unknown", "still run", "joined or left", "no weights"):
             self.assertIn(loss, json.dumps(summary["losses"]))
         self.output("scenario", "from", ".", "--force", "--anonymous")
         self.assertNotRegex(self.read() + self.read("cluster-tasks.csv"), r"\b(node|plain|batch|eng|ann)\b")

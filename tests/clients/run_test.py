@@ -112,10 +112,10 @@ class RealRun(unittest.TestCase):
         path = self.write(SCENARIO + "faults:\n  - {at: 1s, kind: crash, agents: rack}\n")
         ran = self.run_here(path)
         self.assertEqual((ran.returncode, ran.stdout), (2, ""))
-        self.assertIn(f"{path}:10:1: the backend linux cannot inject faults; remove", ran.stderr)
+        self.assertIn(f"{path}:10:1: the linux backend cannot inject faults; remove", ran.stderr)
         ran = self.run_here(path, "--skip-unsupported", "--set", "duration=1s")
         self.assertEqual(ran.returncode, 0, ran.stderr)
-        self.assertIn(f"left out: {path}:10:1: the backend linux cannot inject faults", ran.stderr)
+        self.assertIn(f"left out: {path}:10:1: the linux backend cannot inject faults", ran.stderr)
 
 
 if __name__ == "__main__":

@@ -233,7 +233,7 @@ class Warnings(ScenarioCase):
             self.quota["priority_max"] = 10
             self.assertNotIn("warning", self.call([framework]).stderr)
             self.quota["priority_max"] = 9
-            self.assertIn("priority 10 counts as 9, the highest of the role 'r", self.call([framework]).stderr)
+            self.assertIn("priority 10 is capped at 9, the highest allowed for the role 'r", self.call([framework]).stderr)
 
     def test_preemption_and_loans_without_a_demand(self) -> None:
         self.quota.update(guarantees="cpus:1", lend=True)
@@ -245,7 +245,7 @@ class Warnings(ScenarioCase):
         self.listed("a,1,0,1,0")
         self.assertIn("no task is preempted for jobs with start: easy", self.call([traced("easy")]).stderr)
         self.quota["limits"] = "cpus:4"
-        self.assertIn("would call loans back in vain", self.call([traced("easy")]).stderr)
+        self.assertIn("would take back loans that they cannot use", self.call([traced("easy")]).stderr)
 
 
 if __name__ == "__main__":

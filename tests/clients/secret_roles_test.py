@@ -18,7 +18,7 @@ from secret_case import WAITING, SecretCase, command, inline, named
 PROGRAM = f"exec {sys.executable} {Path(__file__).resolve().with_name('executor.py')}"
 PASSWORD = named("password")
 HAS_SECRETS = "executor.executor_id: the executor has secrets of role 'eng', and the task has role 'sales'"
-HAS_ROLES = "the executor has had tasks of several roles"
+HAS_ROLES = "the executor has run tasks of several roles"
 
 
 class TwoRoles(SecretCase):
@@ -129,7 +129,7 @@ class TwoRoles(SecretCase):
         self.assertEqual(self.send("eng", group=False), "runs")
         self.agent.command = with_store
         self.restart()
-        self.assertIn("began before the agent had a store", self.nested(self.container_id()))
+        self.assertIn("started before the agent had a secret store", self.nested(self.container_id()))
         self.assertEqual(self.send("sales", group=False), "runs")
 
 

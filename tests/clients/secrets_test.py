@@ -106,14 +106,14 @@ class References(SecretCase):
         os.mkfifo(self.secrets / "eng/pipe")
         for name, why in {"own": "secret 'own' of role 'eng': not in --secrets-dir", "web/own": "without '/'",
                           "../sales/own": "without '/'",
-                          "..": "begin with '.'", "out": "behind a link", "far": "behind a link", "pipe": "regular file",
+                          "..": "begin with '.'", "out": "path goes through", "far": "path goes through", "pipe": "regular file",
                           "password\0": "control characters", "": "name is empty", "a" * 1025: "at most 1024"}.items():
             self.refused(why, command("true", A=named(name)))
         self.refused("regular file", command("true", A=named("web", key="own")))
         self.assertEqual(self.output(command("echo $A", A=named("in"))), "sesame\n")
         self.refused("role", command("true", A=named("own")), resources=[{**one, "allocation_info": {"role": "sales"}} for one in SMALL])
         for role, name, told in (("eng/web", "own", "[eng/web]"), ("*", "own", "[*]"), ("eng/web", "password", "not in --secrets-dir"),
-                                 ("alias", "own", "behind a link"), (".git", "own", "begin with '.'")):
+                                 ("alias", "own", "path goes through"), (".git", "own", "begin with '.'")):
             ran = execute({"command": command('echo "[$A]"', A=named(name))}, "--role", role, *self.flags())
             self.assertIn(told, ran.stdout + ran.stderr)
 
@@ -130,10 +130,10 @@ class References(SecretCase):
     def test_bad_secrets_are_refused(self) -> None:
         self.store("eng/db", '{"list": []}')
         self.store("eng/empty", "\n")
-        for secret, why in ((inline(b"a\0"), "zero bytes"), (inline(b"\xff"), "UTF-8"), ({}, "value or a reference"),
+        for secret, why in ((inline(b"a\0"), "NUL bytes"), (inline(b"\xff"), "UTF-8"), ({}, "value or a reference"),
                             ({**named("a"), **inline("a")}, "value or a reference"), (named("db", key="a"), "no such key"),
                             (named("db", key="list"), "expected a string"), (named("empty"), "the file is empty"),
-                            (named("password", key="a"), "invalid at column 1")):
+                            (named("password", key="a"), "invalid JSON at column 1")):
             self.refused(why, command("true", A=secret))
         self.refused("expected a name", command("true", **{"A=B": inline("a")}))
         self.refused("health_check: variable 'A': secret 'none'", "true", health_check=health(command("true", A=named("none"))))

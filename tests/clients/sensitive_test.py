@@ -65,7 +65,7 @@ class ValuesOfEnvFiles(ComposeCase):
         _, standby = self.start_masters(1, "--standby", "--secrets-key", str(self.folder / "other"))
         self.until(lambda: len(self.leader().page("/masters")["masters"]) == 2)
         self.add_machine("first")
-        self.assertIn("has another key for secrets", self.deploy(self.file))
+        self.assertIn("has a different key for secrets", self.deploy(self.file))
         self.deploy(self.file, "--set", "services.db.environment.A=b")
         self.assertIn(self.words["VARIABLE"].encode(), self.backup(leader, "before"))
         second = self.instances("db")

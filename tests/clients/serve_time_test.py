@@ -81,7 +81,7 @@ faults:
         served.process.send_signal(signal.SIGSTOP)
         time.sleep(4)
         served.process.send_signal(signal.SIGCONT)
-        served.prints("reaches only the speed")
+        served.prints("can only reach a speed of")
 
 
 class RealTime(Case):

@@ -65,7 +65,7 @@ class InAFolder(NamespaceCase):
 
         up("one")
         for word in ("two", "three"):
-            self.assertIn("go on with `meseta promote web", up(word))
+            self.assertIn("continue with `meseta promote web", up(word))
             self.assertIn("web: ready", self.meseta("promote", "web"))
         self.assertRegex(self.meseta("history", "web"), r"\n1 +good .*\n2 +good .* command.*\n3\* +good +20")
         self.assertIn("has no version 9", self.meseta("rollback", "web", "--to", "9", status=2))
@@ -84,7 +84,7 @@ class InAFolder(NamespaceCase):
         self.up(service())
         for other, how in (("rollback web", "has version 1 now"), ("scale web=0", "was scaled to 0"), ("down web", "was taken down")):
             overtake(*other.split())
-            self.assertIn(f"overtaken this one: web {how}", self.log())
+            self.assertIn(f"superseded this one: web {how}", self.log())
 
     def test_a_dry_run_changes_nothing(self) -> None:
         self.assertIn("web: starts with version 1", self.meseta("up", self.file(service()), "--dry-run"))
@@ -99,7 +99,7 @@ class InAFolder(NamespaceCase):
         self.up(service(), service("other"))
         file = self.file(service(secrets={"KEY": "missing"}), service("never"))
         self.assertIn("web: stops", self.meseta("down", file))
-        self.assertIn("found nothing", self.meseta("down", file))
+        self.assertIn("found no services from", self.meseta("down", file))
         self.assertEqual([one["name"] for one in json.loads(self.meseta("ps", "--json"))["services"]], ["other"])
 
     def test_data_are_deleted_only_when_that_is_confirmed(self) -> None:
@@ -121,7 +121,7 @@ class InAFolder(NamespaceCase):
         self.up(service("big", resources="mem:9999"), wait="0s")
         self.until(lambda: re.match(r"big: starting.*no room.*mem.*\n.+\n", self.meseta("why", "big")))
         self.assertLess({"sentence", "service"}, set(json.loads(self.meseta("why", "big", "--json"))))
-        self.assertIn("no instance of 'big' runs", self.meseta("exec", "big", "--", "true", status=2))
+        self.assertIn("no instance of 'big' is running", self.meseta("exec", "big", "--", "true", status=2))
 
     def test_logs_and_exec_reach_sidecars_and_steps(self) -> None:
         self.up(service(command="echo main; exec sleep 600", before=[{"name": "first", "command": "echo step"}],
@@ -238,7 +238,7 @@ class Choice(NamespaceCase):
         self.variables["MESETA_NAMESPACE"] = ""
         for line in ("down", "data import db", "data move db"):
             self.assertIn("MESETA_NAMESPACE is empty", self.meseta(*line.split(), status=2))
-        self.assertIn("--credential is not for a state folder", self.meseta("ps", "--state-dir", "x", "--credential", "x", status=2))
+        self.assertIn("--credential does not apply to a state folder", self.meseta("ps", "--state-dir", "x", "--credential", "x", status=2))
         self.assertIn("Not simulated: ", self.meseta("up", file, "--dry-run", status=4))
         self.assertFalse((self.folder / "home").exists())
 

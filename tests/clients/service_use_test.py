@@ -75,7 +75,7 @@ class InNamespace(NamespaceCase):
         leak = {"name": "leak", "command": holding(100), "resources": "cpus:0.5;mem:48"}
         self.up(service(sidecars=[leak | {"restart": True}]))
         self.start("up", self.file(service("once", sidecars=[leak], backoff="1h")))
-        self.until(lambda: re.search(r"\nweb.1 has had \d restarts? of sidecars, \d after a kill for memory", self.meseta("ps", "web")))
+        self.until(lambda: re.search(r"\nweb.1 has had \d sidecar restarts?, \d after an out-of-memory kill", self.meseta("ps", "web")))
         self.assertIn("(killed for memory)", self.meseta("logs", "web.leak", "--stderr"))
         self.until(lambda: re.search(r"\nweb.leak +mem +48MB +80MB .* killed for memory", self.meseta("ps", "--advise")))
         self.assertRegex(get(master, "/metrics").body.decode(), r'sidecar_restarts{namespace="shop",service="web"} [1-9]')

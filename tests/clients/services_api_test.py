@@ -97,7 +97,7 @@ class Routes(ApiCase):
 
     def test_a_priority_that_counts_less_is_reported(self) -> None:
         lines = self.call("/shop/up", self.stack(service(instances=0, priority=9)))["lines"]
-        self.assertIn("the priority 9 counts as 0", lines[-1])
+        self.assertIn("the priority 9 is capped at 0", lines[-1])
 
     def test_bad_requests_are_refused_by_name(self) -> None:
         (self.folder / "key").write_text("on the disk of the master")

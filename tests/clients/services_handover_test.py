@@ -96,7 +96,7 @@ class Handover(ApiCase):
         self.meseta("handover")
         self.meseta("scale", "web=2")
         self.variables["MESETA_STATE_DIR"] = str(self.folder / "copy")
-        self.assertIn("has the services", self.meseta("handover", "--undo", status=2))
+        self.assertIn("has already taken over the services", self.meseta("handover", "--undo", status=2))
         self.assertIn("'services'", self.meseta("handover", "--namespace", "another"))
         self.assertEqual(self.tasks(), ["web.1", "web.2"])
 
@@ -118,7 +118,7 @@ class Handover(ApiCase):
         self.principal = "alice"
         self.call("/taken/up", self.stack(service(instances=0)))
         self.assertIn("--credential", self.meseta("handover", status=2))
-        self.assertIn("another principal", self.meseta("handover", *bob, status=2))
+        self.assertIn("a different principal", self.meseta("handover", *bob, status=2))
         self.assertIn("exists", self.meseta("handover", "--namespace", "taken", *alice, status=2))
         self.meseta("scale", "web=2")
         self.meseta("handover", *alice)

@@ -59,8 +59,9 @@ class SetUp(JoinedCase):
                   first.run("ps", "web").partition("USE OF")[0])
         self.assertNotIn("meseta1_", first.run("init", *first.flags))
         self.assertIn("second runs an agent", second.run("join", token, *second.flags))
-        self.assertIn("--attributes: the agent has others", second.refusal("join", "--attributes", "rack:b", *second.flags))
-        self.assertIn("a cluster already", second.refusal("init", *second.flags))
+        self.assertIn("--attributes: the agent is already set up with different values",
+                      second.refusal("join", "--attributes", "rack:b", *second.flags))
+        self.assertIn("already belongs to a cluster", second.refusal("init", *second.flags))
         for host in (first, second):
             host.stop()
         second.begin("join")
@@ -106,7 +107,7 @@ class SetUp(JoinedCase):
                 self.assertNotIn(token[20:40], said)
                 self.assertFalse(late.folder.exists())
         wait_until(lambda: len(json.loads(first.run("account", "--json"))["tokens"]) == 2)
-        self.assertIn("has expired", late.refusal("join", expired, *late.flags))
+        self.assertIn("the token expired at", late.refusal("join", expired, *late.flags))
         twin = self.host("first")
         self.assertIn("has a machine named first", twin.refusal("join", token, *twin.flags))
         self.assertEqual([one["name"] for one in json.loads(first.run("machine", "--json"))["machines"]], ["first"])
@@ -129,7 +130,7 @@ class SetUp(JoinedCase):
             with ahead.accept()[0] as connection:
                 connection.recv(4096)
                 connection.sendall(f"HTTP/1.1 200 OK\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
-                self.assertRegex(joining.communicate(timeout=60)[1], "the clock of this machine is .* behind that of the master")
+                self.assertRegex(joining.communicate(timeout=60)[1], "this machine's clock is .* behind the clock of the master")
 
     def kill_at_each_step(self, host: Host, *command: str) -> str:
         """Each run is killed as soon as the folder has one more of these. Returns the report of the last one."""
@@ -167,7 +168,7 @@ class SetUp(JoinedCase):
         self.assertEqual((first.active_agents(), kept.exists()), (["second"], True))
         second.run("leave", "--dir", second.folder, "--delete-data")
         self.assertFalse(second.folder.exists())
-        self.assertIn("the cluster has ended", first.run("leave", "--dir", first.folder))
+        self.assertIn("the cluster no longer exists", first.run("leave", "--dir", first.folder))
         self.assertEqual((len(list(first.folder.glob("master-until-*/secrets.key"))), first.login.exists()), (1, False))
 
     def test_certificates_that_have_expired_while_the_machines_were_off_are_renewed(self) -> None:

@@ -234,7 +234,8 @@ PartitionName=gpu Nodes=quick Priority=5
         self.assertEqual((self.agents("resources")["s1"], "f1" in self.agents("resources")), ("cpus:5;mem:8000", False))
 
     def test_bad_lines_are_refused(self) -> None:
-        for error, line in (("line 15 is no setting", "PriorityMaxAge 7"), ("^(?!.*hidden).*line 15", "AccountingStoragePass=hidden word"),
+        for error, line in (("line 15 is not a slurm.conf setting", "PriorityMaxAge 7"),
+                            ("^(?!.*hidden).*line 15", "AccountingStoragePass=hidden word"),
                             ("line 15: PriorityMaxAge is 'x'", "PriorityMaxAge=x"),
                             ("line 15: CPUs is 'x'", "NodeName=m CPUs=x"), ("line 15: Nodes is", "PartitionName=p Nodes=n[2-"),
                             ("slurm.conf: PriorityWeightAge is '-1'", "PriorityWeightAge=-1")):
@@ -273,7 +274,7 @@ class Sources(SlurmTest):
 
     def test_what_slurm_would_not_obey_is_refused(self):
         self.imported(log([job()]), site())
-        for setting, error in (("frameworks.trace.start=apart", "start apart"), ("policy.preemption=true", "preemption"),
+        for setting, error in (("frameworks.trace.start=apart", "start separately"), ("policy.preemption=true", "preemption"),
                                ("slurm.accounts=[{name: a, parent: b}]", "listed earlier"), ("slurm.qos=[{name: a}, {name: a}]", "twice"),
                                ("slurm.reservations=[{name: r, to: 1h, nodes: [x]}]", "no node 'x'")):
             self.assertIn(error, self.meseta("run", "cluster.yaml", "--set", setting).stderr)
@@ -312,7 +313,7 @@ class Trust(SlurmTest):
         # The recorded mean is 75m. One to four nodes give 90m, 30m, 15m and 0.
         self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site())
         for goal, words in (("mean < 80m", "The record itself meets the goal"), ("mean < 10m", "answer meets"),
-                            ("max < 150m", "The record itself meets the goal"), ("max < 50m", "off the record by 1h")):
+                            ("max < 150m", "The record itself meets the goal"), ("max < 50m", "differs from the record by 1h")):
             answer = self.size("job_waiting." + goal)
             self.assertFalse(answer["recommended"], goal)
             self.assertRegex(answer["answer"], "^No recommendation.*" + words)

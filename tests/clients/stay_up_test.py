@@ -62,7 +62,7 @@ class OnAgents(ServiceCase):
         self.assertIn("could take shop/db below its at_least", self.meseta("drain", "b", "--max-grace-period", "0s", status=2))
         self.meseta("drain", "b", "--detach")
         self.until(lambda: "stays on b, as at_least is 1" in self.ps("db")["detail"])
-        self.assertIn("cannot keep at_least: shop/db has 1 of 2", self.meseta("drain", "b", "--timeout", "1s", status=1))
+        self.assertIn("is blocked by at_least: shop/db has 1 of 2", self.meseta("drain", "b", "--timeout", "1s", status=1))
         self.assertEqual(self.ps("db")["healthy"], 1)
         self.assertIn("shop/db has 0 of 2", self.meseta("drain", "b", "--force"))
 
@@ -162,7 +162,7 @@ class Restores(HostedCase):
         self.cluster.start()
         self.follow(self.cluster)
         self.until(lambda: "and 1 more" in self.ps()["detail"])
-        self.assertIn("web: keeps what runs", self.meseta("resume", "--with", "running"))
+        self.assertIn("web: keeps its running instances", self.meseta("resume", "--with", "running"))
         self.until(lambda: self.ps()["healthy"] == 2)
         self.assertEqual([one["task"] for one in self.ps()["instances"] if one["state"] == "healthy"], running)
         self.up(service(command="exec sleep 400", instances=2))
@@ -182,7 +182,7 @@ class Restores(HostedCase):
 
     def test_it_returns_to_what_was_stored(self) -> None:
         self.update_and_restore()
-        self.assertIn("web: returns to what was stored", self.meseta("resume", "--with", "stored"))
+        self.assertIn("web: returns to the stored state", self.meseta("resume", "--with", "stored"))
         self.until(lambda: self.ps()["state"] == "ready")
         self.assertEqual([one["version"] for one in self.ps()["instances"] if one["state"] == "healthy"], [1])
         self.assertEqual((self.folder / "bills").read_text(), "\n")

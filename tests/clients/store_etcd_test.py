@@ -157,7 +157,7 @@ class Tls(EtcdCase):
         self.etcd.stop()
         self.certificate("server", "/CN=etcd", "-addext", "extendedKeyUsage=serverAuth")
         self.etcd.start()
-        self.says(self.master(self.url, *self.flags("client")), "needs the usage clientAuth")
+        self.says(self.master(self.url, *self.flags("client")), "needs the clientAuth key usage")
 
     def test_flags_that_cannot_work_are_refused(self) -> None:
         for flags, text in ((("--store-tls",), "--store-tls needs a URL"),

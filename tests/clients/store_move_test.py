@@ -39,7 +39,7 @@ class Moves(RegistryCase):
             self.deny(master, f"user{number}")
             self.assertIn("(1 agent, 1 framework)", self.registry("backup", old, self.file))
             self.refused(f":{master.port}); stop all", "copy", old, new)
-            self.refused("masters run there", "restore", self.file, old, "--replace")
+            self.refused("masters are running there", "restore", self.file, old, "--replace")
             master.stop()
             if number >= 2:
                 self.refused("--replace", "copy", old, new)

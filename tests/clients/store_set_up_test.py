@@ -151,7 +151,8 @@ class OwnEtcd(JoinedCase):
         path, old = second.variables["PATH"], second.home / second.file("#!/bin/sh\necho etcd Version: 3.1.9\n", "etcd")
         old.chmod(0o755)
         second.variables["PATH"] = f"{second.home}:{path}"
-        self.assertRegex(second.refusal("join", token, *second.flags), r"has etcd 3\.1\.9, which cannot join the etcd 3\.\d of")
+        self.assertRegex(second.refusal("join", token, *second.flags),
+                         r"has etcd 3\.1\.9, which cannot join the other masters' etcd 3\.\d;")
         second.variables["PATH"] = path
         second.start("join", token, "--no-agent")
         self.assertEqual(self.members(first), {"first": "voter", "second": "voter"})
@@ -176,7 +177,7 @@ class OwnEtcd(JoinedCase):
             first.run("account", "add", f"n{number}", "--deploy", ",".join(f"space{number}-{one:040}" for one in range(99)))
         first.run("down", "hog", "-n", "app")
         wait_until(lambda: "no space" not in first.attempt("doctor").stdout)
-        self.assertNotIn("has ended", (first.home / "errors").read_text(encoding="utf-8"))
+        self.assertNotIn(" exited: ", (first.home / "errors").read_text(encoding="utf-8"))
 
     def renumber(self, host: Host, keeps_old: bool = False) -> str:
         host.stop()

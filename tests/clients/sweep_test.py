@@ -202,10 +202,10 @@ class Rows(SweepCase):
     def test_bad_input_is_refused_before_anything_is_written(self) -> None:
         for flags, message in [
                 (["--vary", "cluster.a.count"], "expected PATH=A,B,C"),
-                (["--vary", "cluster.a.count=1,,2"], "expected a value between all commas"),
+                (["--vary", "cluster.a.count=1,,2"], "expected a list without empty values"),
                 (["--vary", "cluster.a.count=1,2,1"], "expected each value once"),
-                (["--vary", "cluster.a.count=5..1"], "expected a rising range"),
-                (["--vary", "cluster.a.count=1..5:0"], "expected a rising range"),
+                (["--vary", "cluster.a.count=5..1"], "expected an ascending range"),
+                (["--vary", "cluster.a.count=1..5:0"], "expected an ascending range"),
                 (["--vary", "cluster.a.count=1", "--vary", "cluster.a.count=2"], "expected each path once"),
                 (["--vary", "cluster.a.count=1,many"], "--vary cluster.a.count=many: count is 'many'"),
                 (["--vary", "cluster.c*.count=1"], "--vary cluster.c*.count=1: no item matches 'c*'"),
@@ -293,7 +293,7 @@ class SharedFolder(SweepCase):
                 break
         out, _ = sweep.communicate(timeout=200)
         self.assertEqual(sweep.returncode, 3)
-        self.assertRegex(out, r"Failed: a run ended by a signal: Killed.* Repeat it: meseta run queue.yaml .*--seed \d")
+        self.assertRegex(out, r"Failed: a run was terminated by a signal: Killed.* Repeat it: meseta run queue.yaml .*--seed \d")
         self.assertEqual(sum(row["error"] != "" for row in self.table("out/runs.csv")), 1)
         self.assertIn("has simulated 1 of 12 runs", self.sweep(*SLOW, "--out", "out")[1])
 

@@ -57,7 +57,8 @@ class Teams(JoinedCase):
         self.assertNotIn("not grown", self.ann.run("up", file, "--set", "services.db.data.size=50MB"))
         archive = self.ann.home / "db.tar"
         self.ann.run("data", "export", "db", "--file", archive)
-        self.assertRegex(self.ann.refusal("data", "import", "db", "--file", archive), "no room for a copy: the team ann is limited to disk")
+        self.assertRegex(self.ann.refusal("data", "import", "db", "--file", archive),
+                         "no capacity for a copy: the team ann is limited to disk")
 
     def test_the_advised_command_adds_a_grant_and_keeps_the_others(self) -> None:
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--ports", "81", "--networks", "back")

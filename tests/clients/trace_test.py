@@ -123,7 +123,7 @@ class UntidyFiles(TraceCase):
     def test_titles_and_sums_are_left_out_with_a_warning(self) -> None:
         for table in self.TABLES:
             done = self.read(table, "Export of 2024; all\n\n", "Total 5 7\n" if table[0] == "swf" else "Total,5,7\n")
-            self.assertRegex(done.stderr, r"(?s):1: the text above.*is a row of sums", table)
+            self.assertRegex(done.stderr, r"(?s):1: the text above.*is a totals row", table)
             self.assertEqual((done.returncode, done.stdout), (0, self.read(table).stdout))
 
     def test_a_log_can_have_one_broken_row_but_not_many(self) -> None:

@@ -100,7 +100,7 @@ FIREWALLS = {
     "a rule is aimed at Meseta": Row("iptables -I FORWARD -i meseta+ -m conntrack --ctstate NEW -j DROP",
                                      "blocks connections from instances to the outside;"),
     "a VPN takes all routes": Row("ip route add default dev wire table 52; ip rule add to 10.0.0.0/8 lookup 52",
-                                  "a routing rule, such as that of a VPN", "ip rule delete to 10.0.0.0/8 lookup 52"),
+                                  "a routing rule, such as a VPN's", "ip rule delete to 10.0.0.0/8 lookup 52"),
     "iptables drops DNS": Row("iptables -I FORWARD -p udp --dport 53 -j DROP", f"no answer from the name server {OUTSIDE}"),
 }
 
@@ -190,7 +190,8 @@ class UntidyHosts(JoinedCase):
         token = self.node.init()[0]
         self.up()
         wait_until(lambda: self.works("10.211.55.1"))
-        self.assertIn("has another", self.node.refusal("init", "--private-network-range", "10.208.0.0/12", *self.node.flags))
+        self.assertIn("already uses a different range",
+                      self.node.refusal("init", "--private-network-range", "10.208.0.0/12", *self.node.flags))
         other = Machine()
         other.run("ip address add 10.193.0.1/24 dev wire")
         overlap = "the private network 10.192.0.0/12 overlaps the network 10.193.0.0/24"

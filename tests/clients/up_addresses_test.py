@@ -125,7 +125,7 @@ class InNamespace(InFolder):
         (self.folder / "token").write_text("sesame")
         self.up(service(command="echo $TOKEN $(cat token); exec sleep 600", secrets={"TOKEN": "token"}, templates=["token"]))
         self.says("web", "sesame sesame")
-        self.assertIn("needs an agent of", self.up(service("listed", templates=["token"]) | {"command": ["true"]}, status=1))
+        self.assertIn("needs agent version", self.up(service("listed", templates=["token"]) | {"command": ["true"]}, status=1))
 
     def test_large_templates(self) -> None:
         self.cluster(agents="a")

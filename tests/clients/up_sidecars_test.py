@@ -107,7 +107,7 @@ class InNamespace(InFolder):
         with unittest.mock.patch("cluster.MESETA", release.program):
             self.add_agent("a")
         never = f"touch {self.folder}/ran"
-        self.assertIn("sidecars and steps need a newer agent than that of a",
+        self.assertIn("sidecars and steps need a newer agent than the one on a",
                       self.up(service(command=never, before=[{"name": "step", "command": never}], update=WARY), status=1))
         self.until(lambda: "sidecars-and-steps-need-a-newer-agent" in self.meseta("logs", "web", "--stderr", status=None))
         self.assertFalse((self.folder / "ran").exists())

@@ -65,8 +65,8 @@ class Files(OnACluster):
         self.assertEqual(self.output()[0], "a b/another/web/")
 
     def test_files_that_cannot_be_sent_are_refused(self) -> None:
-        for content, why in ((None, "No such file"), (b"x" * 32_769, "at most 32768 bytes"), (b"a\0", "has a zero byte"),
-                             (b"#!/bin/sh\r\n", "line ends of Windows")):
+        for content, why in ((None, "No such file"), (b"x" * 32_769, "at most 32768 bytes"), (b"a\0", "contains a zero byte"),
+                             (b"#!/bin/sh\r\n", "Windows line endings")):
             if content:
                 (self.folder / "f").write_bytes(content)
             self.assertIn(why, self.up(service(files=["f"]), status=2))
@@ -172,9 +172,9 @@ class Updates(OnACluster):
         (self.folder / "in").write_text("")
         self.assertIn("would be overwritten", self.up(service(), listings=[{"template": "in", "file": "./in"}], status=2))
         for command, why in (("down --framework other", "not of 'other'"),
-                             ("scale wbe=2", "did you mean 'web'?"), ("scale web", "expected for example web=20"),
+                             ("scale wbe=2", "did you mean 'web'?"), ("scale web", "expected SERVICE=N, such as web=20"),
                              ("scale web=10001", "from 0 to 10000"), ("rollback web", "no earlier version"),
-                             ("down --wait 8d", "0s to 7d"), ("ps db", "unknown service 'db'"), ("up", "a scheduler runs in"),
+                             ("down --wait 8d", "0s to 7d"), ("ps db", "unknown service 'db'"), ("up", "a scheduler is already running in"),
                              ("up --standby x.yaml", "takes no file"), ("up --standby --leader-timeout 999ms", "1s to 20s"),
                              ("ps --framework ../x", "--framework"), ("up scenarios/quickstart.yaml", "no services and no jobs"),
                              (f"up {self.file(service())} --master unix://{self.folder}/other", "for another cluster")):
@@ -209,7 +209,7 @@ class Simulated(ServiceCase):
         self.meseta("check", "scenarios/services.yaml", "--seeds", "1..5", "--out", str(self.folder))
         stuck = self.file(service(instances=3, spread={"by": "rack", "max": 1}))
         told = self.meseta("check", stuck, "--seeds", "1", "--faults", "none", "--out", str(self.folder), status=3)
-        self.assertIn("has the most instances that spread allows", told)
+        self.assertIn("already has as many instances as spread allows", told)
 
 
 load_tests = side_by_side

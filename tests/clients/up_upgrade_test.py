@@ -52,7 +52,7 @@ class Upgrade(ServiceCase):
             first = self.scheduler()
             self.up(service(), jobs=[{"name": "backup", "command": "true", "schedule": "@yearly"}])
             self.up(web, listings=listings)
-        self.assertIn("the scheduler is an older program", self.meseta("restart", "web"))
+        self.assertIn("the scheduler runs an older release", self.meseta("restart", "web"))
         self.assertIn("is too old for `priority` of 'web'", self.meseta("up", self.file(service(priority=1)), status=2))
         self.assertIn("is too old for `meseta promote`", self.meseta("promote", "web", status=2))
         first.terminate()

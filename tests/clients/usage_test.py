@@ -85,11 +85,11 @@ class Sums(UsageTest):
         self.is_refused("cut:5:", "usage", self.write("cut", text + '{"type": "ta\n' + text))
 
     def test_bad_input_is_refused(self) -> None:
-        self.is_refused("folder without files usage-", "usage", ".")
+        self.is_refused(r"folder without usage-\*\.jsonl files", "usage", ".")
         good = self.file(0, 1)
         self.is_refused("unknown content", "usage", self.write("other", "{}"))
         self.is_refused("version is '2'.*later release", "usage", self.file(1, 2, version=2))
-        self.is_refused("another cluster", "usage", good, self.file(1, 2, cluster="d"))
+        self.is_refused("a different cluster", "usage", good, self.file(1, 2, cluster="d"))
         self.is_refused("cpus", "usage", self.file(1, 2, task("a", 1, resources={"cpus": -1})))
         self.is_refused("--by", "usage", good, "--by", "role,role")
         self.is_refused("--from", "usage", good, "--from", "01/02/2030")

@@ -157,7 +157,7 @@ class Forms(SafetyCase):
         self.assertEqual(self.ask(posted(more="Host: other.example\r\n"))[0], 403)
         with socket.socket(socket.AF_UNIX) as connection:
             connection.connect(f"{self.folder}/socket")
-            self.assert_refused(answer_to(connection, posted()), 400, "over IPv4")
+            self.assert_refused(answer_to(connection, posted()), 400, "an IPv4 connection")
 
     def test_a_message_must_not_have_passed_a_proxy(self) -> None:
         self.start()

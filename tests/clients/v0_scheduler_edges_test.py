@@ -213,7 +213,7 @@ class Sessions(V0Case):
     @only("1.11")
     def test_the_calls_that_wait_are_bounded_for_all_drivers_together(self) -> None:
         first = [self.holding(60) for _ in range(4)]
-        self.assertIn("of all frameworks", self.holding(16).next("FrameworkError")["message"])
+        self.assertIn("across all frameworks", self.holding(16).next("FrameworkError")["message"])
         for driver in (*first, self.holding(15)):
             self.assert_has(self.shown(driver), connected=True)
 
@@ -228,7 +228,7 @@ class Sessions(V0Case):
 
     @only("1.11")
     def test_the_calls_that_wait_are_bounded(self) -> None:
-        self.assertIn("Too many calls wait", self.holding(64).next("FrameworkError")["message"])
+        self.assertIn("Too many calls are waiting", self.holding(64).next("FrameworkError")["message"])
 
     @only("1.11")
     def test_a_subscription_cannot_pass_as_another_call(self) -> None:

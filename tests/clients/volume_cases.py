@@ -27,7 +27,7 @@ class Anywhere(VolumeCase):
         one, two = self.create("one"), self.create("two")
         for path in ("../up", ".", "/", "stdout"):
             self.assertRegex(self.result("true", used_as(one, path)), "TASK_FAILED: .*persistent volume 'one' .*container_path")
-        self.assertIn("overlaps that of 'one'", self.result("true", one, used_as(two, "data/in")))
+        self.assertIn("overlaps the container_path of 'one'", self.result("true", one, used_as(two, "data/in")))
         self.assertIn("without ..", self.result("true", one, volumes=(bind("data/../two", "/srv"),)))
         self.folder(one).rmdir()
         self.assertRegex(self.result("true", one), "TASK_FAILED: .*'one'.*folder")
@@ -97,7 +97,7 @@ class Anywhere(VolumeCase):
         self.assertEqual([self.outcome(name) for name in names], ["", ""])
         self.assertEqual([(self.folder(volume) / "file").read_text() for volume in (pod, own)], ["both\n"] * 2)
         names = self.group([], self.task("true", own), self.task("true", volumes=(of_parent("data", "b"),)))
-        self.assertRegex(self.outcome(names[1]), "TASK_ERROR: .*persistent volume of another task")
+        self.assertRegex(self.outcome(names[1]), "TASK_ERROR: .*another task's persistent volume")
 
 
 class Executors(VolumeCase):
@@ -113,7 +113,7 @@ class Executors(VolumeCase):
         self.assertRegex(self.result("touch reached", first, executor=executor), "TASK_FAILED: .*has 'late' there")
         self.assertIn("a name without /", self.result("touch reached", used_as(first, "/srv"), executor=executor))
         self.result(f"ln -s {self.host}/mount link", executor=executor)
-        self.assertIn("has files there", self.result("touch reached", used_as(first, "link"), executor=executor))
+        self.assertIn("already has files at this path", self.result("touch reached", used_as(first, "link"), executor=executor))
         self.end(name)
         self.assertEqual(self.result("ls; grep 'one/[fl]' /proc/self/mountinfo", executor=executor), "link\nown\nstderr\nstdout\n")
         self.assertIn("of persistent volume 'late'", self.result("head -c 2000000 /dev/zero > data/f # stay", late, executor=executor))
@@ -157,7 +157,7 @@ class Mounted(Anywhere, Executors):
             self.assertRegex(later("ended"), "TASK_FAILED: .*volume 'late' .*its task has ended")
             for source in ("up/data", "./up/data/in", "up"):
                 self.assertRegex(later(source), f"TASK_FAILED: .*volume 'own' .*belongs to task '{first}'")
-            self.assertRegex(later("a", used_as(late, "plain")), f"TASK_FAILED: .*volume 'late' .*task '{first}' names it")
+            self.assertRegex(later("a", used_as(late, "plain")), f"TASK_FAILED: .*volume 'late' .*task '{first}' refers to it")
             self.assertEqual([later("a"), later("common"), later("up/data", used_as(late, "up/data"))], [""] * 3)
 
     def test_read_only_holds_for_root_at_each_place(self) -> None:
@@ -197,7 +197,7 @@ class Mounted(Anywhere, Executors):
         os.link(self.host / "executor.py", self.folder(volume) / "name")
         self.result(f"ln -s {outside} data/link", volume, user="root")
         for path in ("data/link", "data/link/new"):
-            self.assertIn("expected no link", self.result("true", volume, volumes=(bind(path, "/srv"),)))
+            self.assertIn("symbolic links are not allowed", self.result("true", volume, volumes=(bind(path, "/srv"),)))
         self.assertEqual((os.listdir(outside), outside.stat().st_uid, (self.host / "executor.py").stat().st_uid), ([], 0, 0))
 
 

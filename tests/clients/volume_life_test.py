@@ -42,7 +42,7 @@ class OnEachDisk(VolumeLife):
         self.folder(volume).symlink_to(moved)
         self.assertIn(f"is a link to {moved}", self.refusal("DESTROY_VOLUMES", volume))
         self.assertEqual((self.states()["root"], (moved / "rows").read_text()), ("unknown", "kept"))
-        self.assertIn("belong to no known volume", self.refusal("CREATE_VOLUMES", volume))
+        self.assertIn("belongs to no known volume", self.refusal("CREATE_VOLUMES", volume))
 
     def test_a_task_on_a_volume_that_its_accept_replaces_finds_it_empty(self) -> None:
         for volume in self.volumes:
@@ -95,7 +95,7 @@ class OnEachDisk(VolumeLife):
         for name, volume in zip(self.disks, self.volumes, strict=True):
             mark = self.folder(volume) / ".meseta-adopt"
             mark.write_text(f"other/{name}\n")
-            self.assertIn(f"{self.folder(volume)} has data that belong to no known volume", self.refusal("CREATE_VOLUMES", volume))
+            self.assertIn(f"{self.folder(volume)} contains data that belongs to no known volume", self.refusal("CREATE_VOLUMES", volume))
             mark.write_text(f"{ROLE}/{name}\n")
             self.change("CREATE_VOLUMES", volumes=[volume])
             self.assertFalse(mark.exists())
@@ -284,7 +284,7 @@ class OnDisksThatFail(VolumeLife):
         self.assertIn("second: Read-only file system", self.refusal("CREATE_VOLUMES", volume_on(space(4, "PATH", disk.folder), "second")))
         self.assertIn("data: Read-only file system", self.refusal("DESTROY_VOLUMES", volume))
         disk.allow("rw")
-        self.assertIn("belong to no known volume", self.refusal("CREATE_VOLUMES", volume))
+        self.assertIn("belongs to no known volume", self.refusal("CREATE_VOLUMES", volume))
 
     def test_on_a_full_disk_only_destroy_removes_data(self) -> None:
         disk = self.disk(Disk(64))

@@ -90,7 +90,7 @@ class Calls(MockTest):
 
     def test_other_users_than_root_have_only_listed_options_and_plain_names(self) -> None:
         self.start("--docker-volume-user-options=size,iops")
-        self.refused("'remote' needs a task of root", named("db", driver="mock", remote="a"), user="nobody")
+        self.refused("'remote' needs a task that runs as root", named("db", driver="mock", remote="a"), user="nobody")
         self.refused("docker_volume.name", named("server/share", driver="mock"), user="nobody")
         self.refused("docker_volume.name", named("server/../share", driver="mock"))
         self.assertEqual(self.plugin.calls, [])
@@ -127,7 +127,7 @@ class Calls(MockTest):
         Plugin(self, self.folder / "others", self.folder / "good.sock").mounts = self.plugin.mounts
         self.start()
         for method, status, answer, why in (
-                ("Activate", 200, {"Implements": ["NetworkDriver"]}, "is no VolumeDriver"),
+                ("Activate", 200, {"Implements": ["NetworkDriver"]}, "is not a VolumeDriver"),
                 ("Create", 200, {"Err": "no\nroom"}, "'db' of driver 'mock': VolumeDriver.Create: no room"),
                 ("Mount", 404, b"gone\xff", "VolumeDriver.Mount: status 404 gone"),
                 ("Mount", 200, b"<html>", "not JSON"),

@@ -59,7 +59,7 @@ class Volumes(CommandTest):
         before = self.rows("reservations")
         self.assertIn("on small", self.create("db", "40MB"))
         self.assertEqual(self.run_with("db:data", "ls -d data"), "data\n")
-        self.fails("in the reservation of the volume", "volumes", "resize", "db", "--size", "51MB")
+        self.fails("in the volume's reservation", "volumes", "resize", "db", "--size", "51MB")
         self.ok("volumes", "resize", "db", "--size", "50MB")
         self.ok("volumes", "destroy", "db", "--yes")
         self.assertEqual(self.rows("reservations"), before)
@@ -87,7 +87,7 @@ class Volumes(CommandTest):
         self.fails("unknown volume", "volumes", "destroy", "*", "--yes")
         for empty in ([""], ["db", "--role", ""], ["db", "--agent", ""]):
             self.fails("empty|''", "volumes", "destroy", *empty, "--yes")
-        self.fails("exists already", "volumes", "create", "db", "--role", "shop", "--size", "1MB")
+        self.fails("already exists", "volumes", "create", "db", "--role", "shop", "--size", "1MB")
         self.create("db", "10MB", "--agent", "small")
         self.fails("2 volumes have the name", "volumes", "destroy", "db", "--yes")
         keyboard, terminal = pty.openpty()
@@ -141,8 +141,8 @@ class Volumes(CommandTest):
         self.large.stop()
         self.master.stop()
         self.master.start()
-        wait_until(lambda: "1 agent is away" in meseta("volumes", MESETA_MASTER=self.masters).stderr)
-        self.fails("1 agent is away", "volumes", "create", "db", "--role", "shop", "--size", "10MB")
+        wait_until(lambda: "1 agent is unavailable" in meseta("volumes", MESETA_MASTER=self.masters).stderr)
+        self.fails("1 agent is unavailable", "volumes", "create", "db", "--role", "shop", "--size", "10MB")
         self.large.start()
         wait_until(lambda: "unused" in meseta("volumes", MESETA_MASTER=self.masters).stdout)
 

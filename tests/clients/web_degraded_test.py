@@ -18,7 +18,7 @@ class Degraded(browser.BrowserCase):
         self.open(cluster, "agents")
         self.until(lambda: self.rows("All agents", "State"), [["active"]])
         disk.fill()
-        why = f"its disk has no space left at {disk.folder}; no sandbox or volume takes much of it"
+        why = f"its disk has no space left at {disk.folder}; no sandbox or volume uses much of the disk"
         self.until(lambda: self.rows("All agents", "State"), [[f"degraded {why}"]])
         self.screenshot("degraded")
         self.go("agents/" + cluster.page("/slaves")["slaves"][0]["id"])

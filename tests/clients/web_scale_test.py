@@ -65,7 +65,7 @@ class Scale(BrowserCase):
         self.timed("Filter, nine keys", begun)
 
         self.go("tasks")
-        self.shows("main", "These are the 1,000 that were launched last")
+        self.shows("main", "These are the 1,000 tasks launched last")
         self.type_into("input", "T0-3 staging")
         self.until(lambda: self.rows("Present tasks", "Task"), [["t0-3"]])
         self.type_into("input", "\b" * 12)

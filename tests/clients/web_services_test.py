@@ -109,7 +109,7 @@ class Services(BrowserCase, ServiceCase):
         self.open(master, "services/shop/crash")
         self.until(lambda: self.rows("Ended tasks", "State"), [["failed"]])
         self.script(MANY_ENDED)
-        self.shows("main", "These are the 1,000 that were launched last")
+        self.shows("main", "These are the 1,000 tasks launched last")
         self.type_into("[aria-label='Filter: Ended tasks']", "n1199x")
         self.shows("main", "No tasks.")
         self.press("\b")
@@ -190,7 +190,7 @@ class Services(BrowserCase, ServiceCase):
         self.open(master, "services")
         self.until(lambda: self.rows(OTHERS, "Service", "Healthy", "Recent failure"),
                    lambda: [["crash", "0", f"failed {self.ps('crash')['detail']}"], ["web", "1", ""]])
-        self.shows("main", "More instances may wait")
+        self.shows("main", "More instances may be waiting")
         self.fits("folder")
         self.go("")
         self.until(lambda: self.figure("Waiting tasks"), "?")

@@ -165,12 +165,14 @@ class OtherClusters(WhyCase):
             self.says(query, "not_connected", NO_OFFERS + "it is not connected to the master")
         framework.disconnect()
         framework.subscribe()
-        self.says("role=eng", "paused", NO_OFFERS + "the new leader waits for agents to reregister, so that it can keep quota guarantees")
+        self.says("role=eng", "paused",
+                  NO_OFFERS + "the new leader is waiting for agents to reregister, so that it can honor quota guarantees")
 
     def test_a_task_that_starts(self) -> None:
         self.start(*STAGING, resources="cpus:1;mem:64")
         stage_tasks(subscribed(self, self.cluster), range(1))
-        self.says("task_id=t0", "starting", "Task 't0' has its resources on agent 'localhost' and waits for its files, its container or .*")
+        self.says("task_id=t0", "starting",
+                  "Task 't0' has its resources on agent 'localhost' and is waiting for its files, its container or .*")
 
     def test_a_task_that_is_killed(self) -> None:
         self.start()

@@ -105,7 +105,7 @@ class Sources(FetcherCase):
         (self.folder / "home/inner").mkdir(parents=True)
         self.original("notes")
         self.begin(f"--frameworks-home={self.folder}/home")
-        self.assertIn("cannot have the part '..'", self.fails({"value": "../notes"}, "above"))
+        self.assertIn("cannot contain '..'", self.fails({"value": "../notes"}, "above"))
         self.assertIn("not a regular file", self.fails({"value": "inner"}, "folder"))
 
     @needs_other_users

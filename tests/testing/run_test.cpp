@@ -180,7 +180,7 @@ TEST(TestRun, ARemovedFrameworkDoesNotPass) {
                                       .framework = "under-test"}}};
   const Outcome outcome = run_keeper(scenario, Mistake::None);
   EXPECT_THAT(outcome, Not(Passes()));
-  EXPECT_THAT(outcome.untested, ElementsAre(HasSubstr("the master has ended the framework")));
+  EXPECT_THAT(outcome.untested, ElementsAre(HasSubstr("the master removed the framework")));
 }
 
 TEST(TestRun, AnInvalidScenarioDoesNotPass) {
